@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>The names of resources and kinds of access in rules, requests and errors.</summary>
+/// <summary>The names of resources and access levels, as used in rules, requests and errors.</summary>
 [SuppressMessage(
     "Naming",
     "CA1708",

@@ -1,6 +1,6 @@
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>What a right is about; the words stand in the text of a refusal.</summary>
+/// <summary>The resource types of ACL rules. Their names appear in permission errors.</summary>
 public enum AclResource
 {
     Acl,
@@ -18,7 +18,7 @@ public enum AclResource
     Session,
 }
 
-/// <summary>How far a right goes. Write includes list, and list includes read.</summary>
+/// <summary>An access level. Write includes list, and list includes read.</summary>
 public enum AclAccess
 {
     Read,

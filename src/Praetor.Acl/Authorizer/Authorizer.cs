@@ -8,19 +8,19 @@ using Praetor.Model.Rpc;
 namespace Praetor.Acl.Authorizer;
 
 /// <summary>
-/// Says what the bearer of a token may do. Every request is given one before it has any effect; it is immutable and may
-/// be asked from any thread.
+/// Decides what an ACL token permits. Every request gets an authorizer before it has any effect. Immutable and
+/// thread-safe.
 /// </summary>
 public sealed class Authorizer(RuleSet rules, string accessorId)
 {
     // Longer names are encoded on the heap.
     private const int NameBytesOnStack = 256;
 
-    // Of a name in a denial. Less than other errors quote, because a caller without any right can get one for each
-    // operation of a transaction.
+    // The maximum length of a name in a denial. It is lower than in other errors, because a client without any
+    // permission can get a denial for each operation of a transaction.
     private const int ShownMax = 1024;
 
-    /// <summary>Allows everything: for every request while access control is off.</summary>
+    /// <summary>Allows everything. Every request uses it while ACLs are disabled.</summary>
     public static Authorizer ManageAll { get; } =
         new(
             new RuleSet([new Rule(AclResource.Acl, default, IsPrefix: true, RuleLevel.Write)], allowsByDefault: true),
@@ -30,11 +30,11 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>Allows nothing: for methods that run without resolving the caller's token.</summary>
     public static Authorizer DenyAll { get; } = new(new RuleSet([], allowsByDefault: false), "");
 
-    /// <summary>Names the token in errors and logs. Empty while access control is off.</summary>
+    /// <summary>Identifies the token in errors and logs. Empty while ACLs are disabled.</summary>
     public string AccessorId { get; } = accessorId;
 
     /// <summary>
-    /// The stored token; null for rights that come from elsewhere, such as the recovery token and the down policy.
+    /// The stored token. Null for permissions that come from elsewhere, such as the recovery token and the down policy.
     /// </summary>
     public AclToken? Token { get; init; }
 
@@ -42,26 +42,26 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     public IReadOnlyList<RuleSource> Sources { get; init; } = [];
 
     /// <summary>
-    /// Whether every datacenter is known to allow all that this one allows: the token is global, none of its policies
-    /// or identities is limited to some datacenters, and no right comes from the default policy.
+    /// Whether these permissions are known to apply in every datacenter. The token must be global, its policies and
+    /// identities must not be limited to some datacenters, and the default policy must grant nothing.
     /// </summary>
     public bool HoldsInAllDatacenters { get; init; }
 
     public bool IsAnonymous => AccessorId == AnonymousToken.AccessorId;
 
-    /// <summary>True for a management token and while access control is off: no answer needs to be filtered.</summary>
+    /// <summary>True for a management token and while ACLs are disabled. Responses then need no filtering.</summary>
     public bool AllowsEverything { get; } = rules.AllowsEverything;
 
     internal RuleSet Rules { get; } = rules;
 
-    /// <summary>Whether this access to the one named thing is allowed.</summary>
-    /// <param name="resource">The kind of thing.</param>
-    /// <param name="access">What shall be done to it.</param>
-    /// <param name="name">Its name; ignored for kinds that have none, such as the operator's.</param>
+    /// <summary>Whether the token has an access level on one named resource.</summary>
+    /// <param name="resource">The resource type.</param>
+    /// <param name="access">The required access level.</param>
+    /// <param name="name">Ignored for resources without names, such as <c>operator</c>.</param>
     public bool Allows(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
         AllowsEverything || Rules.Allows(Rules.Decide(resource, access, name), resource, access);
 
-    /// <summary>The same for a name that is text.</summary>
+    /// <summary>Whether the token has an access level on one named resource.</summary>
     public bool Allows(AclResource resource, AclAccess access, string name) =>
         AllowsEverything
         || (access == AclAccess.Read && Rules.ReadsAll(resource))
@@ -91,13 +91,15 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     public RpcError? Require(AclResource resource, AclAccess access, string name = "") =>
         Allows(resource, access, name) ? null : Denial(resource, access, name);
 
-    /// <summary>The same for a key, which may have any bytes.</summary>
+    /// <summary>
+    /// Returns null if access to a binary name, such as a KV key, is allowed. Otherwise returns the denial.
+    /// </summary>
     public RpcError? Require(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
         Allows(resource, access, name) ? null : Denial(resource, access, name);
 
     /// <summary>
-    /// For a large request that is not decoded yet: null if the token may write anything, or read the tokens that it
-    /// replicates.
+    /// Authorizes a large request before it is decoded. Returns null if the token has any write permission, or
+    /// <c>acl:read</c> for token replication.
     /// </summary>
     public RpcError? RequireForLargeRequest() =>
         Allows(AclResource.Acl, AclAccess.Read, "")
@@ -120,11 +122,11 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
         return new RpcError(RpcErrorCode.PermissionDenied, $"{WellKnownErrors.PermissionDenied}: {text}");
     }
 
-    /// <summary>The same for a key, of which only what is shown is decoded.</summary>
+    /// <summary>Builds the denial for a binary name. Only the displayed part of the name is decoded.</summary>
     public RpcError Denial(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
         Denial(resource, access, Encoding.UTF8.GetString(name[..Math.Min(name.Length, ShownMax)]));
 
-    /// <summary>Whether an answer that was decided with the other authorizer is right for this one too.</summary>
+    /// <summary>Whether a response that the other authorizer permitted is also valid for this one.</summary>
     public bool HasSameRules(Authorizer other) =>
         Rules.HasSameRules(other.Rules) && HoldsInAllDatacenters == other.HoldsInAllDatacenters;
 }

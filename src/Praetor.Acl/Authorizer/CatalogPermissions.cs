@@ -19,8 +19,8 @@ public static class CatalogPermissions
         public bool CanReadService(string service) => permissions.Allows(AclResource.Service, AclAccess.Read, service);
 
         /// <summary>
-        /// A node or service of this cluster, or one that was imported from a peer, whose names no rule of this cluster
-        /// means.
+        /// Whether the token may read a node or service. Local rules do not refer to a peer's names, so an imported
+        /// record requires write permission on any service, or read permission on all names.
         /// </summary>
         public bool CanRead(AclResource resource, string name, string peer) =>
             peer.Length == 0
@@ -44,7 +44,7 @@ public static class CatalogPermissions
             && permissions.CanRead(node)
             && permissions.CanRead(service);
 
-        /// <summary>A check of a node needs the node; a check of a service needs both.</summary>
+        /// <summary>Requires read permission on the node, and for a service check also on the service.</summary>
         public bool CanRead(HealthCheck check) =>
             permissions.CanRead(AclResource.Node, check.Node, check.PeerName)
             && (
@@ -54,11 +54,14 @@ public static class CatalogPermissions
 
         public bool CanRead(Session session) => permissions.Allows(AclResource.Session, AclAccess.Read, session.Node);
 
-        /// <summary>A query without a name is protected by its ID, which only the one who created it knows.</summary>
+        /// <summary>An unnamed query is protected only by its ID, which only its creator knows.</summary>
         public bool CanRead(PreparedQuery query) =>
             !HasName(query) || permissions.Allows(AclResource.Query, AclAccess.Read, query.Name);
 
-        /// <summary>Whether a query stands in the list of all: there, knowing an ID protects nothing.</summary>
+        /// <summary>
+        /// Whether a query appears in the list of all queries. The list reveals IDs, so an unnamed query requires
+        /// <c>acl:write</c>.
+        /// </summary>
         public bool CanList(PreparedQuery query) =>
             HasName(query) ? permissions.CanRead(query) : permissions.CanSeeTokens();
 
@@ -105,7 +108,9 @@ public static class CatalogPermissions
                 ? null
                 : permissions.Require(AclResource.Mesh, AclAccess.Write);
 
-        /// <summary>For a check that is stored: it belongs to its service, or else to its node.</summary>
+        /// <summary>
+        /// A stored check requires write permission on its service, or on its node if it has no service.
+        /// </summary>
         public RpcError? RequireWrite(HealthCheck check) =>
             check.ServiceID.Length > 0
                 ? permissions.RequireServiceWrite(check.ServiceName)

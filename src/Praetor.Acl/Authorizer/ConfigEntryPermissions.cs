@@ -50,7 +50,8 @@ public static class ConfigEntryPermissions
         }
 
         /// <summary>
-        /// For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.
+        /// Requires <c>mesh:write</c> if <see cref="Model.Proxies.ProxyCode"/> has found code in a config entry or a
+        /// registration.
         /// </summary>
         public RpcError? RequireForCode(IEnumerable<string> code) =>
             !permissions.Allows(AclResource.Mesh, AclAccess.Write, "") && code.Any()
@@ -58,6 +59,8 @@ public static class ConfigEntryPermissions
                 : null;
     }
 
-    /// <summary>Defaults, routers, splitters and resolvers belong to the service whose name they have.</summary>
+    /// <summary>
+    /// Whether a kind of config entry belongs to the service of the same name, as routers and resolvers do.
+    /// </summary>
     public static bool IsOfService(string kind) => kind.StartsWith("service-", StringComparison.Ordinal);
 }

@@ -6,7 +6,8 @@ using Praetor.Model.Acl;
 namespace Praetor.Acl.Authorizer;
 
 /// <summary>
-/// Says which rule decides. It asks the same <see cref="RuleSet"/> as the enforcement, so the two cannot disagree.
+/// Explains which rule decides a request. It uses the same <see cref="RuleSet"/> as the enforcement, so the two cannot
+/// disagree.
 /// </summary>
 public static class Explanations
 {
@@ -36,7 +37,7 @@ public static class Explanations
             Rules = [.. rules.Where(rule => rule.Decides), .. rules.Where(rule => !rule.Decides)],
         };
 
-        // The deciding rule's resource: that of the operator may decide about the mesh.
+        // Match the deciding rule's resource, because an operator rule can decide a mesh request.
         bool Matches(Rule rule) =>
             rule == deciding || (rule.Resource == (deciding?.Resource ?? resource) && rule.Matches(bytes));
     }

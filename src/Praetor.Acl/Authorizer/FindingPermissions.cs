@@ -10,8 +10,8 @@ public static class FindingPermissions
         && (problem.Service.Length == 0 || permissions.CanReadService(problem.Service));
 
     /// <summary>
-    /// The permission without which DNS resolves no service at all; empty if the token has both. A token that can read
-    /// only some services is a choice of the operator.
+    /// Returns the missing permission that keeps DNS from resolving any service, or an empty string. A token that can
+    /// read only some services is assumed to be intentional.
     /// </summary>
     public static string MissingForDns(this Authorizer permissions)
     {

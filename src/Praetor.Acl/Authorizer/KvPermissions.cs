@@ -6,7 +6,7 @@ namespace Praetor.Acl.Authorizer;
 /// <summary>Checks the permissions for an operation on all KV entries with a prefix.</summary>
 public static class KvPermissions
 {
-    /// <summary>Deleting a tree needs the right to write every key that it could have.</summary>
+    /// <summary>Deleting a tree requires write permission on every possible key with the prefix.</summary>
     public static RpcError? RequireTreeWrite(this Authorizer permissions, ReadOnlySpan<byte> prefix) =>
         permissions.AllowsPrefix(AclResource.Key, AclAccess.Write, prefix)
             ? null

@@ -9,8 +9,8 @@ namespace Praetor.Acl.Authorizer;
 public static class ProxyPermissions
 {
     /// <summary>
-    /// Its notes are lines of the log of the agent that serves it. A stream whose proxy is not known could be that of
-    /// any service.
+    /// Also requires <c>agent:read</c>, because a proxy's notes are log lines of its agent. A stream with an unknown
+    /// proxy could belong to any service, so it requires read permission on all services.
     /// </summary>
     public static bool CanReadProxy(this Authorizer permissions, ProxyStatus proxy, string agent) =>
         permissions.Allows(AclResource.Agent, AclAccess.Read, agent)
@@ -21,7 +21,9 @@ public static class ProxyPermissions
                 : permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
         );
 
-    /// <summary>The counts of denied calls show what the destination's intentions are.</summary>
+    /// <summary>
+    /// Also requires permission to read the destination's intentions, because the counts of denied calls reveal them.
+    /// </summary>
     public static bool CanReadTraffic(this Authorizer permissions, (string Source, string Destination) edge) =>
         permissions.CanReadService(edge.Source)
         && permissions.CanReadService(edge.Destination)

@@ -3,8 +3,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Acl.Jwt;
 
 /// <summary>
-/// A configuration or a credential is refused, or the identity provider cannot be asked. The RPC methods of logins send
-/// the message to callers who have no token, so it never holds a secret or the body of a provider's answer.
+/// A configuration or a credential is invalid, or the identity provider is unavailable. Login RPCs send the message to
+/// unauthenticated clients, so it must never contain a secret or a provider's response body.
 /// </summary>
 public sealed class AuthMethodException(string message) : Exception(message)
 {
@@ -21,6 +21,6 @@ public sealed class AuthMethodException(string message) : Exception(message)
         }
     }
 
-    /// <summary>This failure, after a text that says what was being done.</summary>
+    /// <summary>Returns this exception with a context prefix added to its message.</summary>
     public AuthMethodException In(string context) => new($"{context}: {Message}") { IsTemporary = IsTemporary };
 }

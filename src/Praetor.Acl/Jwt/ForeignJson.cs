@@ -13,7 +13,7 @@ namespace Praetor.Acl.Jwt;
 /// <param name="Value">An untyped value, as <see cref="GoJson.DecodeDynamic"/> gives it; null if it is missing.</param>
 public readonly record struct ForeignJson(object? Value)
 {
-    /// <summary>Empty unless this is a text.</summary>
+    /// <summary>Empty unless the value is a string.</summary>
     public string Text => Value as string ?? "";
 
     /// <summary>Empty unless this is an object.</summary>

@@ -7,14 +7,16 @@ namespace Praetor.Acl.Jwt;
 /// A document that a provider publishes. It is fetched when first needed, when it is old, and when a caller finds it
 /// outdated. Callers share one fetch, and the last document stays in use while the provider fails.
 /// </summary>
-/// <param name="fetch">Takes no token: a caller who disconnects must not end the fetch that others wait for.</param>
+/// <param name="fetch">
+/// Has no cancellation token, because one client's disconnect must not cancel a shared fetch.
+/// </param>
 /// <param name="time">Measures the age.</param>
 /// <param name="logger">Gets a warning while an old document stays in use.</param>
 public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time, ILogger logger)
     where T : class
 {
-    // Anyone can send a token with an unknown key. That costs the provider three requests in ten seconds at most, and
-    // delays a new key by as long.
+    // Anyone can trigger a fetch by sending a token with an unknown key. The limit protects the provider, and delays a
+    // new key by at most ten seconds.
     private const int FetchesPerWindowMax = 3;
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
 
@@ -23,7 +25,7 @@ public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time,
     // has long recovered.
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(1);
 
-    // Its holder alone writes the fields below.
+    // Guards writes to the fields below.
     private readonly AsyncSlots _fetching = new(1);
     private volatile Attempt _last = new(null, 0, "");
     private long _windowStart = time.GetTimestamp();
@@ -34,7 +36,9 @@ public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time,
     /// <summary>How long a key that the provider has withdrawn is still trusted.</summary>
     public TimeSpan AgeMax { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>Whether the document meets a condition, or else a newer one does.</summary>
+    /// <summary>
+    /// Tests the cached document. If the test fails, tries to refresh the document and tests the new one.
+    /// </summary>
     /// <exception cref="AuthMethodException">No fetch has succeeded yet.</exception>
     public async Task<bool> SatisfiesAsync(Func<T, bool> condition, CancellationToken cancellationToken)
     {
@@ -53,7 +57,7 @@ public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time,
         time.GetElapsedTime(last.FetchedAt) >= AgeMax
         && (last.Failure.Length == 0 || time.GetElapsedTime(Volatile.Read(ref _triedAt)) >= RetryPause);
 
-    /// <summary>The newest document that the limit on fetches allows.</summary>
+    /// <summary>Fetches the document if the rate limit allows it, and returns the newest known version.</summary>
     /// <exception cref="AuthMethodException">No fetch has succeeded yet.</exception>
     public async Task<T> RefreshAsync(CancellationToken cancellationToken)
     {

@@ -31,7 +31,7 @@ public sealed class SignedToken
     public required byte[] Signature { get; init; }
 
     /// <exception cref="AuthMethodException">
-    /// The text is malformed; the message is Consul's, after the context.
+    /// The token is malformed. The message consists of the context and Consul's error text.
     /// </exception>
     public static SignedToken Parse(string text, string context = "error parsing token")
     {

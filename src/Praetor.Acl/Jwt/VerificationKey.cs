@@ -13,12 +13,12 @@ namespace Praetor.Acl.Jwt;
 /// <param name="algorithm">The only algorithm that the key is for; empty if its source does not say.</param>
 public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", string algorithm = "")
 {
-    // A token without a key ID is tried with each key. Providers publish fewer than ten; a larger set than this is
-    // refused.
+    // A token without a key ID is tried with each key. Providers publish fewer than ten, and a set above this limit is
+    // rejected.
     private const int KeysMax = 256;
 
     /// <summary>The usable keys of a key set (RFC 7517, section 5).</summary>
-    /// <exception cref="AuthMethodException">It is no set, or too large.</exception>
+    /// <exception cref="AuthMethodException">The value is not a key set, or has too many keys.</exception>
     public static List<VerificationKey> SetOf(ForeignJson set) =>
         set["keys"].Value is IReadOnlyList<object?> { Count: <= KeysMax }
             ? [.. set["keys"].Items.Select(OfJwk).OfType<VerificationKey>()]
@@ -49,8 +49,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
     }
 
     /// <summary>
-    /// A key of a key set (RFC 7517); null for a malformed one, and for one of another type or use, which a set may
-    /// have too.
+    /// Parses a JSON Web Key (RFC 7517). Returns null if the key is malformed, or has an unsupported type or use.
     /// </summary>
     public static VerificationKey? OfJwk(ForeignJson jwk)
     {
@@ -87,7 +86,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
 
         try
         {
-            // Not from CryptoProviderFactory, which would keep withdrawn keys in a cache of the process.
+            // CryptoProviderFactory is avoided, because its process-wide cache would keep withdrawn keys.
             using var verifier = new AsymmetricSignatureProvider(key, token.Algorithm);
             return verifier.Verify(token.SignedBytes, token.Signature);
         }
@@ -98,7 +97,9 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
         }
     }
 
-    /// <summary>The number in the one spelling that the library and Go both read; null if it is malformed.</summary>
+    /// <summary>
+    /// Normalizes a base64url number to the form that both the library and Go accept. Null if it is malformed.
+    /// </summary>
     private static string? NumberOf(ForeignJson member)
     {
         try
@@ -107,7 +108,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
         }
         catch (AuthMethodException)
         {
-            // Section 5: the other keys of the set stay usable.
+            // RFC 7517, section 5: the other keys of the set stay usable.
             return null;
         }
     }

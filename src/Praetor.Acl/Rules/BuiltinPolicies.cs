@@ -3,7 +3,7 @@ using Praetor.Model.Acl;
 namespace Praetor.Acl.Rules;
 
 /// <summary>
-/// The two policies that every estate has. Their texts equal Consul's byte for byte, since a leader rewrites a policy
+/// The two policies that every cluster has. Their texts equal Consul's byte for byte, since a leader rewrites a policy
 /// that differs.
 /// </summary>
 public static class BuiltinPolicies

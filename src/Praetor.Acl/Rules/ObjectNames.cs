@@ -8,7 +8,10 @@ public static class ObjectNames
     private const int PolicyLengthMax = 128;
     private const int LengthMax = 256;
 
-    /// <summary>The name of a service or node identity: lower case, with dashes and underscores inside only.</summary>
+    /// <summary>
+    /// Whether a name is valid for a service or node identity. It must be in lower case, and must not start or end with
+    /// a dash or underscore.
+    /// </summary>
     public static bool IsIdentity(string name) =>
         IsRole(name)
         && !name.Any(char.IsAsciiLetterUpper)

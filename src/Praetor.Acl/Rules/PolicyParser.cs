@@ -103,7 +103,7 @@ public static class PolicyParser
             return text.Length == 0 ? null : $"Invalid {resource.Name} policy: {GoQuote.Quote(text)}";
         }
 
-        // The same key twice in one policy is one value, the last.
+        // If a policy repeats a key, the last value wins.
         rules.RemoveAll(rule => rule.Resource == resource);
         rules.Add(new Rule(resource, default, IsPrefix: true, level));
         return null;
@@ -179,7 +179,7 @@ public static class PolicyParser
 
     private static string NoText(ValueNode at, string key) => $"{Unreadable}At {at.Position}: {key}: expected a string";
 
-    /// <summary>Consul's errors show the refused rule as a Go value.</summary>
+    /// <summary>Consul's errors show the rejected rule as a Go value.</summary>
     private static string GoSyntaxOf(Rule rule, (string Policy, string Intentions) written)
     {
         const string Enterprise = ", EnterpriseRule:acl.EnterpriseRule{}";

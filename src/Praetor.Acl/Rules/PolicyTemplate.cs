@@ -3,7 +3,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Acl.Rules;
 
 /// <summary>
-/// The rules of a templated policy. Service and node identities have the rules of the templates of their names.
+/// The rules of a templated policy. Service and node identities use the templates <c>builtin/service</c> and
+/// <c>builtin/node</c>.
 /// </summary>
 public sealed record PolicyTemplate
 {

@@ -4,7 +4,7 @@ using Praetor.Foundation.Bytes;
 namespace Praetor.Acl.Rules;
 
 /// <summary>One rule of a policy, such as <c>key_prefix "app/" { policy = "read" }</c>.</summary>
-/// <param name="Resource">The kind of thing that it is about.</param>
+/// <param name="Resource">The resource type.</param>
 /// <param name="Name">
 /// The name, or the prefix of names. A resource without names, such as <c>operator</c>, has the empty prefix.
 /// </param>
@@ -13,8 +13,8 @@ namespace Praetor.Acl.Rules;
 public sealed record Rule(AclResource Resource, ByteString Name, bool IsPrefix, RuleLevel Level)
 {
     /// <summary>
-    /// Whether this is the rule for intentions that a service rule without <c>intentions</c> implies. It yields to an
-    /// explicit rule for the same name in any policy of the token.
+    /// Whether this intention rule was implied by a service rule without <c>intentions</c>. An explicit rule for the
+    /// same name, in any policy of the token, overrides it.
     /// </summary>
     public bool IsImplied { get; init; }
 
@@ -34,7 +34,7 @@ public sealed record Rule(AclResource Resource, ByteString Name, bool IsPrefix, 
     internal bool Overrides(Rule other) => IsImplied == other.IsImplied ? Level > other.Level : other.IsImplied;
 }
 
-/// <summary>What a rule allows. Of two rules for the same name the one with the later level applies.</summary>
+/// <summary>What a rule allows. If two rules have the same name, the level that is declared later here wins.</summary>
 public enum RuleLevel
 {
     Read,

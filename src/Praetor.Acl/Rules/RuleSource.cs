@@ -17,10 +17,10 @@ public sealed record RuleSource(string Kind, string Name)
     public AclRole? Role { get; init; }
 
     /// <summary>
-    /// The sources of a token and of its roles. Links to deleted policies and what is limited to other datacenters are
-    /// skipped.
+    /// Collects the rule sources of a token and its roles. Skips deleted policies, and sources that are limited to
+    /// other datacenters.
     /// </summary>
-    /// <returns>The sources, and whether any that applies or was skipped is limited to some datacenters.</returns>
+    /// <returns>The sources, and whether any source, even a skipped one, is limited to some datacenters.</returns>
     public static (RuleSource[] Sources, bool IsLimited) Of(
         AclToken token,
         IReadOnlyList<AclRole> roles,
@@ -76,7 +76,7 @@ public sealed record RuleSource(string Kind, string Name)
     private static RuleSource Of(AclNodeIdentity identity) =>
         new("node-identity", identity.NodeName) { Text = PolicyTemplate.Node.Render(identity.NodeName) };
 
-    // A template of a newer version gives no rules.
+    // An unknown template from a newer version grants nothing.
     private static RuleSource Of(AclTemplatedPolicy policy) =>
         new("templated-policy", policy.TemplateName)
         {

@@ -8,11 +8,11 @@ namespace Praetor.Acl.Rules;
 /// </summary>
 internal sealed class RuleTable
 {
-    // Both are sorted by name and have one rule for a name.
+    // Both arrays are sorted by name, and have at most one rule per name.
     private readonly Rule[] _exact;
     private readonly Rule[] _prefixes;
 
-    // For each prefix the place of the longest other prefix that it begins with; -1 if there is none.
+    // For each prefix, the index of the longest other prefix that it starts with, or -1.
     private readonly int[] _parents;
 
     public RuleTable(IReadOnlyList<Rule> rules)
@@ -42,7 +42,7 @@ internal sealed class RuleTable
         LongestPrefixFrom(LastNotAfter(_prefixes, name), name) is >= 0 and var at ? _prefixes[at] : null;
 
     /// <summary>
-    /// The first rule whose own name begins with the prefix and whose answer for the access is the wanted one.
+    /// Finds the first rule whose name starts with the prefix, and whose decision for the access equals <c>allows</c>.
     /// </summary>
     public Rule? FindBelow(ReadOnlySpan<byte> prefix, AclAccess access, bool allows) =>
         FindBelow(_exact, prefix, access, allows) ?? FindBelow(_prefixes, prefix, access, allows);
@@ -66,8 +66,8 @@ internal sealed class RuleTable
         return null;
     }
 
-    // All names between a prefix and a name that begins with it begin with it too. So every prefix of the name is the
-    // last rule that does not sort after the name, or one of that rule's ancestors.
+    // Every string that sorts between a name and one of its prefixes also has that prefix. Each matching rule is
+    // therefore the last rule that does not sort after the name, or one of that rule's ancestors.
     private int LongestPrefixFrom(int at, ReadOnlySpan<byte> name)
     {
         while (at >= 0 && !_prefixes[at].Matches(name))

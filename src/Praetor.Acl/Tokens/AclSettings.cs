@@ -5,12 +5,12 @@ public sealed record AclSettings
 {
     public bool Enabled { get; init; }
 
-    /// <summary>What applies where no rule does: <c>allow</c> or <c>deny</c>.</summary>
+    /// <summary>The decision when no rule matches: <c>allow</c> or <c>deny</c>.</summary>
     public string DefaultPolicy { get; init; } = "allow";
 
     /// <summary>
-    /// What applies where no intention does (<c>default_intention_policy</c>): <c>allow</c>, <c>deny</c>, or empty to
-    /// follow access control.
+    /// The decision when no intention matches (<c>default_intention_policy</c>): <c>allow</c>, <c>deny</c>, or empty to
+    /// follow the ACL default policy.
     /// </summary>
     public string DefaultIntentionPolicy { get; init; } = "";
 
@@ -23,9 +23,7 @@ public sealed record AclSettings
     /// <summary>Whether reading all keys with a prefix needs <c>list</c> on the prefix.</summary>
     public bool EnableKeyListPolicy { get; init; }
 
-    /// <summary>
-    /// Whether the servers of a secondary datacenter keep the tokens of the primary one, and local tokens.
-    /// </summary>
+    /// <summary>Whether a secondary datacenter replicates the primary's tokens and supports local tokens.</summary>
     public bool EnableTokenReplication { get; init; }
 
     /// <summary>The secret of the management token that the first leader creates; empty for none.</summary>

@@ -1,7 +1,7 @@
 namespace Praetor.Acl.Tokens;
 
 /// <summary>
-/// The secrets that the agent uses for its own requests, as they are now. One for the process; used from any thread.
+/// The current token secrets for the agent's own requests. The process shares one thread-safe instance.
 /// </summary>
 public sealed class AgentTokens
 {

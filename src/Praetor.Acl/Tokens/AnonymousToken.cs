@@ -2,7 +2,7 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>The token of requests that have none.</summary>
+/// <summary>The token that applies to requests without a token.</summary>
 public static class AnonymousToken
 {
     public const string AccessorId = ReservedAclIds.AnonymousAccessor;

@@ -3,15 +3,13 @@ using System.Collections.Concurrent;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>
-/// Keeps the values that were used lately. From any thread; finding a value that is in use takes no lock.
-/// </summary>
+/// <summary>A thread-safe cache of recently used values. Looking up a frequently used value takes no lock.</summary>
 /// <remarks>
 /// It has two generations. When the young one is full it becomes the old one, and the old one is dropped. A value that
 /// is found in the old generation moves to the young one.
 /// </remarks>
 /// <param name="generationSize">At least this many values are kept, and at most twice as many.</param>
-/// <param name="comparer">Compares keys; null for their own equality.</param>
+/// <param name="comparer">Compares keys. Null selects the default comparer.</param>
 internal sealed class BoundedCache<TKey, TValue>(int generationSize, IEqualityComparer<TKey>? comparer = null)
     where TKey : notnull
     where TValue : class

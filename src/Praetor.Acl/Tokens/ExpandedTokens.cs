@@ -5,7 +5,7 @@ using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>Gives the rights of a token from the reply to an expanded read.</summary>
+/// <summary>Computes the permissions of a token from the reply to an expanded read.</summary>
 public static class ExpandedTokens
 {
     public static RpcResult<Permissions> PermissionsOf(RpcResult<AclTokenReply> result, string datacenter)

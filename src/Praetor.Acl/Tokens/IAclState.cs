@@ -3,7 +3,8 @@ using Praetor.Model.Acl;
 namespace Praetor.Acl.Tokens;
 
 /// <summary>
-/// The tokens, roles and policies in a server's state, which this project may not reference. From any thread.
+/// Thread-safe access to a server's tokens, roles and policies. This project may not reference the state store
+/// directly.
 /// </summary>
 public interface IAclState
 {
@@ -34,7 +35,8 @@ public interface IAclState
 public interface IAclView
 {
     /// <summary>
-    /// Whether a token that is not here does not exist. False in a secondary datacenter that has not replicated tokens.
+    /// Whether a failed lookup proves that the token does not exist. False in a secondary datacenter that has not
+    /// replicated tokens.
     /// </summary>
     bool HasAllTokens { get; }
 
@@ -54,7 +56,7 @@ public interface IAclView
     string ServerSecret { get; }
 
     /// <summary>
-    /// Whether this server has restarted, and has not applied a change of the token's rights again yet.
+    /// Whether this server has restarted, and has not yet replayed a change to the token's permissions.
     /// </summary>
     bool IsOutdated(AclToken token);
 

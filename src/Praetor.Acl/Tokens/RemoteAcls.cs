@@ -12,10 +12,10 @@ namespace Praetor.Acl.Tokens;
 /// </summary>
 internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams, ChildTasks tasks, ILogger logger)
 {
-    // A text that has left the cache is kept once more for the tokens that are resolved afterwards.
+    // Limits the cache of shared policy texts. An eviction only costs another copy of the text.
     private const int TextsGenerationSize = 1024;
 
-    // Without a leader the follower's answer holds, and the client need not wait for an election to receive it.
+    // Without a leader, the follower's denial is returned, so that the client need not wait for an election.
     private static readonly TimeSpan LeaderWaitMax = TimeSpan.FromSeconds(1);
 
     private readonly ReplyCache<AclTokenReply> _tokens = new(settings.TokenTtl, settings, tasks, seams.Time);
@@ -88,7 +88,10 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         );
     }
 
-    /// <summary>A server has refused the cached links of a token: the token or one of its roles has changed.</summary>
+    /// <summary>
+    /// Drops a cached token and its roles. Called when a server has rejected their links, which means that one of them
+    /// has changed.
+    /// </summary>
     public void Invalidate(string secret, string[] roleIds)
     {
         _tokens.Remove(secret);
@@ -102,12 +105,11 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
             Rules = _ruleTexts.Find(policy.Rules) ?? _ruleTexts.Set(policy.Rules, policy.Rules),
         };
 
-    // With the secret, since a server's answer depends on the token that asks.
+    // The key includes the secret, because the server's reply depends on the requesting token.
     private static string KeyOf(string secret, string[] ids) => string.Join(' ', [secret, .. ids]);
 
     /// <summary>
-    /// Asks any server, and the leader if that one refuses: a follower may not have a token that was created a moment
-    /// ago.
+    /// Calls any server, and retries at the leader after a denial, because a follower may not have a new token yet.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> CallServerAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,

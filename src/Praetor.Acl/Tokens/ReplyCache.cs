@@ -7,24 +7,24 @@ namespace Praetor.Acl.Tokens;
 internal sealed record CachedReply<T>(T Reply, long StaleAt);
 
 /// <summary>
-/// Keeps one kind of the replies that a token is resolved from, for a time to live, and for longer as the down policy
-/// says. Requests that need the same reply share one call. Errors are not kept. From any thread.
+/// Caches one type of server reply for token resolution. A reply is kept for its TTL, or longer if the down policy says
+/// so. Concurrent requests for a reply share one call. Errors are not cached. Thread-safe.
 /// </summary>
 internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTasks tasks, TimeProvider time)
 {
-    // Consul's servers keep as many tokens, its clients a tenth.
+    // Consul's servers cache this many tokens, and its clients a tenth as many.
     private const int GenerationSize = 10_240;
 
-    // Each is for another token. Further requests are refused, so that random secrets cannot fill the memory while
-    // servers are down.
+    // Limits the concurrent calls for different tokens. Further requests are rejected, so that random secrets cannot
+    // fill the memory while the servers are down.
     private const int CallsMax = 4096;
 
-    // A server that hangs, or whose packets are dropped, fails a call only after many seconds. A healthy one answers
-    // well within this time.
+    // A server that hangs, or whose packets are dropped, fails a call only after many seconds. A healthy server
+    // responds well within this time.
     private static readonly TimeSpan OverdueAfter = TimeSpan.FromSeconds(2);
 
-    // A failed call takes seconds. Without a pause every request would wait for one where the time to live is zero, as
-    // that of roles is.
+    // How long an outage extends a cached reply. A failed call takes seconds. With a TTL of zero, the default for
+    // roles, every request would otherwise wait for such a call.
     private readonly TimeSpan _extension = ttl > TimeSpan.Zero ? ttl : TimeSpan.FromSeconds(30);
     private readonly BoundedCache<string, CachedReply<T>> _replies = new(GenerationSize);
 
@@ -61,7 +61,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
     public void Remove(string key) => _replies.Remove(key);
 
     /// <summary>
-    /// Begins the call for a key unless it is under way. A token that was valid before is never refused.
+    /// Joins the pending call for a key, or starts one. The limit on calls does not apply to cached keys.
     /// </summary>
     private bool TryJoinCall(
         string key,
@@ -120,7 +120,10 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
         }
     }
 
-    /// <summary>The reply stays stale, so the server's answer applies as soon as it arrives.</summary>
+    /// <summary>
+    /// Completes the waiting requests from the cache. The entry stays stale, so the server's reply takes effect as soon
+    /// as it arrives.
+    /// </summary>
     private void ServeFromCache(string key)
     {
         if (_replies.Find(key) is { } cached)
@@ -153,7 +156,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
     }
 
     /// <summary>
-    /// The requests that wait for one call. Once it has an answer, further requests get that at once.
+    /// The requests that wait for one call. Once there is a result, further requests get it immediately.
     /// </summary>
     private sealed class Call
     {

@@ -10,7 +10,7 @@ namespace Praetor.Acl.Tokens;
 /// </summary>
 public sealed class RuleSets(bool allowsByDefault)
 {
-    // Beyond this, rules are parsed and merged again when a token is first used or has changed.
+    // After an eviction, the rules are parsed and merged again when a new or changed token needs them.
     private const int GenerationSize = 1024;
 
     private readonly BoundedCache<string, IReadOnlyList<Rule>> _parsed = new(GenerationSize);
@@ -44,8 +44,8 @@ public sealed class RuleSets(bool allowsByDefault)
         return _merged.Set(sources, new RuleSet(all, allowsByDefault));
     }
 
-    // Not EqualityComparer.Create: the native compiler would add its types for every comparer of the program, 300 KiB
-    // of memory.
+    // EqualityComparer.Create would cost 300 KiB, because the native compiler would add its types for every comparer in
+    // the program.
     private sealed class ByTexts : IEqualityComparer<RuleSource[]>
     {
         public bool Equals(RuleSource[]? x, RuleSource[]? y) => HaveSameTexts(x, y);

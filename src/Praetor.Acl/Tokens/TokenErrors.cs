@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>Why a token is not resolved, with Consul's texts.</summary>
+/// <summary>The errors of token resolution, with Consul's texts.</summary>
 internal static class TokenErrors
 {
     public static readonly RpcError NotBootstrapped = new(
@@ -12,7 +12,7 @@ internal static class TokenErrors
     );
 
     /// <summary>
-    /// For the secrets <c>allow</c>, <c>deny</c> and <c>manage</c>, which named fixed rights in early versions of
+    /// For the secrets <c>allow</c>, <c>deny</c> and <c>manage</c>, which named fixed permissions in early versions of
     /// Consul.
     /// </summary>
     public static readonly RpcError Root = RpcError.Invalid("Cannot resolve root ACL");
@@ -28,8 +28,8 @@ internal static class TokenErrors
         public bool IsAclDisabled => error.Code == RpcErrorCode.AclDisabled;
 
         /// <summary>
-        /// Whether no server could answer, so that the down policy applies. A rate limit is no outage: a client can
-        /// cause it, and would gain rights or keep a deleted token alive by sending many requests.
+        /// Whether no server was available, so that the down policy applies. A rate limit does not count. A client
+        /// could trigger it to gain permissions or to keep a deleted token alive.
         /// </summary>
         public bool IsOutage =>
             error.Kind is not (RpcErrorKind.PermissionDenied or RpcErrorKind.RateLimited or RpcErrorKind.Internal)

@@ -7,14 +7,14 @@ namespace Praetor.Acl.Tokens;
 
 /// <summary>A token with the sources of its rules.</summary>
 /// <param name="Token">The token.</param>
-/// <param name="Sources">What applies in this datacenter.</param>
+/// <param name="Sources">The rule sources that apply in this datacenter.</param>
 /// <param name="IsLimited">Whether the token or one of its sources is limited to some datacenters.</param>
-/// <param name="StaleAt">The timestamp at which the first of the parts from a server must be asked for again.</param>
+/// <param name="StaleAt">The earliest timestamp at which one of the server replies expires.</param>
 internal sealed record FoundToken(AclToken Token, RuleSource[] Sources, bool IsLimited, long StaleAt);
 
 /// <summary>
-/// One search for a token, then its roles, then its policies: each in the state if the state has them all, otherwise at
-/// a server.
+/// Looks up a token, then its roles, then its policies. Each comes from the local state if that is complete, and
+/// otherwise from a server.
 /// </summary>
 internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls remote, string datacenter)
 {
@@ -124,7 +124,9 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
             : error;
     }
 
-    /// <summary>Notes how long a server's answer holds; an error holds for this request only.</summary>
+    /// <summary>
+    /// Unwraps a reply and records when it expires. After an error, the result is valid only for this request.
+    /// </summary>
     private RpcResult<T> Used<T>(RpcResult<CachedReply<T>> result)
     {
         if (!result.TryGet(out var cached, out var error))

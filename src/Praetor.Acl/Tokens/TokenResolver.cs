@@ -11,28 +11,24 @@ using Permissions = Praetor.Acl.Authorizer.Authorizer;
 namespace Praetor.Acl.Tokens;
 
 /// <summary>
-/// Resolves a token's secret to its rights, for every request before it has any effect. One for the process; from any
-/// thread.
+/// Resolves a token's secret to its permissions, before a request has any effect. The process shares one thread-safe
+/// instance.
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>While access control is off every token may do everything, also an unknown one.</item>
+/// <item>While ACLs are disabled, every token may do everything, even an unknown token.</item>
 /// <item>The agent's recovery token needs no server.</item>
-/// <item>
-/// Cached rights apply until the token or any role or policy changes in the state, a server's reply is stale, or the
-/// token expires.
-/// </item>
-/// <item>
-/// Otherwise the token is looked up (<see cref="TokenLookup"/>), and its rules are merged unless they are the same as
-/// before.
-/// </item>
-/// <item>If no server answers and no reply is cached, the down policy decides.</item>
+/// <item>Cached permissions apply until the token or any role or policy changes in the state, a server's reply is
+/// stale, or the token expires.</item>
+/// <item>Otherwise the token is looked up (<see cref="TokenLookup"/>), and its rules are merged unless they are the
+/// same as before.</item>
+/// <item>If no server responds and no reply is cached, the down policy decides.</item>
 /// </list>
 /// </remarks>
 public sealed class TokenResolver : IDisposable
 {
-    // As many as the cached replies. Not Consul's 1,024: the tokens of waiting requests are checked four times a second
-    // and must all fit.
+    // Matches the size of the reply cache. Consul's 1,024 is too small, because the tokens of waiting requests are
+    // checked four times a second and must all fit.
     private const int ClientGenerationSize = 10_240;
 
     // Secrets are UUIDs. A huge one is not sent to a server, where a failed call would count as an outage.
@@ -43,7 +39,7 @@ public sealed class TokenResolver : IDisposable
     private static readonly int GenerationSize = (int)
         Math.Clamp(MemoryShares.OfCaches.Tokens.Bytes / 2048, ClientGenerationSize, 32_768);
 
-    // How long servers that have access control off are not asked again, as in Consul.
+    // How long a client remembers that its servers have ACLs disabled, as in Consul.
     private static readonly TimeSpan DisabledTtl = TimeSpan.FromSeconds(30);
 
     private readonly TokenSeams _seams;
@@ -77,7 +73,7 @@ public sealed class TokenResolver : IDisposable
     public Task RunAsync(CancellationToken stopping) => _tasks.RunAsync(stopping);
 
     /// <summary>
-    /// The token's rights, or the error for an unknown token. For a token in use it neither waits nor allocates.
+    /// Returns the token's permissions, or an error for an unknown token. A cache hit neither waits nor allocates.
     /// </summary>
     /// <param name="secret">Empty for the anonymous token.</param>
     /// <param name="cancellationToken">Ends the wait for a server.</param>
@@ -140,7 +136,7 @@ public sealed class TokenResolver : IDisposable
         }
     }
 
-    /// <summary>Whether the token exists and has the rules that a request was decided with before it waited.</summary>
+    /// <summary>Whether the token still exists and has the same rules as when the request was authorized.</summary>
     public async ValueTask<bool> StillHasAsync(
         string secret,
         Permissions permissions,
@@ -149,15 +145,15 @@ public sealed class TokenResolver : IDisposable
         (await ResolveAsync(secret, cancellationToken)).TryGet(out var present, out _)
         && present.HasSameRules(permissions);
 
-    /// <summary>Follows a token while a request waits or streams.</summary>
+    /// <summary>Watches a token for changes while a request blocks or streams.</summary>
     /// <param name="secret">Empty for the anonymous token.</param>
-    /// <param name="permissions">What the request was decided with.</param>
+    /// <param name="permissions">The permissions that authorized the request.</param>
     public TokenWatch Watch(string secret, Permissions permissions) =>
         IsEnabled ? _watches.Add(secret, permissions) : default;
 
     public void Dispose() => _metrics.Dispose();
 
-    /// <summary>Steps 2 and 3; null if the token must be looked up.</summary>
+    /// <summary>Performs steps 2 and 3 of the class's remarks. Returns null if the token must be looked up.</summary>
     internal Permissions? Cached(string secret)
     {
         if (SecretText.Matches(secret, AgentTokens[AgentTokenKind.AgentRecovery]))
@@ -205,7 +201,7 @@ public sealed class TokenResolver : IDisposable
             await _seams.State.AwaitTokenAsync(secret, cancellationToken);
         }
 
-        // Before the view: rights may be newer than their version, never older.
+        // Read the version before the view. Cached permissions may be newer than their version, but never older.
         var version = _seams.State?.Version;
         var view = _seams.State is { } state ? await state.ViewAsync(cancellationToken) : null;
         if (SecretText.Matches(secret, view?.ServerSecret ?? ""))
@@ -246,7 +242,8 @@ public sealed class TokenResolver : IDisposable
 
     private RpcResult<Permissions> Unresolved(RpcError error)
     {
-        // Clients may be switched on before their servers. A server stays closed when the primary datacenter is open.
+        // ACLs may be enabled on clients before their servers. A server does not allow everything just because the
+        // primary datacenter has ACLs disabled.
         if (error.IsAclDisabled && _seams.State is null)
         {
             Volatile.Write(ref _disabledUntil, _seams.Time.TimestampAfter(DisabledTtl));
@@ -266,11 +263,14 @@ public sealed class TokenResolver : IDisposable
 
     private sealed record Resolved(FoundToken Found, Permissions Permissions, (long Epoch, ulong Index)? Version)
     {
-        // An index of the state at which the rights were right. A thread that writes an older one only causes another
-        // comparison.
+        // An index at which the permissions were confirmed. If a racing thread writes an older index, that only costs
+        // another comparison.
         private ulong _confirmedAt = Version?.Index ?? 0;
 
-        /// <summary>Each login writes a token, which must not cost a look-up of all other tokens in use.</summary>
+        /// <summary>
+        /// Whether the cached permissions are still valid. Every login writes a token, which must not invalidate all
+        /// other cached tokens.
+        /// </summary>
         public bool HoldsIn(IAclState state)
         {
             var present = state.Version;

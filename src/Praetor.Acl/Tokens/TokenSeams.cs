@@ -16,7 +16,7 @@ public sealed record TokenSeams
     /// <summary>A server's own state; null in a client agent.</summary>
     public IAclState? State { get; init; }
 
-    /// <summary>Asked for what <see cref="State"/> does not have.</summary>
+    /// <summary>Provides the tokens, roles and policies that <see cref="State"/> does not have.</summary>
     public required IServerLink Servers { get; init; }
 
     /// <summary>

@@ -13,15 +13,15 @@ public readonly record struct TokenWatch : IDisposable
     internal TokenWatch(WatchedToken watched) => _watched = watched;
 
     /// <summary>
-    /// Cancelled soon after the token got other rules, expired or was deleted. An answer that must not be late by that
-    /// time needs <see cref="TokenResolver.StillHasAsync"/>.
+    /// Cancelled shortly after the token's rules change, or the token expires or is deleted. Use
+    /// <see cref="TokenResolver.StillHasAsync"/> if that delay is not acceptable.
     /// </summary>
     public CancellationToken Changed => _watched?.Changed.Token ?? CancellationToken.None;
 
     public void Dispose() => _watched?.Leave();
 }
 
-/// <summary>A token with the rights that some waiting requests were decided with.</summary>
+/// <summary>A token, and the permissions that authorized its waiting requests.</summary>
 internal sealed class WatchedToken(string secret, Permissions permissions)
 {
     private int _requests;
@@ -44,19 +44,18 @@ internal sealed class WatchedToken(string secret, Permissions permissions)
 }
 
 /// <summary>
-/// Compares the tokens of waiting requests with their present rights at an interval, while there are such requests. One
-/// comparison by level covers changes of tokens, roles and policies, expiry, restored snapshots and stale replies of
-/// servers; and all requests of a token share one entry, where watches in the state would cost each request one for
-/// each policy.
+/// Periodically checks whether the tokens of waiting requests still have the same permissions. Polling covers changed
+/// tokens, roles and policies, expiry, snapshot restores and stale server replies. All requests with a token share one
+/// entry. State watches would instead cost one watch per request and policy.
 /// </summary>
 internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    // For a token that needed a server: where the time to live is zero, each check is a call.
+    // The interval for tokens that need a server. With a TTL of zero, each check is an RPC.
     private static readonly TimeSpan RemoteInterval = TimeSpan.FromSeconds(5);
 
-    // Guards the two collections. The list is not empty exactly while the task of the checks runs.
+    // Guards both collections. The polling task runs exactly while the list is not empty.
     private readonly Lock _lock = new();
     private readonly List<WatchedToken> _all = [];
     private readonly Dictionary<string, WatchedToken> _newest = [];
@@ -129,7 +128,7 @@ internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeP
         }
     }
 
-    // In a task of its own, so that a server which does not answer delays no other token.
+    // Each check has its own task, so that an unresponsive server does not delay other tokens.
     private void BeginCheck(WatchedToken watched)
     {
         watched.CheckAt = Timestamps.Never;
