@@ -11,8 +11,8 @@ namespace Praetor.State;
 /// </summary>
 internal sealed class EntryBatch(VersionedStore versions)
 {
-    // A batch with this many writes is published: the replay of a long log would otherwise keep every record that it
-    // replaced. The list of them stays below the size of the garbage collector's large objects.
+    // A batch is published at this many writes, or replaying a long log would keep every replaced record. The limit
+    // also keeps the list of writes off the large object heap.
     private const int WritesMax = 2000;
 
     private StoreTransaction? _writes;
@@ -76,7 +76,7 @@ internal sealed class EntryBatch(VersionedStore versions)
 
         _writes = null;
         versions.Commit(writes);
-        // Read after the new version was published: an observer that begins later than this sees the version itself.
+        // Check the observers after publishing. An observer that starts later reads the new version itself.
         Observers.Changed(_lastIndex, writes, new StateView(versions.Current, Watches));
     }
 

@@ -5,9 +5,8 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// The replicated state: what the log's entries made so far. One loop applies entries, through <see cref="Begin"/>;
-/// any thread reads, through <see cref="View"/>. It never waits, and uses neither a clock nor randomness: equal entries
-/// give equal states.
+/// The replicated state. The apply loop writes through <see cref="Begin"/>, and any thread reads through
+/// <see cref="View"/>. The store never waits and uses no clock or randomness, so equal logs produce equal states.
 /// </summary>
 public sealed class StateStore
 {
@@ -22,12 +21,14 @@ public sealed class StateStore
     /// <summary>The estimated memory of a state that is being read from a snapshot; 0 outside of a restore.</summary>
     public long RestoringBytes { get; set; }
 
-    /// <summary>How many watches are registered: one for each thing that each waiting query looked at.</summary>
+    /// <summary>
+    /// The number of registered watches. A waiting query has one for each key or prefix that it read.
+    /// </summary>
     public int WatchCount => _versions.Watches.Count;
 
     /// <summary>
-    /// The log index at which a snapshot last replaced the content; 0 if none has. A client with a lower index may have
-    /// it from the content before. Set by the loop that applies, read from any thread.
+    /// The log index at which a snapshot last replaced the state, or 0. A client's lower index may refer to the earlier
+    /// state. The apply loop sets it, and any thread may read it.
     /// </summary>
     public ulong ReplacedAt
     {
@@ -56,33 +57,34 @@ public sealed class StateStore
         _batch.Observers.Add(Schema.Instances, observer, relatedTree: Schema.ConfigEntries.Tree);
 
     /// <summary>
-    /// Reports each change of any table. A topic of subscriptions gets a public method like
+    /// Reports each change to a table. Each subscription topic should have a public method like
     /// <see cref="ObserveInstances"/>.
     /// </summary>
     internal void Observe<T>(Table<T> table, IRecordObserver<T> observer)
         where T : class => _batch.Observers.Add(table, observer);
 
-    /// <summary>The state as it is now, for as long as the caller keeps it. From any thread.</summary>
+    /// <summary>Returns an immutable view of the current state. Thread-safe.</summary>
     public StateView View() => new(_versions.Current, _versions.Watches);
 
-    /// <summary>Begins to apply one entry of the log. One at a time, from the loop that applies.</summary>
-    /// <param name="index">The entry's index: what it changes is marked with it.</param>
+    /// <summary>
+    /// Begins the transaction of one log entry. Only the apply loop calls this, for one entry at a time.
+    /// </summary>
+    /// <param name="index">The entry's index, which becomes the ModifyIndex of changed records.</param>
     public StateTransaction Begin(ulong index) => new(_batch, index);
 
     /// <summary>
-    /// Begins a transaction that shows what an entry would do now. It is disposed without being staged. From any
-    /// thread.
+    /// Begins a dry run that shows what an entry would do. Dispose it without staging it. Thread-safe.
     /// </summary>
     public StateTransaction BeginTrial() => new(new EntryBatch(_versions.Copy()), index: 1);
 
     /// <summary>
-    /// Makes the transactions visible that ended with <see cref="StateTransaction.Stage"/>. From the loop that applies.
+    /// Makes all transactions visible that ended with <see cref="StateTransaction.Stage"/>. Only the apply loop calls
+    /// this.
     /// </summary>
     public void Publish() => _batch.Publish();
 
     /// <summary>
-    /// Begins to build other content, record by record, while the present one stays in use; see
-    /// <see cref="StateRestore"/>.
+    /// Begins to load a snapshot while the current state stays in use. See <see cref="StateRestore"/>.
     /// </summary>
     public StateRestore BeginRestore() => new(_versions, _batch.Observers);
 }

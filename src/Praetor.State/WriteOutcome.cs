@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace Praetor.State;
 
 /// <summary>
-/// How a write ended: done, not done because its condition did not hold, or refused with Consul's error text.
+/// The outcome of a write: done, skipped because its condition failed, or rejected with Consul's error text.
 /// </summary>
 public readonly record struct WriteOutcome
 {
@@ -17,28 +17,27 @@ public readonly record struct WriteOutcome
     public static WriteOutcome Done { get; } = new(true, null);
 
     /// <summary>
-    /// A condition of the write, such as an index or a lock, did not hold: Consul answers <c>false</c>.
+    /// A condition of the write, such as an index or a lock, did not hold. Consul returns <c>false</c>.
     /// </summary>
     public static WriteOutcome NotDone { get; }
 
-    /// <summary>Whether it was written.</summary>
     public bool IsDone { get; }
 
     /// <summary>
-    /// Whether the request itself was wrong. The transaction must be aborted: it may have written a part.
+    /// Whether the request was invalid. The transaction must be aborted, because it may contain partial writes.
     /// </summary>
     [MemberNotNullWhen(true, nameof(Refusal))]
     public bool IsRefused => Refusal is not null;
 
-    /// <summary>Consul's text; null unless refused.</summary>
+    /// <summary>Consul's error text. Null unless the request was rejected.</summary>
     public string? Refusal { get; }
 
-    /// <summary>The request was wrong.</summary>
+    /// <summary>Rejects an invalid request with Consul's error text.</summary>
     public static WriteOutcome Refused(string text) => new(false, text);
 
     /// <summary>Done if the condition held.</summary>
     public static WriteOutcome If(bool condition) => condition ? Done : NotDone;
 
-    /// <summary>The same outcome, with a prefix to the error text of a refusal.</summary>
+    /// <summary>Adds a context prefix to the error text, if there is one.</summary>
     public WriteOutcome Within(string context) => IsRefused ? Refused($"{context}: {Refusal}") : this;
 }

@@ -8,8 +8,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes the first token with all rights, and marks that this was done. It is done once; afterwards only with the
-    /// index of that mark, which an operator with access to the leader's disk can give.
+    /// Writes the first management token and records the bootstrap index. A repeated bootstrap requires that index,
+    /// which an operator with access to the leader's disk can supply.
     /// </summary>
     public WriteOutcome BootstrapAcl(AclToken token, ulong resetIndex)
     {
@@ -69,7 +69,7 @@ public sealed partial class StateTransaction
             return present.SecretID == token.SecretID ? null : "The ACL Token SecretID field is immutable";
         }
 
-        // A token of the primary datacenter replaces one with the same secret: a refusal would stop all replication.
+        // A replicated token replaces a token with the same secret, because a rejection would stop all replication.
         return conditions.FromReplication || Schema.AclTokens.Find(_store, Schema.AclTokens.KeyOf(token)) is null
             ? null
             : "Invalid Token: SecretID is already in use";
@@ -135,7 +135,7 @@ public sealed partial class StateTransaction
     public void DeleteAclPolicy(string id) => RemoveRecord(Schema.AclPolicies, Keys.Of(id), IndexTable.AclPolicies);
 
     /// <summary>
-    /// Writes a role, with the names of the policies that it links to by ID, unless another one has its name.
+    /// Writes a role, and fills in the names of its linked policies. Fails if another role has the same name.
     /// </summary>
     public WriteOutcome SetAclRole(AclRole role, bool allowMissingLinks)
     {
@@ -189,7 +189,6 @@ public sealed partial class StateTransaction
     public void DeleteAclBindingRule(string id) =>
         RemoveRecord(Schema.AclBindingRules, Keys.Of(id), IndexTable.AclBindingRules);
 
-    /// <summary>Writes an auth method.</summary>
     public void SetAclAuthMethod(AclAuthMethod method)
     {
         Schema.AclAuthMethods.Put(
@@ -204,7 +203,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// Deletes an auth method, if it exists, with its binding rules and the tokens of those who logged in with it.
+    /// Deletes an auth method, if it exists, with its binding rules and the tokens that its logins created.
     /// </summary>
     public void DeleteAclAuthMethod(string name)
     {

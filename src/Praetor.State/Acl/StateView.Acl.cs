@@ -21,10 +21,10 @@ public sealed partial class StateView
     /// <summary>The last change of any auth method; 0 if there was none.</summary>
     public ulong AclAuthMethodsIndex => IndexTable.Max(_view, IndexTable.AclAuthMethods);
 
-    /// <summary>The index of the last bootstrap of access control; 0 if there was none.</summary>
+    /// <summary>The index of the last ACL bootstrap, or 0 if there was none.</summary>
     public ulong AclBootstrapIndex => IndexTable.Max(_view, IndexTable.AclBootstrap);
 
-    /// <summary>The token with the secret, also if it has expired. Allocates nothing without a watch set.</summary>
+    /// <summary>The token with the secret, even if it has expired. Allocates nothing without a watch set.</summary>
     public AclToken? AclTokenBySecret(string secret, WatchSet? watch = null)
     {
         var key = new KeyWriter(stackalloc byte[KeyWriter.StackSize]);
@@ -33,31 +33,28 @@ public sealed partial class StateView
         return Schema.AclTokens.Find(_view, key.Written);
     }
 
-    /// <summary>The token with the accessor ID, also if it has expired.</summary>
+    /// <summary>The token with the accessor ID, even if it has expired.</summary>
     public AclToken? AclTokenByAccessor(string accessor, WatchSet? watch = null) =>
         FindNamed<AclToken>(Schema.AclTokensByAccessor.Tree, accessor, watch);
 
-    /// <summary>The policy with the ID.</summary>
     public AclPolicy? AclPolicyById(string id, WatchSet? watch = null) =>
         FindNamed<AclPolicy>(Schema.AclPolicies.Tree, id, watch);
 
-    /// <summary>The policy with the name, in any case.</summary>
+    /// <summary>Finds a policy by name, ignoring case.</summary>
     public AclPolicy? AclPolicyByName(string name, WatchSet? watch = null) =>
         FindNamed<AclPolicy>(Schema.AclPoliciesByName.Tree, name, watch);
 
-    /// <summary>The role with the ID.</summary>
     public AclRole? AclRoleById(string id, WatchSet? watch = null) =>
         FindNamed<AclRole>(Schema.AclRoles.Tree, id, watch);
 
-    /// <summary>The role with the name, in any case.</summary>
+    /// <summary>Finds a role by name, ignoring case.</summary>
     public AclRole? AclRoleByName(string name, WatchSet? watch = null) =>
         FindNamed<AclRole>(Schema.AclRolesByName.Tree, name, watch);
 
-    /// <summary>The binding rule with the ID.</summary>
     public AclBindingRule? AclBindingRule(string id, WatchSet? watch = null) =>
         FindNamed<AclBindingRule>(Schema.AclBindingRules.Tree, id, watch);
 
-    /// <summary>The auth method with the name, in any case.</summary>
+    /// <summary>Finds an auth method by name, ignoring case.</summary>
     public AclAuthMethod? AclAuthMethod(string name, WatchSet? watch = null) =>
         FindNamed<AclAuthMethod>(Schema.AclAuthMethods.Tree, name, watch);
 

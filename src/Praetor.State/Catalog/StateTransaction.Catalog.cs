@@ -9,7 +9,7 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Registers a node, then its service, then its checks, each if the request has it and it is new or changed.
+    /// Registers the request's node, service and checks, in that order. Unchanged records are not written.
     /// </summary>
     public WriteOutcome EnsureRegistration(RegisterRequest request)
     {

@@ -7,8 +7,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes a check of a node, which must exist, or of one of its services. A check that is critical ends the
-    /// sessions that depend on it.
+    /// Writes a node check or a service check. The node must exist. A critical check invalidates the sessions that
+    /// depend on it.
     /// </summary>
     public WriteOutcome EnsureCheck(HealthCheck check)
     {
@@ -50,7 +50,7 @@ public sealed partial class StateTransaction
             EndSessionsOfCheck(written.Node, written.CheckID, "is critical");
         }
 
-        // The node's name in another case is no change.
+        // A node name that differs only in case does not count as a change.
         if (
             present is not null
             && IsSame(
@@ -74,14 +74,14 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes a check if its last change was at the given index; 0 if it does not exist.</summary>
+    /// <summary>Writes a check if its ModifyIndex matches. Index 0 requires that the check does not exist.</summary>
     public WriteOutcome EnsureCheckIfUnchanged(HealthCheck check, ulong modifyIndex)
     {
         var present = Schema.Checks.Find(_store, Keys.Of(check.PeerName, check.Node, check.CheckID));
         return IsAt(present?.ModifyIndex, modifyIndex) ? EnsureCheck(check) : WriteOutcome.NotDone;
     }
 
-    /// <summary>Deletes a check, if it exists, and ends the sessions that depend on it.</summary>
+    /// <summary>Deletes a check, if it exists, and invalidates the sessions that depend on it.</summary>
     /// <param name="node">The name of its node.</param>
     /// <param name="id">Its ID on the node.</param>
     /// <param name="peer">The peer it was imported from; empty for our own.</param>
@@ -93,7 +93,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Deletes a check if its last change was at the index that the given one brings.</summary>
+    /// <summary>Deletes a check if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome DeleteCheckIfUnchanged(HealthCheck check)
     {
         if (View.FindCheck(check.Node, check.CheckID, check.PeerName)?.ModifyIndex != check.ModifyIndex)
@@ -119,7 +119,7 @@ public sealed partial class StateTransaction
         IndexTable.SetScoped(_store, IndexTable.Checks, peer, Index);
         if (check.ServiceID.Length == 0)
         {
-            // As recorded: also when the node has no services.
+            // Consul was observed to advance this index even if the node has no services.
             IndexTable.SetScoped(_store, IndexTable.Services, peer, Index);
         }
 

@@ -5,8 +5,9 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Joining an instance reads all of its checks, so it is done once, at the end of the entry. Until then the table of
-/// instances has the right keys and services, but their nodes and checks may be old. Indexes move at once.
+/// Joining an instance with its node and checks is expensive, so it is deferred to the end of the log entry. Until
+/// then, the instance table has current keys and services, but may have old nodes and checks. Indexes advance
+/// immediately.
 /// </summary>
 public sealed partial class StateTransaction
 {
@@ -20,7 +21,7 @@ public sealed partial class StateTransaction
     private SortedSet<Unjoined>? _unjoined;
 
     /// <summary>
-    /// A check of a service concerns that service, one of the node all services there. Once is enough for an entry.
+    /// Marks a check's service as changed, once per log entry. A node check affects all services on the node.
     /// </summary>
     private void MoveServicesOfCheck(HealthCheck check)
     {
@@ -37,7 +38,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>An instance was written.</summary>
+    /// <summary>Advances the indexes of a written instance, and schedules its join.</summary>
     private void MoveService(ServiceRecord record)
     {
         MoveIndexes(record.Service);
@@ -45,8 +46,8 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// A node or its own checks changed. Once is enough for an entry: a service that is written later moves its own
-    /// indexes.
+    /// Marks all services on a node as changed. Once per log entry is enough, because a service that is written later
+    /// advances its own indexes.
     /// </summary>
     private void MoveServicesOfNode(string node, string peer)
     {
@@ -63,7 +64,7 @@ public sealed partial class StateTransaction
         MoveKind(service.Kind, service.PeerName);
     }
 
-    /// <returns>False if it was noted before.</returns>
+    /// <returns>False if the join was already scheduled.</returns>
     private bool JoinLater(string node, string? service, string peer) =>
         (_unjoined ??= new(UnjoinedOrder)).Add(
             new Unjoined(NameCase.Lower(node), service is null ? null : NameCase.Lower(service), NameCase.Lower(peer))
@@ -93,6 +94,6 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>The key of an instance in lower case; without a service, all instances of the node.</summary>
+    /// <summary>The lower-case key of an instance. A null service means all instances on the node.</summary>
     private sealed record Unjoined(string Node, string? Service, string Peer);
 }

@@ -10,8 +10,8 @@ public sealed partial class StateTransaction
     private const string SerfHealth = "serfHealth";
 
     /// <summary>
-    /// Writes a node. It is known by its ID if it has one, otherwise by its name; a known ID under another name renames
-    /// the node, which drops everything that was registered under the old name.
+    /// Writes a node, which is identified by its ID if it has one, and otherwise by its name. A known ID with a new
+    /// name renames the node, and deletes everything that was registered under the old name.
     /// </summary>
     public WriteOutcome EnsureNode(Node node)
     {
@@ -33,7 +33,7 @@ public sealed partial class StateTransaction
             }
         }
 
-        // After a rename the indexes go on from the node that was; otherwise from what the name holds.
+        // A renamed node keeps its CreateIndex. Otherwise, the index comes from the existing node with this name.
         var previous = present ?? NodeByName(node.Name, node.PeerName);
         if (previous is not null && IsUnchanged(previous, node))
         {
@@ -48,7 +48,8 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// Writes a node if the node of that name, whatever its ID, last changed at the given index; 0 if there is none.
+    /// Writes a node if the stored node with that name has the given ModifyIndex, regardless of its ID. Index 0
+    /// requires that no such node exists.
     /// </summary>
     public WriteOutcome EnsureNodeIfUnchanged(Node node, ulong modifyIndex) =>
         IsAt(NodeByName(node.Name, node.PeerName)?.ModifyIndex, modifyIndex) ? EnsureNode(node) : WriteOutcome.NotDone;
@@ -91,9 +92,7 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.NodeExtinction(peer), Index);
     }
 
-    /// <summary>
-    /// Deletes the node of that name and peer if its last change was at the index that the given one brings.
-    /// </summary>
+    /// <summary>Deletes a node, by name and peer, if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome DeleteNodeIfUnchanged(Node node)
     {
         if (NodeByName(node.Name, node.PeerName)?.ModifyIndex != node.ModifyIndex)
@@ -110,7 +109,8 @@ public sealed partial class StateTransaction
     private Node? NodeById(string id, string peer) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
 
     /// <summary>
-    /// A name in another case is no change: the stored spelling stays until something else changes too.
+    /// A name that differs only in case does not count as a change. The stored spelling stays until another field
+    /// changes.
     /// </summary>
     private bool IsUnchanged(Node present, Node node) =>
         present.Name == node.Name
@@ -119,8 +119,8 @@ public sealed partial class StateTransaction
                 && IsSame(present, node with { Name = present.Name }, UncomparedFields.Without);
 
     /// <summary>
-    /// The living node that has the name already, if it is another. A node counts as living while its serf check says
-    /// so; one that gossip never knew can be replaced.
+    /// Returns another live node that already has the name, or null. A node whose Serf check is critical or missing can
+    /// be replaced.
     /// </summary>
     private Node? NameTakenBy(Node node, bool maySucceedNameless)
     {

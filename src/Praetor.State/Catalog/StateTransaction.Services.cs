@@ -9,11 +9,11 @@ public sealed partial class StateTransaction
     private static readonly Weights WeightsDefault = new() { Passing = 1, Warning = 1 };
 
     /// <summary>
-    /// Writes a service of a node, which must exist. Invalid metadata is refused, and invalid weights become 1.
+    /// Writes a service of a node, which must exist. Invalid metadata is rejected, and invalid weights become 1.
     /// </summary>
     public WriteOutcome EnsureService(string node, NodeService service)
     {
-        // Consul's leader writes such a service to the log, and each server refuses it.
+        // Consul's leader writes such a service to the log, and each server rejects it.
         if (MetadataRules.FaultOfService(service.Kind, service.Meta) is { } fault)
         {
             return WriteOutcome.Refused($"Invalid Service Meta for node {node} and serviceID {service.ID}: {fault}");
@@ -30,14 +30,14 @@ public sealed partial class StateTransaction
         var written = WithVirtualAddresses(node, service) with
         {
             Weights = service.Weights is { } weights && weights.FaultOfRange() is null ? weights : WeightsDefault,
-            // Concerns the agent that registers it; Consul's catalog does not keep it.
+            // Only the registering agent uses this flag. Consul's catalog does not store it.
             LocallyRegisteredAsSidecar = false,
             CreateIndex = present?.Service.CreateIndex ?? Index,
             ModifyIndex = Index,
         };
         if (HasUpstreams(written) || (present is not null && HasUpstreams(present.Service)))
         {
-            // As recorded: also when the registration changes nothing.
+            // Consul was observed to advance this index even if the registration changes nothing.
             IndexTable.Set(_store, IndexTable.MeshTopology, Index);
         }
 
@@ -52,7 +52,7 @@ public sealed partial class StateTransaction
         var isRenamed = present is not null && !NameCase.Same(present.Service.Service, written.Service);
         Schema.Services.Put(_store, record);
         KindNames.Replace(_store, present?.Service, written);
-        // The rest of the entry reads the services of the instances. The checks are joined at its end.
+        // Later steps of this log entry read the instance's service. Its checks are joined at the end of the entry.
         Schema.Instances.Put(_store, new CheckServiceNode { Node = owner, Service = written });
         MoveService(record);
         if (present is not null && isRenamed)
@@ -79,7 +79,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes a service if its last change was at the given index; 0 if it does not exist.</summary>
+    /// <summary>
+    /// Writes a service if its ModifyIndex matches. Index 0 requires that the service does not exist.
+    /// </summary>
     public WriteOutcome EnsureServiceIfUnchanged(string node, NodeService service, ulong modifyIndex)
     {
         var present = Schema.Services.Find(_store, Keys.Of(service.PeerName, node, service.ID));
@@ -104,7 +106,7 @@ public sealed partial class StateTransaction
             RemoveCheck(node, check.CheckID, peer);
         }
 
-        // As recorded: also when it had no checks.
+        // Consul was observed to advance this index even if the service had no checks.
         IndexTable.SetScoped(_store, IndexTable.Checks, peer, Index);
         Schema.Services.Remove(_store, key);
         KindNames.Replace(_store, record.Service, null);
@@ -117,7 +119,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Deletes a service if its last change was at the index that the given one brings.</summary>
+    /// <summary>Deletes a service if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome DeleteServiceIfUnchanged(string node, NodeService service)
     {
         if (View.FindService(node, service.ID, service.PeerName)?.ModifyIndex != service.ModifyIndex)
@@ -129,7 +131,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Moves the indexes of both tables: Consul answers queries for nodes with their services.</summary>
+    /// <summary>
+    /// Advances the indexes of services and of nodes, because Consul's node queries also return services.
+    /// </summary>
     private void ServicesChanged(string node, string peer)
     {
         IndexTable.SetScoped(_store, IndexTable.Services, peer, Index);
@@ -143,7 +147,7 @@ public sealed partial class StateTransaction
     private List<ServiceRecord> ServicesOfNode(string node, string peer) =>
         StateView.ListOf(Schema.Services.Prefix(_store, Keys.Of(peer, node)));
 
-    /// <summary>Moves the indexes of a name that an instance no longer has, which may have been its last.</summary>
+    /// <summary>Advances the indexes of a service name that has lost an instance, possibly its last.</summary>
     private void LeaveName(ServiceRecord record)
     {
         var (peer, name) = (record.Service.PeerName, record.Service.Service);
@@ -173,7 +177,7 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
     }
 
-    /// <summary>The first service of a kind got its name, or the last one lost it.</summary>
+    /// <summary>Called when a name gains its first instance of a kind, or loses its last.</summary>
     private void KindNamesChanged(NodeService service)
     {
         MoveKindNames(service.Kind, service.PeerName);
@@ -183,7 +187,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Names by kind are those of local services only.</summary>
+    /// <summary>The index of names by kind covers only local services.</summary>
     private void MoveKindNames(string kind, string peer)
     {
         if (peer.Length == 0)

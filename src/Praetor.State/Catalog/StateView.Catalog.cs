@@ -7,11 +7,11 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    // Consul takes a node's ID cut down to this many characters, if the prefix is unique.
+    // The minimum length of a node ID prefix. Consul accepts a unique prefix in place of the ID.
     private const int IdPrefixMin = 2;
 
     /// <summary>All nodes, by name.</summary>
-    /// <param name="watch">Notes what the answer depends on.</param>
+    /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
     public Indexed<IReadOnlyList<Node>> Nodes(WatchSet? watch, string peer)
     {
@@ -33,7 +33,9 @@ public sealed partial class StateView
         return new(NodeIndex(watch, node, nameOrId, peer), node);
     }
 
-    /// <summary>The first of our own nodes with the address, by name; null if there is none.</summary>
+    /// <summary>
+    /// The local node with the address, or null. If there are several, the first by name is returned.
+    /// </summary>
     public Node? NodeWithAddress(string address)
     {
         var nodes = Schema.NodesByAddress.Prefix(_view, Schema.AddressKey(address, peer: ""));
@@ -45,7 +47,7 @@ public sealed partial class StateView
         Schema.VirtualIPs.Find(_view, Keys.Of(peer, service)) is { } found ? VirtualAddress.TextOf(found.IP) : "";
 
     /// <summary>The names of all services, each with the tags that any of its instances has.</summary>
-    /// <param name="watch">Notes what the answer depends on.</param>
+    /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
     /// <param name="isWanted">Which instances count; null for all.</param>
     public Indexed<IReadOnlyDictionary<string, IReadOnlyList<string>>> Services(
@@ -93,8 +95,8 @@ public sealed partial class StateView
         return new(index, instances.ConvertAll(ServiceNodeOf));
     }
 
-    /// <summary>The instances that have an address for their own, by service, node and ID.</summary>
-    /// <param name="watch">Notes what the answer depends on.</param>
+    /// <summary>The instances with the given service address, sorted by service, node and ID.</summary>
+    /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="address">The address, as registered.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
     /// <param name="includesTagged">
@@ -176,7 +178,7 @@ public sealed partial class StateView
             new NodeServiceList
             {
                 Node = node,
-                // Consul answers null for a node without services.
+                // Consul returns null for a node without services.
                 Services = services.Count == 0 ? null : services.ConvertAll(record => record.Service),
             }
         );
@@ -202,7 +204,7 @@ public sealed partial class StateView
             ServiceAddress = service.Address,
             ServiceTaggedAddresses = service.TaggedAddresses,
             ServiceWeights = service.Weights ?? new Weights { Passing = 1, Warning = 1 },
-            // As recorded: never null here, though it may be in the service itself.
+            // Consul was observed to return an empty map here, even if the service's Meta is null.
             ServiceMeta = service.Meta ?? WireMap<string>.Empty,
             ServicePort = service.Port,
             ServicePorts = service.Ports,
@@ -220,7 +222,7 @@ public sealed partial class StateView
     private Node? NodeOf(ServiceRecord record) =>
         Schema.Nodes.Find(_view, Keys.Of(record.Service.PeerName, record.Node));
 
-    /// <summary>By name, or else by ID or the one ID that begins so.</summary>
+    /// <summary>Finds a node by name, or else by its ID or a unique prefix of the ID.</summary>
     private Node? MatchNameOrId(WatchSet? watch, string nameOrId, string peer)
     {
         var byName = FindNodeByName(nameOrId, peer);
@@ -229,7 +231,7 @@ public sealed partial class StateView
             return byName;
         }
 
-        // The last byte says where the text ends: without it this is a prefix.
+        // Removing the key's terminator byte turns the key into a prefix.
         var prefix = Keys.Of(peer, nameOrId).AsSpan()[..^1];
         watch?.AddPrefix(this, Schema.NodesById.Tree, prefix);
         var nodes = Schema.NodesById.Prefix(_view, prefix);
@@ -238,7 +240,8 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The index of a node and its services, or of the last time a node went. A missing one is waited for by its name.
+    /// The index of a node and its services. For a missing node, returns the index of the last node deletion, and
+    /// watches the name.
     /// </summary>
     private ulong NodeIndex(WatchSet? watch, Node? node, string name, string peer)
     {

@@ -5,8 +5,8 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     /// <summary>
-    /// How many checks a service of this datacenter has, without those of its node; for the empty ID, those of the
-    /// node.
+    /// The number of checks of a local service, without node checks. An empty service ID counts the node checks
+    /// instead.
     /// </summary>
     public int CheckCount(string node, string service) =>
         Instances.CountOf(Schema.ChecksByService.Prefix(_view, Keys.Of("", node, service)));

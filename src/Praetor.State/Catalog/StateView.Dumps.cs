@@ -46,7 +46,7 @@ public sealed partial class StateView
         return new(CatalogIndex(watch, ""), lists);
     }
 
-    /// <summary>Our own checks with any status but passing: the catalog accepts every text as a status.</summary>
+    /// <summary>The local checks whose status is not passing. The catalog accepts any string as a status.</summary>
     public IReadOnlyList<HealthCheck> FailingChecks()
     {
         var failing = new List<HealthCheck>();

@@ -19,7 +19,7 @@ public sealed partial class StateView
     }
 
     /// <summary>The checks of all instances of a service, by node and ID.</summary>
-    /// <param name="watch">Notes what the answer depends on.</param>
+    /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="service">The service's name.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
     /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
@@ -38,13 +38,14 @@ public sealed partial class StateView
             return new(ChecksIndex(peer), checks);
         }
 
-        // As recorded: with this condition the index is the service's, which nodes and checks move, too.
+        // With a node filter, Consul was observed to return the service's index, which node and check changes also
+        // advance.
         var index = ServiceIndex(watch, service, peer, Schema.Instances.Any(_view, key), withChecks: true);
         return new(index, OnNodesWith(nodeMeta, checks, peer));
     }
 
     /// <summary>The checks of a status, or all of them for <see cref="HealthStatus.Any"/>, by node and ID.</summary>
-    /// <param name="watch">Notes what the answer depends on.</param>
+    /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="status">The status.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
     /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
@@ -78,9 +79,8 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The instances of a service, each with its node and the checks of both, by node and ID. An instance, and the list
-    /// of them, is the same object in every answer until a part of it changes, so that what is made of it can be kept
-    /// with it.
+    /// The instances of a service with their nodes and checks, sorted by node and ID. An unchanged instance or list is
+    /// the same object in every result, so callers can cache derived values by its identity.
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer)
     {
@@ -88,7 +88,7 @@ public sealed partial class StateView
         return new(ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: true), instances);
     }
 
-    /// <summary>The same for the instances that take mesh traffic for a service.</summary>
+    /// <summary>The instances that accept mesh traffic for a service, with their nodes and checks.</summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> CheckConnectServiceNodes(
         WatchSet? watch,
         string service,
@@ -168,8 +168,8 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The last time a service lost its last instance. If that never was, the tables': they move for others, which is
-    /// no reason to wake a query for a service that still does not exist.
+    /// The last index at which any service lost its last instance. If none has, returns the tables' index without
+    /// watching it, so that other services do not wake the query.
     /// </summary>
     private ulong MissingServiceIndex(WatchSet? watch, string peer, bool withChecks)
     {

@@ -3,7 +3,7 @@ using Praetor.State.Tables;
 
 namespace Praetor.State;
 
-// What the stream of a peering compares with the resources that it receives.
+// A peering stream uses these queries to compare the catalog with the resources that it receives.
 public sealed partial class StateView
 {
     /// <summary>The names of all services that are imported from a peer, those of proxies among them.</summary>

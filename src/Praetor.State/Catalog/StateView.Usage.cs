@@ -10,10 +10,9 @@ public sealed partial class StateView
     private const string ConnectNative = "connect-native";
     private const string ConsulService = "consul";
 
-    /// <summary>How many keys there are.</summary>
+    /// <summary>The number of KV entries.</summary>
     public int KeyCount => Schema.Kv.Count(_view);
 
-    /// <summary>How many peerings there are.</summary>
     public int PeeringCount => Schema.Peerings.Count(_view);
 
     /// <summary>The index of <see cref="Usage"/>, without counting.</summary>

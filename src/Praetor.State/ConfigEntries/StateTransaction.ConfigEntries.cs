@@ -14,8 +14,8 @@ public sealed partial class StateTransaction
         );
 
     /// <summary>
-    /// Writes a configuration entry, unless it conflicts with others. The status of gateways and routes belongs to the
-    /// controllers that compute it: it stays unless the write is one of theirs.
+    /// Writes a config entry, unless it conflicts with other entries. Controllers own the status of gateways and
+    /// routes, so the stored status is kept unless <c>withStatus</c> is set.
     /// </summary>
     public WriteOutcome SetConfigEntry(ConfigEntry entry, bool withStatus = false)
     {
@@ -51,12 +51,13 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// Writes a configuration entry if its last change was at the index that it brings; 0 if it does not exist.
+    /// Writes a config entry if the stored ModifyIndex matches the argument's. Index 0 requires that the entry does not
+    /// exist.
     /// </summary>
     public WriteOutcome SetConfigEntryIfUnchanged(ConfigEntry entry, bool withStatus = false) =>
         IsAtIndexOf(entry) ? SetConfigEntry(entry, withStatus) : WriteOutcome.NotDone;
 
-    /// <summary>Deletes a configuration entry, if it exists. Refused if other entries need it.</summary>
+    /// <summary>Deletes a config entry, if it exists. Fails if other entries depend on it.</summary>
     public WriteOutcome DeleteConfigEntry(string kind, string name)
     {
         var key = Keys.Of(kind, name);
@@ -78,7 +79,7 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Deletes a configuration entry if its last change was at the index that the given one brings.</summary>
+    /// <summary>Deletes a config entry if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome DeleteConfigEntryIfUnchanged(ConfigEntry entry) =>
         IsAtIndexOf(entry) ? DeleteConfigEntry(entry.Kind, entry.Name) : WriteOutcome.NotDone;
 
@@ -86,8 +87,7 @@ public sealed partial class StateTransaction
         (Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry))?.ModifyIndex ?? 0) == entry.ModifyIndex;
 
     /// <summary>
-    /// What the state derives from configuration entries follows them. One of the two is null if the entry is new or
-    /// gone.
+    /// Updates the state that is derived from a config entry. One argument is null if the entry was created or deleted.
     /// </summary>
     private void ConfigEntryChanged(ConfigEntry? before, ConfigEntry? after)
     {
@@ -101,7 +101,8 @@ public sealed partial class StateTransaction
                 break;
             case ConfigEntryKinds.TerminatingGateway when LinksDiffer(before, after):
                 IndexTable.Set(_store, IndexTable.GatewayServices, Index);
-                // Deleting the entry releases no address, and its instances keep those that they carry.
+                // Deleting the config entry releases no virtual IP, and the gateway's instances keep their tagged
+                // addresses.
                 if (after is not null)
                 {
                     TerminatingGatewayWritten(before, after);
@@ -119,8 +120,8 @@ public sealed partial class StateTransaction
         before is null || after is null || !before.HasSameLinks(after);
 
     /// <summary>
-    /// Defaults with a destination stand for a service outside of the mesh, whose names are listed as a kind of their
-    /// own.
+    /// A service-defaults entry with a destination describes a service outside the mesh. Such names are indexed as a
+    /// separate kind.
     /// </summary>
     private void DestinationChanged(ConfigEntry? before, ConfigEntry? after)
     {

@@ -34,7 +34,7 @@ public sealed partial class StateView
     public Indexed<SamenessGroup?> SamenessGroup(WatchSet? watch, string name) =>
         new(ConfigEntriesIndex(), ConfigEntry(watch, ConfigEntryKinds.SamenessGroup, name).Value?.As<SamenessGroup>());
 
-    /// <summary>The entries for the rules of the mesh. Those that a rule reads are watched.</summary>
+    /// <summary>Gives the mesh rules access to config entries. Each entry that a rule reads is watched.</summary>
     public Indexed<EntrySet> EntrySet(WatchSet? watch) =>
         new(
             ConfigEntriesIndex(),

@@ -7,8 +7,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Lists each record that this transaction has changed in the tables that the journal follows, once, in the order
-    /// of their first writes. An observer would not do: it makes the store publish every entry by itself.
+    /// Lists each journaled record that this transaction changed, once, in the order of first writes. The journal is
+    /// not an observer, because that would force the store to publish each log entry separately.
     /// </summary>
     public IEnumerable<RecordChange> ListChanges()
     {

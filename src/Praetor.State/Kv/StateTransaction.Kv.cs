@@ -6,11 +6,11 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>Writes a key; a lock on it stays. Writing what is there already changes nothing.</summary>
+    /// <summary>Writes a KV entry and keeps its lock. An identical write changes nothing.</summary>
     /// <returns>The entry as it now is.</returns>
     public DirEntry KvSet(DirEntry entry) => KvSet(entry, takesSession: false);
 
-    /// <summary>Writes a key if its last change was at the given index; 0 if it does not exist.</summary>
+    /// <summary>Writes a KV entry if its ModifyIndex matches. Index 0 requires that the key does not exist.</summary>
     public WriteOutcome KvSetIfUnchanged(DirEntry entry, ulong modifyIndex)
     {
         if (!IsAt(KvFind(entry.Key)?.ModifyIndex, modifyIndex))
@@ -41,14 +41,14 @@ public sealed partial class StateTransaction
             return WriteOutcome.NotDone;
         }
 
-        // Its own holder locks again without counting: the index increases with each new holder only.
+        // LockIndex increases only for a new holder, not when the current holder locks again.
         var lockIndex = (present?.LockIndex ?? 0) + (present?.Session == entry.Session ? 0UL : 1UL);
         KvSet(entry with { LockIndex = lockIndex }, takesSession: true);
         (_lockedKeys ??= []).Add(entry.Key);
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes a key and frees it, if the entry's session holds it.</summary>
+    /// <summary>Writes a key and releases its lock, if the entry's session holds it.</summary>
     public WriteOutcome KvUnlock(DirEntry entry)
     {
         if (entry.Session.Length == 0)
@@ -75,9 +75,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>
-    /// Deletes a key if its last change was at the given index. A key that does not exist is deleted already.
-    /// </summary>
+    /// <summary>Deletes a KV entry if its ModifyIndex matches. Deleting a missing key succeeds.</summary>
     public WriteOutcome KvDeleteIfUnchanged(ByteString key, ulong modifyIndex)
     {
         if (KvFind(key) is { } present && present.ModifyIndex != modifyIndex)
@@ -99,8 +97,8 @@ public sealed partial class StateTransaction
 
         if (prefix.IsEmpty)
         {
-            // There is no tombstone for everything, so that a list would take the index of an older one. Without any,
-            // it takes the table's.
+            // The empty prefix gets no tombstone, so a list query would return the index of an older tombstone.
+            // Removing all tombstones makes it use the table's index.
             Schema.Tombstones.RemovePrefix(_store, []);
             IndexTable.Set(_store, IndexTable.Kvs, Index);
         }
@@ -137,7 +135,7 @@ public sealed partial class StateTransaction
 
     private DirEntry? KvFind(ByteString key) => Schema.Kv.Find(_store, key.Span);
 
-    /// <summary>Whether something whose last change is given, if it exists, is where a condition wants it.</summary>
+    /// <summary>Compares a check-and-set index. A missing record has index 0.</summary>
     private static bool IsAt(ulong? modifyIndex, ulong wanted) => (modifyIndex ?? 0) == wanted;
 
     private DirEntry KvSet(DirEntry entry, bool takesSession)
@@ -157,7 +155,7 @@ public sealed partial class StateTransaction
 
         var written = entry with
         {
-            // The same array for the key of every version, which is the tree's, too.
+            // All versions of the entry share the key's array with the tree.
             Key = present?.Key ?? entry.Key,
             Session = session,
             CreateIndex = present?.CreateIndex ?? Index,

@@ -8,9 +8,7 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    /// <summary>
-    /// The index of the newest deletion of a key that is still remembered, or was; 0 if there never was one.
-    /// </summary>
+    /// <summary>The index of the newest tombstone, even if it was reaped. 0 if there never was one.</summary>
     public ulong NewestTombstone => IndexTable.Max(_view, IndexTable.Tombstones);
 
     /// <summary>One key; null if it does not exist.</summary>
@@ -37,10 +35,10 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The names of all keys with the prefix, in byte order, each cut behind the first separator after the prefix, and
-    /// each once. An empty separator cuts nothing.
+    /// The distinct keys with the prefix, in byte order. Each is truncated after the first separator that follows the
+    /// prefix. An empty separator truncates nothing.
     /// </summary>
-    /// <remarks>A key that is not visible does not show its folder either.</remarks>
+    /// <remarks>A hidden key does not reveal its parent prefix either.</remarks>
     public Indexed<IReadOnlyList<ByteString>> KvListKeys(
         WatchSet? watch,
         ByteString prefix,
@@ -100,8 +98,8 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// When a tree that the prefix lies in was deleted; 0 if none was. Its one tombstone stands above the prefix, and
-    /// those below it are older: a list that took their index would let its watcher miss the deletion of the tree.
+    /// The index of the last recursive deletion that covered the prefix, or 0. Its tombstone is on a shorter prefix. A
+    /// list query that used only the older tombstones under its own prefix would make watchers miss that deletion.
     /// </summary>
     private ulong DeletionAbove(ByteString prefix)
     {

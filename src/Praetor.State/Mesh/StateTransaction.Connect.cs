@@ -6,9 +6,7 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>
-    /// Writes the configuration of the certificate authority; the ID of the cluster stays unless another is given.
-    /// </summary>
+    /// <summary>Writes the CA configuration. An empty cluster ID keeps the stored one.</summary>
     public void SetCAConfiguration(StoredRecord<CAConfiguration> configuration)
     {
         var present = Schema.CAConfiguration.Find(_store, [])?.Value;
@@ -20,7 +18,7 @@ public sealed partial class StateTransaction
         Schema.CAConfiguration.Put(_store, configuration.WithIndexes(present?.CreateIndex ?? Index, Index));
     }
 
-    /// <summary>Writes the configuration if its last change was at the index that it brings.</summary>
+    /// <summary>Writes the CA configuration if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome SetCAConfigurationIfUnchanged(StoredRecord<CAConfiguration> configuration)
     {
         if (!IsAtIndexOf(configuration.Value))
@@ -82,17 +80,17 @@ public sealed partial class StateTransaction
         return outcome;
     }
 
-    /// <summary>Writes what the built-in certificate authority keeps for itself: its key among it.</summary>
+    /// <summary>Writes the state of the built-in CA, including its private key.</summary>
     public void SetCAProviderState(StoredRecord<CAProviderState> state) =>
         PutRecord(Schema.CAProviderStates, state, IndexTable.CAProviderStates);
 
-    /// <summary>Deletes what the built-in certificate authority kept for an earlier configuration.</summary>
+    /// <summary>Deletes the built-in CA's state for an earlier configuration.</summary>
     public void DeleteCAProviderState(string id) =>
         RemoveRecord(Schema.CAProviderStates, Keys.Of(id), IndexTable.CAProviderStates);
 
     /// <summary>
-    /// Gives out the next serial number of a certificate. The count begins at the index of the provider's last change,
-    /// because certificates from before the numbers were counted had such indexes.
+    /// Allocates the next certificate serial number. The counter starts at the index of the provider's last change,
+    /// because older certificates used such indexes as serial numbers.
     /// </summary>
     public ulong TakeCertificateSerial()
     {

@@ -7,8 +7,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes what is known of the gateways of a datacenter. In the primary datacenter the state has no primary index
-    /// yet, and gets that of this entry; the others replicate it.
+    /// Writes a datacenter's federation state. In the primary datacenter, PrimaryModifyIndex is set to this log entry's
+    /// index. Secondary datacenters keep the replicated value.
     /// </summary>
     public void SetFederationState(StoredRecord<FederationState> state) =>
         PutRecord(
@@ -17,7 +17,6 @@ public sealed partial class StateTransaction
             IndexTable.FederationStates
         );
 
-    /// <summary>Deletes what is known of the gateways of a datacenter.</summary>
     public void DeleteFederationState(string datacenter) =>
         RemoveRecord(Schema.FederationStates, Keys.Of(datacenter), IndexTable.FederationStates);
 }

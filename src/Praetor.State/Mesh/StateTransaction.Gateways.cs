@@ -33,9 +33,9 @@ public sealed partial class StateTransaction
         ];
 
     /// <summary>
-    /// The entry of a terminating gateway was written with other services. Those that it lists get virtual addresses,
-    /// which its instances carry. One that it no longer lists keeps its address while a proxy, a native instance or an
-    /// instance of this gateway serves it.
+    /// Handles a change to a terminating gateway's list of services. Listed services get virtual IPs, which become
+    /// tagged addresses of the gateway's instances. A removed service keeps its IP while it has a proxy or a native
+    /// instance, or while this gateway has an instance.
     /// </summary>
     private void TerminatingGatewayWritten(ConfigEntry? before, ConfigEntry gateway)
     {
@@ -49,7 +49,7 @@ public sealed partial class StateTransaction
         var instances = InstancesOf(gateway);
         foreach (var (node, service) in instances)
         {
-            // As recorded: tags and metadata that were nil become empty.
+            // Consul was observed to make nil tags and metadata empty here.
             EnsureService(
                 node,
                 WithGatewayAddresses(WithoutGatewayAddresses(service), listed) with
@@ -79,7 +79,8 @@ public sealed partial class StateTransaction
         && GatewaysListing(Wildcard).Any();
 
     /// <summary>
-    /// A name of typical services came or went: gateways with a wildcard lead to another set of services.
+    /// Called when the name of a typical service appears or disappears, which changes the services of wildcard
+    /// gateways.
     /// </summary>
     private void WildcardGatewaysChanged()
     {

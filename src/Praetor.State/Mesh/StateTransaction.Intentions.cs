@@ -8,8 +8,8 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Intentions are the sources in a service's configuration entry. Consul before 1.9 had a table of them, which an old
-/// log may still write; the interface of that time changes single sources.
+/// Intentions are stored as the sources of a service-intentions config entry. Consul before 1.9 had a separate table,
+/// which an old log may still write. The legacy API changes one source at a time.
 /// </summary>
 public sealed partial class StateTransaction
 {

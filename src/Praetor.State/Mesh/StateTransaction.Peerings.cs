@@ -8,8 +8,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes a peering. Without a state or a remote side it keeps the stored ones. One that is written as deleted or
-    /// terminated loses its secrets.
+    /// Writes a peering. An unset state or remote keeps its stored value. A deleted or terminated peering loses its
+    /// secrets.
     /// </summary>
     /// <returns>Not done if it repeats a deletion or termination.</returns>
     public WriteOutcome SetPeering(Peering peering)
@@ -40,7 +40,7 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Deletes the peering with the name, if it exists. An active one is refused.</summary>
+    /// <summary>Deletes the peering with the name, if it exists. Fails if the peering is active.</summary>
     public WriteOutcome DeletePeering(string name)
     {
         if (PeeringByName(name) is not { } peering)
@@ -60,7 +60,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// The other side has ended the peering with the ID. The peering and its secrets stay until it is deleted here.
+    /// Marks a peering as terminated by the peer. The peering and its secrets stay until it is deleted here.
     /// </summary>
     public void TerminatePeering(string id)
     {
@@ -71,7 +71,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Writes the root certificates of a peer, also into the peering.</summary>
+    /// <summary>Writes a peer's trust bundle, and copies its root certificates into the peering.</summary>
     public void SetPeeringTrustBundle(PeeringTrustBundle bundle)
     {
         var present = Schema.PeeringTrustBundles.Find(_store, Keys.Of(bundle.PeerName))?.Copy();
@@ -97,12 +97,15 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>The secret with which the other side may establish the peering. It replaces an unused one.</summary>
+    /// <summary>
+    /// Stores the secret with which the peer may establish the peering. It replaces any unused establishment secret.
+    /// </summary>
     public void OfferEstablishmentSecret(string peering, string secret) =>
         ChangePeeringSecrets(peering, secrets => secrets.Establishment = new() { Secret = secret });
 
     /// <summary>
-    /// The other side has used the establishment secret, if it is still valid, and is offered one for its stream.
+    /// Exchanges the establishment secret for a pending stream secret. Fails if the establishment secret does not
+    /// match.
     /// </summary>
     public WriteOutcome ExchangePeeringSecret(string peering, string establishment, string pending)
     {
@@ -123,13 +126,11 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>The secret of the stream is in use from now on; no other is offered any more.</summary>
+    /// <summary>Makes a stream secret active, and clears the pending secret.</summary>
     public void ActivatePeeringSecret(string peering, string secret) =>
         ChangePeeringSecrets(peering, secrets => secrets.Stream = new() { Active = secret });
 
-    /// <summary>
-    /// Done if the peering may be written over the one that has its name, or as the first of that name.
-    /// </summary>
+    /// <summary>Checks whether a peering may be created, or may replace the stored peering with its name.</summary>
     private static WriteOutcome CheckPeeringWrite(Peering? present, Peering peering)
     {
         if (present is null)

@@ -7,7 +7,7 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>Writes a record with the indexes of this entry, and moves the index of its table.</summary>
+    /// <summary>Writes a record at this log entry's index, and advances the table's index.</summary>
     private void PutRecord<T>(Table<StoredRecord<T>> table, StoredRecord<T> record, string index)
         where T : class, IWireRecord<T>, IRaftIndexed
     {
@@ -16,7 +16,7 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, index, Index);
     }
 
-    /// <summary>Deletes a record, if it exists; only then the index of its table moves.</summary>
+    /// <summary>Deletes a record. The table's index advances only if the record existed.</summary>
     private void RemoveRecord<T>(Table<T> table, ReadOnlySpan<byte> key, string index)
         where T : class
     {

@@ -3,11 +3,11 @@ using Praetor.State.Tables;
 
 namespace Praetor.State;
 
-// Only Consul's leaders write resources. Each write is a compare-and-set, and is in the log also if it fails.
+// Only Consul's leaders write resources. Each write is a compare-and-set, and is in the log even if it fails.
 public sealed partial class StateTransaction
 {
     /// <summary>Creates a resource that has no version, or replaces the one with the same UID and version.</summary>
-    /// <returns>Null if the message does not have the form of a resource.</returns>
+    /// <returns>Null if the resource's ID is malformed.</returns>
     public WriteOutcome? SetResource(ResourceMessage message)
     {
         if (Resource.Named(message.Id, message.Version) is not { } resource)
@@ -28,7 +28,7 @@ public sealed partial class StateTransaction
     /// <summary>
     /// Deletes a resource if it has that version. A newer resource with the same name and another UID stays.
     /// </summary>
-    /// <returns>Null if the ID does not have its form.</returns>
+    /// <returns>Null if the ID is malformed.</returns>
     public WriteOutcome? DeleteResource(ResourceId? id, string version)
     {
         if (Resource.Named(id, version) is not { } resource)

@@ -10,18 +10,19 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Services of the mesh have virtual addresses, by which transparent proxies know where a connection goes. Addresses
-/// are counted from 240.0.0.0; the one that was released last is given out again first. A single difference from
-/// Consul's rules shifts all later addresses, so these are exactly its rules: docs/internals/state-store.md lists them.
+/// Allocates the virtual IPs by which transparent proxies identify a connection's destination. Addresses count up from
+/// 240.0.0.0, and the last released address is reused first. Any difference from Consul would shift all later
+/// addresses, so the rules are exactly Consul's. See docs/internals/state-store.md.
 /// </summary>
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// The key in a service's tagged addresses; behind a gateway with the name of the service that the address is for.
+    /// The key of the virtual IP in a service's tagged addresses. A gateway appends a colon and the name of the linked
+    /// service.
     /// </summary>
     private const string VirtualAddressTag = "consul-virtual";
 
-    // 255.255.255.253: the last two of the range are not given out.
+    // The offset of 255.255.255.253. The last two addresses of the range are not allocated.
     private const uint VirtualOffsetMax = 0x0ffffffd;
 
     /// <summary>The kinds of configuration entries whose name has a virtual address.</summary>
@@ -35,8 +36,7 @@ public sealed partial class StateTransaction
     ];
 
     /// <summary>
-    /// Gives a service addresses that an operator chose, beside its own. They are taken from the services that have
-    /// them.
+    /// Assigns manual virtual IPs to a service in addition to its automatic IP, and removes them from other services.
     /// </summary>
     /// <returns>
     /// The services that lost an address; null if the service has no virtual address, and nothing was done.
@@ -66,7 +66,10 @@ public sealed partial class StateTransaction
         return losers;
     }
 
-    /// <summary>The service with the virtual addresses that belong to it, instead of those that it came with.</summary>
+    /// <summary>
+    /// Returns the service with its allocated virtual IPs, which overwrite the same tagged addresses in the
+    /// registration.
+    /// </summary>
     private NodeService WithVirtualAddresses(string node, NodeService service)
     {
         if (!IsFeatureEnabled(FeatureFlags.VirtualIPs))
@@ -151,7 +154,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// The virtual address of a service, which it gets now if it has none; null if the range is used up.
+    /// Returns a service's virtual IP, and allocates one if necessary. Null if the range is exhausted.
     /// </summary>
     private string? EnsureVirtualIP(string service, string peer)
     {
@@ -180,8 +183,8 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// Takes the address back, unless the name has an instance, an entry, or a terminating gateway. A proxy does not
-    /// keep it.
+    /// Releases a virtual IP, unless the service has an instance, a config entry or a terminating gateway. A proxy
+    /// alone does not keep the IP.
     /// </summary>
     private void ReleaseVirtualIP(string service, string peer)
     {

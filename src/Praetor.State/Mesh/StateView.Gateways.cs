@@ -9,7 +9,7 @@ using Praetor.State.Watches;
 namespace Praetor.State;
 
 /// <summary>
-/// Which terminating gateway takes the mesh traffic of which service. It is derived for each query, and not stored.
+/// Links services to their terminating gateways. The links are computed for each query, and are not stored.
 /// </summary>
 public sealed partial class StateView
 {
@@ -26,7 +26,7 @@ public sealed partial class StateView
         service != Wildcard && (NamesOf(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
 
     /// <summary>
-    /// Whether the wildcard of a terminating gateway takes a service: it has an instance that is not native, or is a
+    /// Whether a terminating gateway's wildcard covers a service. The service must have a non-native instance, or be a
     /// destination.
     /// </summary>
     public bool IsOutsideMesh(string service) =>
@@ -37,7 +37,9 @@ public sealed partial class StateView
                 is not null
         );
 
-    /// <summary>The instances of a terminating gateway. An instance of another kind with its name is none.</summary>
+    /// <summary>
+    /// The instances of a terminating gateway, without instances of other kinds that have the same name.
+    /// </summary>
     public IEnumerable<CheckServiceNode> InstancesOfGateway(ConfigEntry gateway) =>
         CheckServiceNodes(null, gateway.Name, peer: "")
             .Value.Where(static it => it.Service?.Kind == ServiceKinds.TerminatingGateway);
@@ -63,7 +65,7 @@ public sealed partial class StateView
         return new(index, instances);
     }
 
-    /// <summary>It stops at the first one: the loop that applies the log asks for each change of an instance.</summary>
+    /// <summary>Stops at the first match, because the apply loop calls this for each change of an instance.</summary>
     private bool HasPlainInstance(string service)
     {
         foreach (var instance in Schema.Instances.Prefix(_view, Keys.Of("", service)))

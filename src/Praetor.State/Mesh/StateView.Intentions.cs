@@ -10,13 +10,12 @@ using Praetor.State.Watches;
 namespace Praetor.State;
 
 /// <summary>
-/// Reads intentions from the configuration entries, or from the old table while that is in use. Lists are in the order
-/// in which they decide.
+/// Reads intentions from config entries, or from the legacy table while that is in use. Lists are sorted by precedence.
 /// </summary>
 public sealed partial class StateView
 {
-    // A change of any intention wakes the queries of all transparent proxies, so only the first of them reads all
-    // entries.
+    // Any change to an intention wakes the queries of all transparent proxies. With this cache, only the first query
+    // reads all entries.
     private static readonly BranchValues<
         ConfigEntry,
         ILookup<string, (ServiceIntentions Entry, IntentionSource Source)>
@@ -34,12 +33,10 @@ public sealed partial class StateView
     /// <summary>Whether a leader has noted that intentions are configuration entries.</summary>
     public bool IntentionsAreEntries => SystemMetadata(null, FeatureFlags.IntentionFormat).Value is not null;
 
-    /// <summary>
-    /// Whether there are intentions from before they were configuration entries, which no leader has converted yet.
-    /// </summary>
+    /// <summary>Whether the legacy table has intentions that no leader has converted to config entries yet.</summary>
     public bool HasLegacyIntentions => Schema.Intentions.Count(_view) > 0 && !IntentionsAreEntries;
 
-    /// <summary>The index of every answer about intentions.</summary>
+    /// <summary>The index that intention queries return.</summary>
     public ulong IntentionsIndex => IndexTable.Max(_view, IndexTable.ConfigEntries, IndexTable.Intentions);
 
     /// <summary>The rows of the table from before Consul 1.9.</summary>
@@ -50,18 +47,17 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, IndexTable.Intentions), IntentionSet.Ordered(rows));
     }
 
-    /// <summary>All intentions, of this cluster's services and of peers'.</summary>
+    /// <summary>All intentions, including those whose source is in a peer.</summary>
     public IReadOnlyList<Intention> Intentions(WatchSet? watch) =>
         FindIntentions(watch, destinations: null, static _ => true);
 
-    /// <summary>The intention that the old interface gave this ID; null if there is none.</summary>
+    /// <summary>The intention with this legacy ID, or null.</summary>
     public Intention? IntentionWithId(WatchSet? watch, string id) =>
         FindIntentions(watch, destinations: null, it => id.Length > 0 && NameCase.Same(it.LegacyID, id))
             .FirstOrDefault();
 
     /// <summary>
-    /// The intention with exactly this source at a destination, which is found without regard to case; null if there is
-    /// none.
+    /// The intention with exactly this source and destination, or null. The destination's case is ignored.
     /// </summary>
     public Intention? IntentionBetween(WatchSet? watch, IntentionQueryExact ends) =>
         FindIntentions(
@@ -75,8 +71,8 @@ public sealed partial class StateView
             .FirstOrDefault();
 
     /// <summary>
-    /// The intentions of destinations, which are found without regard to case, and those of the wildcard. Sameness
-    /// groups are replaced by their members.
+    /// The intentions for the given destinations, ignoring case, and for the wildcard destination. Sameness groups are
+    /// expanded to their members.
     /// </summary>
     public IReadOnlyList<Intention> IntentionsTo(WatchSet? watch, params IEnumerable<string> destinations) =>
         ForMembers(
@@ -95,7 +91,9 @@ public sealed partial class StateView
     public IReadOnlyList<Intention> IntentionsFrom(WatchSet? watch, string source) =>
         [.. AllIntentionsFrom(watch, source).Where(it => !IsOutsideCatalog(watch, it.DestinationName))];
 
-    /// <summary>The same with the destinations outside the catalog.</summary>
+    /// <summary>
+    /// The intentions that apply to a local source service, including destinations outside the catalog.
+    /// </summary>
     public IReadOnlyList<Intention> AllIntentionsFrom(WatchSet? watch, string source)
     {
         if (HasLegacyIntentions)
@@ -128,7 +126,8 @@ public sealed partial class StateView
         && ServiceNodes(null, service, peer: "").Value.Count == 0;
 
     /// <summary>
-    /// The intentions with a wanted source at some destinations, or with null at all. Only these are made and hashed.
+    /// Finds the intentions with a matching source. Null destinations means all. Only matching intentions are built and
+    /// hashed.
     /// </summary>
     private List<Intention> FindIntentions(
         WatchSet? watch,
@@ -136,7 +135,7 @@ public sealed partial class StateView
         Func<IntentionSource, bool> isWanted
     )
     {
-        // The conversion moves this index too.
+        // The conversion of legacy intentions also advances this index.
         WatchIndex(watch, IndexTable.Intentions);
         if (HasLegacyIntentions)
         {

@@ -11,7 +11,7 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    /// <summary>The ID of the cluster in the names of the mesh; null without a certificate authority.</summary>
+    /// <summary>The cluster ID in SPIFFE IDs. Null if no CA is configured.</summary>
     public Indexed<string?> ClusterId(WatchSet? watch)
     {
         watch?.AddKey(this, Schema.CAConfiguration.Tree, []);
@@ -53,7 +53,9 @@ public sealed partial class StateView
         return Schema.VirtualIPs.Find(_view, key);
     }
 
-    /// <summary>Where the cluster of a peer runs; null if there is no such peering, or the peer has not said.</summary>
+    /// <summary>
+    /// A peer's region and zone. Null if the peering does not exist or the peer has not reported them.
+    /// </summary>
     public Indexed<Locality?> PeerLocality(WatchSet? watch, string peer)
     {
         var (index, peering) = PeeringByName(watch, peer);
@@ -71,8 +73,7 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// When a name last came or went among ordinary services, services in the mesh, or destinations. Other
-    /// registrations do not count.
+    /// The last index at which the name of a typical service, a mesh service or a destination appeared or disappeared.
     /// </summary>
     public ulong ServiceNamesIndex(WatchSet? watch)
     {

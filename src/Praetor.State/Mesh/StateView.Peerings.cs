@@ -20,12 +20,11 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The peering with the name, in any case. The index is that of its last change, or without it that of all
-    /// peerings.
+    /// Finds a peering by name, ignoring case. Returns its ModifyIndex, or the table's index if it does not exist.
     /// </summary>
     public Indexed<Peering?> PeeringByName(WatchSet? watch, string name)
     {
-        // Only the one that is found is copied: a chain that fails over to a sameness group asks for each member.
+        // Copy only the match, because a failover to a sameness group calls this for each member.
         WatchIndex(watch, IndexTable.Peerings);
         var peering = ListOf(Schema.Peerings.Prefix(_view, []))
             .Find(stored => NameCase.Same(stored.TextOf(static it => it.Name), name))
@@ -53,8 +52,7 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The root certificates that a peer has sent. The index is that of their last change, or without them that of all
-    /// bundles.
+    /// Finds a peer's trust bundle. Returns its ModifyIndex, or the table's index if it does not exist.
     /// </summary>
     public Indexed<PeeringTrustBundle?> TrustBundle(WatchSet? watch, string peer)
     {

@@ -20,7 +20,7 @@ public sealed partial class StateView
             ]
     );
 
-    /// <summary>The names of our own services of a kind, in the order of their lower case.</summary>
+    /// <summary>The names of the local services of a kind, sorted without regard to case.</summary>
     public Indexed<IReadOnlyList<string>> NamesOfKind(WatchSet? watch, string kind)
     {
         WatchIndex(watch, IndexTable.OfKindNames(kind));
@@ -36,7 +36,8 @@ public sealed partial class StateView
         var changes = IndexTable.Scoped(IndexTable.OfKind(kind), peer: "");
         WatchIndex(watch, changes);
 
-        // An instance that gets another kind moves only the indexes of that kind, of its name and of all services.
+        // Watch each name too. An instance that changes its kind advances only the indexes of its new kind, its name
+        // and the service table.
         var instances = NamesOfKind(null, kind)
             .Value.SelectMany(name => CheckServiceNodes(watch, name, peer: "").Value);
         return new(
@@ -57,7 +58,7 @@ public sealed partial class StateView
     /// The names that a transparent proxy can reach: those of ordinary services, and then all others that have a
     /// virtual address.
     /// </summary>
-    /// <param name="watch">Is woken for all names.</param>
+    /// <param name="watch">Watches all names, regardless of the filter.</param>
     /// <param name="among">The only names to look for, without regard to case; null for all.</param>
     public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch, IEnumerable<string>? among = null)
     {

@@ -1,22 +1,21 @@
 namespace Praetor.State;
 
 /// <summary>
-/// Receives every change of the records of one table, log entry by log entry. A watch only says that something changed:
-/// two entries in quick succession are one change to it. Called by the loop that applies the log, after the new version
-/// was published; must not wait.
+/// Receives the changes to one table separately for each log entry, unlike a watch, which can merge changes. The apply
+/// loop calls it after publishing the new version, so it must not block.
 /// </summary>
 public interface IRecordObserver<T>
     where T : class
 {
-    /// <summary>Whether changes are wanted at the moment; false costs a commit nothing.</summary>
+    /// <summary>While this is false, the observer adds no cost to a commit.</summary>
     bool IsObserving { get; }
 
     /// <summary>One entry of the log changed records of the table.</summary>
     /// <param name="index">The entry's index.</param>
     /// <param name="version">The first version of the state that has the changes.</param>
-    /// <param name="changes">The changed records, in the order of the table's keys; never empty.</param>
+    /// <param name="changes">The changed records, sorted by key. Empty only if just the related table changed.</param>
     /// <param name="whole">
-    /// The state around the entry, for what is derived from other tables too; null if the observer has named none.
+    /// The whole state before and after the entry. Null unless the observer was added with a related table.
     /// </param>
     void Changed(ulong index, StateVersion version, IReadOnlyList<RecordWrite<T>> changes, StateChange? whole);
 

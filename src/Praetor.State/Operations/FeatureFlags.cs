@@ -7,23 +7,21 @@ namespace Praetor.State.Operations;
 /// </summary>
 public static class FeatureFlags
 {
-    /// <summary>Intentions are configuration entries. Deleting those of the old form writes it.</summary>
+    /// <summary>Intentions are stored as config entries. Deleting all legacy intentions sets this flag.</summary>
     public const string IntentionFormat = "intention-format";
 
     /// <summary>Services of the mesh get virtual addresses.</summary>
     public const string VirtualIPs = "virtual-ips";
 
-    /// <summary>So do services behind terminating gateways.</summary>
+    /// <summary>Services behind terminating gateways get virtual IPs.</summary>
     public const string GatewayVirtualIPs = "virtual-ips-term-gateway";
 
-    /// <summary>
-    /// Its value is the secret that gives servers all rights among themselves, with access control on.
-    /// </summary>
+    /// <summary>The key of the management secret that servers use with each other when ACLs are enabled.</summary>
     public const string ManagementSecret = "server-management-token";
 
     /// <summary>From this version on, Consul's servers know the format of intentions and <see cref="All"/>.</summary>
     public static Version KnownSince { get; } = new(1, 12, 0);
 
-    /// <summary>Those that are written alone.</summary>
+    /// <summary>The flags that the leader sets directly.</summary>
     public static IReadOnlyList<string> All { get; } = [VirtualIPs, GatewayVirtualIPs];
 }

@@ -5,10 +5,10 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Keeps a part of a command that was too large for one log entry. Parts from other terms are discarded: their
-    /// leader is gone, and its client proposes the whole command again.
+    /// Stores a chunk of a command that was too large for one log entry. Chunks from other terms are discarded, because
+    /// their leader is gone and the client must send the command again.
     /// </summary>
-    /// <returns>The whole command if this was its last part; null before.</returns>
+    /// <returns>The whole command, or null while chunks are missing.</returns>
     public byte[]? AddChunk(ulong opNum, uint sequenceNum, uint count, ulong term, ReadOnlySpan<byte> data)
     {
         foreach (var other in StateView.ListOf(Schema.Chunks.Prefix(_store, [])))

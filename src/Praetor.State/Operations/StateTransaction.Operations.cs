@@ -6,7 +6,7 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>Writes the coordinates of nodes that exist; others have left meanwhile, and are skipped.</summary>
+    /// <summary>Writes network coordinates, and skips nodes that no longer exist.</summary>
     public void UpdateCoordinates(IEnumerable<Coordinate> coordinates)
     {
         foreach (var coordinate in coordinates)
@@ -19,7 +19,6 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Writes the configuration of autopilot.</summary>
     public void SetAutopilotConfig(AutopilotConfig config) =>
         Schema.Autopilot.Put(
             _store,
@@ -42,7 +41,6 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes an entry of the system metadata.</summary>
     public void SetSystemMetadata(SystemMetadataEntry entry)
     {
         Schema.Metadata.Put(

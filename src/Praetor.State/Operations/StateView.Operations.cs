@@ -17,8 +17,7 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The secret that gives servers all rights among themselves; empty until a leader with access control has written
-    /// it.
+    /// The management secret that servers use with each other. Empty until a leader with ACLs enabled has written it.
     /// </summary>
     public string ServerSecret => SystemMetadata(null, FeatureFlags.ManagementSecret).Value?.Value ?? "";
 

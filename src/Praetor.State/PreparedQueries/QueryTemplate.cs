@@ -8,30 +8,30 @@ using Praetor.Model.PreparedQueries;
 namespace Praetor.State.PreparedQueries;
 
 /// <summary>
-/// A prepared query that answers every name which begins with its own. Texts of its service may have expressions in
-/// them, which take the requested name apart.
+/// A prepared query that matches every name with its own name as a prefix. Its service fields may contain expressions
+/// that use parts of the requested name.
 /// </summary>
 public sealed class QueryTemplate
 {
-    /// <summary>The fault of a template that needs more steps than it may take. Consul has no such limit.</summary>
+    /// <summary>The error for a template that exceeds its step budget. Consul has no such limit.</summary>
     public const string TooLarge = "The template or the name is too long for so many expressions";
 
-    /// <summary>The fault of a template that is valid in Consul, which supports decimal fractions.</summary>
+    /// <summary>The error for a decimal fraction in a template, which Consul supports.</summary>
     public const string UsesFraction = "Praetor does not support decimal fractions in the expressions of a template";
 
-    // The characters that a rendering may read and yield: thousands of expressions with the longest name of DNS, 20 ms
-    // at most. A long name in many expressions would take gigabytes, also while the log is applied.
+    // Limits the characters that one rendering reads and writes, which takes at most 20 ms. This allows thousands of
+    // expressions with the longest DNS name. Without a limit, a rendering could use gigabytes, even in the apply loop.
     private const int RenderStepsMax = 1024 * 1024;
 
-    // What each text counts, also one without expressions.
+    // The base cost of each string, even one without expressions.
     private const int TextSteps = 16;
 
-    // Any caller may execute a template, and its regular expression runs over the whole name: sixteen times the longest
-    // name of DNS.
+    // Limits the input of the regular expression, because any client may execute a template. This is sixteen times the
+    // longest DNS name.
     private const int MatchedLengthMax = 4096;
 
-    // The length of the name times the size of the regular expression: 20 ms at most. The longest name of DNS allows
-    // 1,000 instructions, and the examples of Consul's documentation have 30.
+    // Limits the name's length times the regular expression's size, so that a match takes at most 20 ms. The longest
+    // DNS name allows 1,000 instructions, and the examples in Consul's documentation have 30.
     private const int MatchStepsMax = 256 * 1024;
 
     private readonly PreparedQuery _query;
@@ -47,7 +47,8 @@ public sealed class QueryTemplate
     public int PatternBytes => 10 * (_pattern?.Work ?? 0);
 
     /// <summary>
-    /// The template, or why a query is none, in Consul's words. Every server that applies the log must decide the same.
+    /// Compiles a template, or returns Consul's error text. The result must be the same on every server that applies
+    /// the log.
     /// </summary>
     public static bool TryRead(
         PreparedQuery query,
@@ -79,11 +80,11 @@ public sealed class QueryTemplate
         return true;
     }
 
-    /// <summary>The query for a requested name, or what is wrong with the template.</summary>
+    /// <summary>Renders the query for a requested name.</summary>
     /// <param name="name">The requested name.</param>
     /// <param name="segment">The network segment of the agent that was asked.</param>
     /// <param name="rendered">The query.</param>
-    /// <param name="fault">Consul's text.</param>
+    /// <param name="fault">The error text if rendering fails.</param>
     public bool TryRender(
         string name,
         string segment,
@@ -131,12 +132,14 @@ public sealed class QueryTemplate
         );
     }
 
-    /// <summary>Renders each text of a service, up to the first fault or the end of the budget.</summary>
+    /// <summary>Renders each string of a service query, until an error occurs or the budget is used up.</summary>
     private sealed class Renderer(InterpolationScope scope, StepBudget budget)
     {
         public string? Fault { get; private set; }
 
-        /// <summary>Does not stop the rendering, because a later text can have a fault that Consul finds too.</summary>
+        /// <summary>
+        /// This error does not stop the rendering, because a later string may have an error that Consul reports too.
+        /// </summary>
         public string? Unsupported { get; private set; }
 
         public ServiceQuery Service(ServiceQuery service) =>
@@ -182,7 +185,7 @@ public sealed class QueryTemplate
 
         private string Text(string field, string text)
         {
-            // Nearly all texts are plain, and most queries are asked for often.
+            // This is a hot path, and nearly all strings have no expressions.
             var isPlain = !text.Contains("${", StringComparison.Ordinal);
             if (Fault is not null || !budget.TrySpend(TextSteps + text.Length) || isPlain)
             {

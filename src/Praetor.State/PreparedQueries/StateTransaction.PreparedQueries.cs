@@ -8,8 +8,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes a prepared query. Its name must not be that of another one, its template must compile, and a session that
-    /// it names must exist: the query is deleted with it.
+    /// Writes a prepared query. Its name must be unique, and its template must compile. If it names a session, the
+    /// session must exist, and destroying the session deletes the query.
     /// </summary>
     public WriteOutcome SetPreparedQuery(PreparedQuery query)
     {
@@ -55,9 +55,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>
-    /// A query is executed by its name or ID, so that a name must be neither that of another query nor its ID.
-    /// </summary>
+    /// <summary>Queries are executed by name or ID, so a name must not equal another query's name or ID.</summary>
     private string? FaultOfName(PreparedQuery query)
     {
         if (query.Name.Length == 0)
@@ -83,8 +81,8 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// Consul's servers store a template that is too large only for us, or that has a fraction. Our leader proposes
-    /// none; here it fails when it is executed.
+    /// Accepts templates that are too large or use fractions, because Consul's servers store them. They fail when they
+    /// are executed. A Praetor leader never proposes them.
     /// </summary>
     private static string? FaultOfTemplate(PreparedQuery query)
     {

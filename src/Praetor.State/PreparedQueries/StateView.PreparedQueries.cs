@@ -22,8 +22,7 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The query that is executed for an ID or a name: the one that has it, or else the template with the longest name
-    /// that it begins with.
+    /// Finds the query to execute: by ID, then by name, then the template with the longest matching prefix.
     /// </summary>
     public PreparedQuery? FindPreparedQuery(string idOrName) =>
         Schema.PreparedQueries.Find(_view, Keys.Of(idOrName))

@@ -8,12 +8,12 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>The longest lock delay; a session may ask for more, but does not get it.</summary>
+    /// <summary>A longer lock delay is reduced to this maximum.</summary>
     private static readonly GoDuration LockDelayMax = GoDuration.FromSeconds(60);
 
     /// <summary>
-    /// Creates a session with the ID, and everything else, that the entry decided. Its node must exist, and so must
-    /// its checks, none of them critical. A check that the session itself sets to passing may be critical.
+    /// Creates a session with the ID and fields from the log entry. Its node and checks must exist. No check may be
+    /// critical, unless the session itself sets that check to passing.
     /// </summary>
     public WriteOutcome SessionCreate(Session session)
     {
@@ -60,7 +60,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Ends a session, if it exists: its keys are freed or deleted, as its behaviour says.</summary>
+    /// <summary>
+    /// Destroys a session, if it exists. Its locked keys are released or deleted, according to its behavior.
+    /// </summary>
     public void SessionDestroy(string id)
     {
         var session = Schema.Sessions.Remove(_store, Keys.Of(id));
@@ -120,7 +122,7 @@ public sealed partial class StateTransaction
         (_invalidations ??= []).Add(new Invalidation(id, reason));
     }
 
-    // A list first: what is walked must not change meanwhile.
+    // Copies the IDs, because the table must not change during the enumeration.
     private static List<string> IdsOf(TableCursor<Session> sessions)
     {
         var ids = new List<string>();

@@ -8,7 +8,7 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     /// <summary>
-    /// The same reference exactly as long as no session is created or destroyed; null while there is none.
+    /// An object whose identity changes only when a session is created or destroyed. Null if there are no sessions.
     /// </summary>
     public object? SessionsVersion => _view.Tree(Schema.Sessions.Tree).Root;
 

@@ -9,23 +9,22 @@ using Praetor.State.Tables;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// Nodes, services and checks, as registrations: for each node itself, its services, its checks. Each names the node
-/// again.
+/// Stores the catalog as registrations. Each node is followed by its services and checks, and each record repeats the
+/// node.
 /// </summary>
 internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
 {
     // Registrations are nearly always shorter.
     private const int UsualLengthMax = 16 * 1024;
 
-    // Above this length, what a record repeats of its node or service is worth sharing.
+    // In longer records, the data that is repeated from the node or service is worth deduplicating.
     private const int ShortLengthMax = 2 * 1024;
 
-    // A node's metadata has no limit, so its copies could fill the disk. After so many bytes, the other records of a
-    // long node only name it.
+    // Node metadata has no size limit, so its copies could fill the disk. After this many bytes, a large node's
+    // remaining records omit the metadata.
     private const int NodeCopiesBytesMax = 4 * 1024 * 1024;
 
-    // The tags of the long checks that were restored. Checks share them in the state that was saved, and must do so
-    // again.
+    // Deduplicates the service tags of large restored checks, which shared these lists before the snapshot.
     private readonly HashSet<IReadOnlyList<string>> _tags = new(
         EqualityComparer<IReadOnlyList<string>>.Create(
             static (left, right) => ContentEquality.Lists(left, right, static (a, b) => a == b),
@@ -35,7 +34,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
 
     public override IEnumerable<ReadOnlyMemory<byte>> Encode(StoreView view, ArrayBufferWriter<byte> output)
     {
-        // Consul has the nodes of peers before our own.
+        // Consul writes imported nodes before local nodes.
         foreach (var isPeered in (bool[])[true, false])
         {
             var nodes = Schema.Nodes.Prefix(view, isPeered ? [] : Keys.Of(""));
@@ -56,8 +55,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         Put(content, new RegistrationParts(value), value);
 
     /// <summary>
-    /// Decodes without measuring first where the record is likely to be whole: measuring takes half as long as
-    /// decoding.
+    /// Skips measuring the record if it is probably complete, because measuring takes half as long as decoding.
     /// </summary>
     public override int? PutFirst(StoreTransaction content, ReadOnlySpan<byte> bytes)
     {

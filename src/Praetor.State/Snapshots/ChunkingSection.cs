@@ -7,8 +7,8 @@ using Praetor.State.Tables;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// The parts of commands that have not all arrived: one record, also when there are none. A map from the command's
-/// number to a list with a place for each of its parts, nil while the part is missing.
+/// Stores the chunks of incomplete commands in one record, which is written even if it is empty. The record maps each
+/// command's number to its list of chunks, with nil for a missing chunk.
 /// </summary>
 internal sealed class ChunkingSection() : SnapshotSection(MessageType.ChunkingState)
 {

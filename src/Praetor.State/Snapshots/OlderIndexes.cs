@@ -4,8 +4,8 @@ using Praetor.State.Tables;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// Computes the indexes that a snapshot of Consul before 1.13 does not have: it knew no peers, and kept those of the
-/// catalog under names without one, and none for nodes.
+/// Computes the indexes that snapshots before Consul 1.13 lack. These versions had no peer prefix in the names of
+/// catalog indexes, and no per-node indexes.
 /// </summary>
 internal static class OlderIndexes
 {

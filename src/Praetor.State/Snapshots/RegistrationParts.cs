@@ -4,13 +4,12 @@ using Praetor.Model.Catalog;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// A <see cref="RegisterRequest"/> of a snapshot without the description of its node, which each of a node's records
-/// repeats. Decoding that would leave garbage between the records that stay, and the collector would have to move them
-/// all.
+/// A snapshot's <see cref="RegisterRequest"/> without the node fields that every record repeats. Decoding them would
+/// leave garbage between the live records, and force the garbage collector to move them all.
 /// </summary>
 internal readonly struct RegistrationParts
 {
-    /// <exception cref="WireFormatException">The bytes are no registration.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid registration.</exception>
     public RegistrationParts(ReadOnlySpan<byte> value)
     {
         var reader = new MsgPackReader(value);
@@ -42,7 +41,7 @@ internal readonly struct RegistrationParts
         Length = reader.Position;
     }
 
-    /// <summary>How many of the bytes the registration has; other records may follow it.</summary>
+    /// <summary>The registration's length in bytes. Other records may follow it.</summary>
     public int Length { get; }
 
     public string Node { get; } = "";

@@ -7,7 +7,7 @@ using Praetor.State.Tables;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// The resources of Consul's experimental resource API. No record is lost, also if <see cref="Resource"/> misreads its
+/// The resources of Consul's experimental resource API. No record is lost, even if <see cref="Resource"/> misreads its
 /// fields.
 /// </summary>
 internal sealed class ResourceSection() : SnapshotSection(MessageType.ResourceOperation)

@@ -19,7 +19,9 @@ internal static class SnapshotRecords
         }
     }
 
-    /// <summary>The same without the header: what the state says, whatever the index of the last entry was.</summary>
+    /// <summary>
+    /// Encodes the records without the header, so that the output does not depend on the last applied index.
+    /// </summary>
     public static IEnumerable<ReadOnlyMemory<byte>> EncodeContent(StoreView view, ArrayBufferWriter<byte> output)
     {
         foreach (var section in SnapshotSections.All)

@@ -21,8 +21,8 @@ internal abstract class SnapshotSection(MessageType type)
     public abstract void Put(StoreTransaction content, ReadOnlySpan<byte> value);
 
     /// <summary>
-    /// Puts the record at the start of the bytes, and returns its length; null, and no change, if it continues beyond
-    /// them.
+    /// Restores the first record in the buffer, and returns its length. Returns null and changes nothing if the record
+    /// is incomplete.
     /// </summary>
     public virtual int? PutFirst(StoreTransaction content, ReadOnlySpan<byte> bytes)
     {
@@ -49,7 +49,7 @@ internal abstract class SnapshotSection(MessageType type)
     }
 }
 
-/// <summary>A section that is a table, record for record.</summary>
+/// <summary>A section with one record for each row of a table.</summary>
 internal sealed class TableSection<T>(
     MessageType type,
     Table<T> table,

@@ -98,7 +98,7 @@ internal static class SnapshotSections
     private static TableSection<T> Typed<T>(MessageType type, Table<T> table)
         where T : class, IWireRecord<T> => new(type, table, WireRecords.Encode, WireRecords.Decode<T>);
 
-    /// <summary>Protobuf messages stand in the msgpack of a snapshot as raw strings.</summary>
+    /// <summary>A snapshot stores protobuf messages as raw msgpack strings.</summary>
     /// <param name="type">The type.</param>
     /// <param name="table">The table.</param>
     /// <param name="sortMaps">Sorts the maps of a message that was read; null if it has none.</param>

@@ -8,10 +8,10 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Builds other content of the store from the bytes of a <c>state.bin</c>, ours or Consul's, in pieces as they arrive.
-/// The present content stays in use until <see cref="Commit"/>, and if that is never called.
+/// Builds a new state incrementally from a <c>state.bin</c> of Praetor or Consul. The current state stays in use until
+/// <see cref="Commit"/> is called.
 /// </summary>
-/// <remarks>Building may go on beside the loop that applies; <see cref="Commit"/> is called by that loop.</remarks>
+/// <remarks>Reading may run concurrently with the apply loop. Only that loop may call <see cref="Commit"/>.</remarks>
 public sealed class StateRestore
 {
     private const string FromEnterprise =
@@ -22,7 +22,7 @@ public sealed class StateRestore
     private readonly StoreTransaction _content;
     private readonly StoreObservers _observers;
 
-    // Its own, because that section remembers what it has read.
+    // Each restore needs its own instance, because this section keeps state while it reads.
     private readonly CatalogSection _catalog = new();
     private bool _hasHeader;
 
@@ -39,14 +39,14 @@ public sealed class StateRestore
     /// <summary>The estimated memory of the records that were read so far.</summary>
     public long Bytes => _content.Bytes;
 
-    /// <summary>How many records were taken in.</summary>
+    /// <summary>The number of records read so far.</summary>
     public long RecordCount { get; private set; }
 
     /// <summary>
-    /// Takes in all records that are complete, and returns how many bytes that were; the caller brings the rest again,
-    /// with more behind it. Bytes that remain at the end of the file are an incomplete record.
+    /// Reads all complete records, and returns the number of bytes consumed. The caller passes the remainder again with
+    /// more data. A remainder at the end of the file is an incomplete record.
     /// </summary>
-    /// <exception cref="WireFormatException">The bytes are no snapshot, or a record's type does not exist.</exception>
+    /// <exception cref="WireFormatException">The snapshot is malformed, or has an unsupported record.</exception>
     public int Read(ReadOnlySpan<byte> bytes)
     {
         var position = 0;

@@ -1,17 +1,17 @@
 namespace Praetor.State.Store;
 
 /// <summary>Enumerates leaves in the order of their keys. Allocates once for its stack, and not per step.</summary>
-/// <remarks>A struct that is advanced: keep it in a local, do not copy it while it moves.</remarks>
+/// <remarks>This is a mutable struct. Keep it in a local, and do not copy it during an enumeration.</remarks>
 internal struct RadixCursor
 {
-    // Deep enough for keys with seven branchings, which is nearly all; the array doubles beyond.
+    // Nearly all keys have at most seven branches on their path. The stack doubles when it is full.
     private const int InitialDepth = 8;
 
     private Frame[]? _stack;
     private int _depth;
     private RadixNode? _pending;
 
-    /// <summary>The leaf reached by the last <see cref="MoveNext"/> that said yes.</summary>
+    /// <summary>The leaf of the last successful <see cref="MoveNext"/>.</summary>
     public RadixLeaf Current { get; private set; }
 
     private RadixCursor(RadixNode? pending)
@@ -96,7 +96,7 @@ internal struct RadixCursor
         }
     }
 
-    /// <summary>So that <c>foreach</c> takes it.</summary>
+    /// <summary>Makes the cursor usable in <c>foreach</c>.</summary>
     public readonly RadixCursor GetEnumerator() => this;
 
     private void Push(Frame frame)

@@ -6,19 +6,16 @@ namespace Praetor.State.Store;
 internal abstract class RadixNode
 {
     /// <summary>
-    /// The node as a branch; null for a leaf. One comparison, where a cast to the abstract class searches the base
+    /// This node as an inner node, or null for a leaf. This takes one comparison, whereas a cast would search the base
     /// classes.
     /// </summary>
     public RadixInner? Inner => this is RadixLeaf ? null : Unsafe.As<RadixInner>(this);
 }
 
 /// <summary>
-/// One key and its value. Never changes: a new value is a new leaf, so two leaves are equal if they are one.
+/// An immutable key and value. Each write creates a new leaf, so reference equality shows that a key is unchanged.
 /// </summary>
-/// <remarks>
-/// It carries its whole key, and that is what makes the tree cheap to change: splitting or joining the paths above a
-/// leaf never touches it.
-/// </remarks>
+/// <remarks>A leaf stores its whole key, so splitting or merging the paths above it never changes the leaf.</remarks>
 internal sealed class RadixLeaf(byte[] key, object value) : RadixNode
 {
     public readonly byte[] Key = key;
@@ -30,16 +27,13 @@ internal sealed class RadixLeaf(byte[] key, object value) : RadixNode
 /// here is the <see cref="Terminal"/>.
 /// </summary>
 /// <remarks>
-/// The compressed path is not a piece of bytes between parent and child, as in the paper, but the first
-/// <see cref="PathLength"/> bytes of the key of some leaf that is or was below. It costs no array of its own, and a
-/// node does not change when a neighbour splits the edge above it: a subtree is the same object for as long as
-/// nothing in it changes. Watches rely on that.
+/// Unlike in the paper, the compressed path is not stored on the edge. It is the first <see cref="PathLength"/> bytes
+/// of the key of a current or former descendant. This saves an array, and a node does not change when the edge above it
+/// is split. An unchanged subtree therefore stays the same object, which watches rely on.
 /// </remarks>
 internal abstract class RadixInner : RadixNode
 {
-    /// <summary>
-    /// The transaction that made this copy and may write to it in place; to all others it is immutable.
-    /// </summary>
+    /// <summary>Identifies the transaction that owns this copy. Only the owner may modify the node in place.</summary>
     public readonly long Stamp;
 
     protected readonly byte[] PathSource;
@@ -59,7 +53,7 @@ internal abstract class RadixInner : RadixNode
     protected RadixInner(RadixInner origin, long stamp)
         : this(origin.PathSource, origin.PathLength, stamp) => Terminal = origin.Terminal;
 
-    /// <summary>What all keys below begin with.</summary>
+    /// <summary>The common prefix of all keys in this subtree.</summary>
     public ReadOnlySpan<byte> Path => PathSource.AsSpan(0, PathLength);
 
     /// <summary>Whether <see cref="Add"/> needs a <see cref="Grow"/> first.</summary>
@@ -71,13 +65,13 @@ internal abstract class RadixInner : RadixNode
     /// <summary>The child for the byte, or null.</summary>
     public abstract RadixNode? Child(byte branch);
 
-    /// <summary>The place of an existing child, for its replacement by the owner.</summary>
+    /// <summary>A reference to an existing child, through which the owner can replace it.</summary>
     public abstract ref RadixNode? Slot(byte branch);
 
-    /// <summary>Puts in a child for a byte that has none. Owner only.</summary>
+    /// <summary>Adds a child for an unused byte. Only the owning transaction may call this.</summary>
     public abstract void Add(byte branch, RadixNode child);
 
-    /// <summary>Removes an existing child. Owner only.</summary>
+    /// <summary>Removes an existing child. Only the owning transaction may call this.</summary>
     public abstract void Remove(byte branch);
 
     /// <summary>A copy that the transaction owns.</summary>
@@ -89,7 +83,7 @@ internal abstract class RadixInner : RadixNode
     /// <summary>A copy of the next smaller kind.</summary>
     public abstract RadixInner Shrink(long stamp);
 
-    /// <summary>The next child at or after a position, which moves past it; null at the end. Starts at 0.</summary>
+    /// <summary>Returns the next child and advances the position, which starts at 0. Returns null at the end.</summary>
     public abstract RadixNode? Next(ref int position);
 
     /// <summary>The position of the first child whose byte is at least the given one.</summary>

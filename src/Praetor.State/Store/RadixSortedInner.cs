@@ -5,7 +5,9 @@ using Praetor.Foundation;
 
 namespace Praetor.State.Store;
 
-/// <summary>The two small kinds: branch bytes and children side by side, in order.</summary>
+/// <summary>
+/// The base of the two small node sizes, which keep branch bytes and children in sorted, parallel arrays.
+/// </summary>
 internal abstract class RadixSortedInner : RadixInner
 {
     protected RadixSortedInner(byte[] pathSource, int pathLength, long stamp)
@@ -63,7 +65,7 @@ internal abstract class RadixSortedInner : RadixInner
         return index;
     }
 
-    /// <summary>The first place of the byte; <see cref="RadixInner.Count"/> or more if no child has it.</summary>
+    /// <summary>The first position of the byte; <see cref="RadixInner.Count"/> or more if no child has it.</summary>
     protected static int IndexOf(Vector128<byte> branches, byte branch) =>
         BitOperations.TrailingZeroCount(
             Vector128.Equals(branches, Vector128.Create(branch)).ExtractMostSignificantBits()
@@ -80,7 +82,7 @@ internal abstract class RadixSortedInner : RadixInner
         Take(origin.Branches[..origin.Count], origin.Children[..origin.Count]);
 }
 
-/// <summary>Up to 4 children: most nodes are this.</summary>
+/// <summary>A node with up to 4 children, which is the most common size.</summary>
 internal sealed class RadixInner4 : RadixSortedInner
 {
     public const int Capacity = 4;

@@ -3,8 +3,8 @@ using Praetor.Foundation;
 namespace Praetor.State.Store;
 
 /// <summary>
-/// An immutable ordered map from byte keys to objects: a persistent adaptive radix tree. Anyone may read it from any
-/// thread for as long as they like. It is changed through a <see cref="RadixTreeBuilder"/>, which makes another one.
+/// An immutable, thread-safe ordered map from byte keys to objects, implemented as a persistent adaptive radix tree. A
+/// <see cref="RadixTreeBuilder"/> creates modified copies.
 /// </summary>
 /// <remarks>
 /// Leis, Kemper, Neumann: The Adaptive Radix Tree (ICDE 2013), for the four sizes of nodes. Values are objects and not
@@ -20,8 +20,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     /// <summary>The leaf of a key, or null.</summary>
     public RadixLeaf? Find(ReadOnlySpan<byte> key)
     {
-        // Only the branching bytes are compared on the way down; the leaf's own key settles whether it was the right
-        // way.
+        // The descent compares only the branch bytes. The full key is compared at the leaf.
         var node = Root;
         while (node?.Inner is { } inner)
         {
@@ -95,7 +94,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     /// <summary>All leaves whose keys are the given one or greater, in order of their bytes.</summary>
     public RadixCursor From(ReadOnlySpan<byte> key) => RadixCursor.From(Root, key);
 
-    /// <summary>For tests: ends the process unless every rule of the tree's shape holds.</summary>
+    /// <summary>Checks the tree's structural invariants, for tests.</summary>
     public void CheckShape()
     {
         var count = 0;

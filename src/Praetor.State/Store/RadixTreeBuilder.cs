@@ -6,11 +6,12 @@ namespace Praetor.State.Store;
 /// Changes to one tree within one transaction. The tree it started from stays as it was; each node on the way to a
 /// change is copied once, and further changes write to the copy.
 /// </summary>
-/// <remarks>Used by one thread. No method recurses: a chain of keys that nest may be deeper than a stack.</remarks>
+/// <remarks>Not thread-safe. No method recurses, because deeply nested keys could overflow the stack.</remarks>
 internal sealed class RadixTreeBuilder
 {
-    // A branch can outlive the leaf whose key it borrows as its path. If more of that key is unused, the branch takes a
-    // copy of its part. No quota counts the unused bytes, so they must be few beside the smallest record.
+    // An inner node can outlive the leaf whose key it borrows as its path. If more bytes of the key are unused, the
+    // node copies its prefix instead. No quota counts the unused bytes, so the limit must be small compared with a
+    // record.
     private const int UnusedPathBytesMax = 64;
 
     private readonly long _stamp;
@@ -20,7 +21,7 @@ internal sealed class RadixTreeBuilder
 
     /// <param name="origin">What to start from.</param>
     /// <param name="stamp">
-    /// A number no other builder of this tree's line has had: it marks the nodes this one owns.
+    /// Marks the nodes that this builder owns. No builder of another version of the tree may have used this number.
     /// </param>
     public RadixTreeBuilder(RadixTree origin, long stamp)
     {
@@ -93,7 +94,7 @@ internal sealed class RadixTreeBuilder
         }
     }
 
-    /// <summary>Takes a key out and returns its leaf; null, and no copy made, if there is none.</summary>
+    /// <summary>Removes a key and returns its leaf. If the key is missing, returns null and copies nothing.</summary>
     public RadixLeaf? Remove(ReadOnlySpan<byte> key)
     {
         Invariant.Check(!_isDone, "A finished tree is not changed.");
@@ -138,8 +139,8 @@ internal sealed class RadixTreeBuilder
     /// <summary>
     /// Removes all keys with the prefix at once, and returns the root of the removed subtree; null if there was none.
     /// </summary>
-    /// <param name="prefix">What the keys begin with; empty takes everything.</param>
-    /// <param name="count">How many keys that were.</param>
+    /// <param name="prefix">An empty prefix removes all keys.</param>
+    /// <param name="count">The number of removed keys.</param>
     public RadixNode? RemovePrefix(ReadOnlySpan<byte> prefix, out int count)
     {
         Invariant.Check(!_isDone, "A finished tree is not changed.");
@@ -232,7 +233,7 @@ internal sealed class RadixTreeBuilder
         return inner;
     }
 
-    /// <summary>After a removal: a branch with one key is removed, a sparse one becomes a smaller kind.</summary>
+    /// <summary>After a removal, collapses a node with a single child or terminal, or shrinks a sparse node.</summary>
     private void Tidy(ref RadixNode? slot)
     {
         var inner = (RadixInner)slot!; // Not null: the caller just removed something from it.

@@ -3,12 +3,12 @@ using Praetor.Foundation;
 
 namespace Praetor.State.Store;
 
-/// <summary>Up to 48 children: a table from the branch byte to the child's place.</summary>
+/// <summary>A node with up to 48 children. A table maps each branch byte to its child's position.</summary>
 internal sealed class RadixInner48 : RadixInner
 {
     public const int Capacity = 48;
 
-    // Place plus one; 0 says that there is no such child.
+    // Each value is the child's position plus one, or 0 for no child.
     private Places _places;
     private Children48 _children;
 

@@ -12,9 +12,9 @@ internal sealed class StoreRoot : StoreView
 {
     private readonly RadixTree[] _trees;
 
-    /// <param name="trees">The trees, by number. The array is taken over.</param>
-    /// <param name="epoch">Which content this is a version of: restoring a snapshot begins another.</param>
-    /// <param name="version">Which version of that content.</param>
+    /// <param name="trees">The trees, by number. The root takes ownership of the array.</param>
+    /// <param name="epoch">Increases with each snapshot restore.</param>
+    /// <param name="version">The version within the epoch.</param>
     public StoreRoot(RadixTree[] trees, long epoch, long version = 0)
     {
         _trees = trees;
@@ -22,10 +22,10 @@ internal sealed class StoreRoot : StoreView
         Version = version;
     }
 
-    /// <summary>Equal for roots that came from each other by transactions.</summary>
+    /// <summary>Increases with each snapshot restore. Transactions do not change it.</summary>
     public long Epoch { get; }
 
-    /// <summary>How many transactions made it from the first version of its content.</summary>
+    /// <summary>The number of transactions since the epoch began.</summary>
     public long Version { get; }
 
     /// <summary>About how much memory all trees and their records take.</summary>

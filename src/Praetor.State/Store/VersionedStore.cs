@@ -21,7 +21,7 @@ internal sealed class VersionedStore
     }
 
     private VersionedStore(VersionedStore original) =>
-        // No stamp of the original is negative, so no node of it is changed in place.
+        // The original uses only positive stamps, so the copy never modifies the original's nodes in place.
         (_current, Watches, _stamps) = (original.Current, original.Watches, long.MinValue);
 
     /// <summary>The newest root that was committed.</summary>
@@ -75,6 +75,6 @@ internal sealed class VersionedStore
         Watches.Abandoned();
     }
 
-    // Content that replaces ours may be built by another thread than the writer's.
+    // Atomic, because a restore may build its state on another thread.
     private long NextStamp() => Interlocked.Increment(ref _stamps);
 }

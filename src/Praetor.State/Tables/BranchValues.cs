@@ -5,8 +5,8 @@ using Praetor.State.Store;
 namespace Praetor.State.Tables;
 
 /// <summary>
-/// Values that are computed from the records with one prefix. A value is made by the first reader and kept beside the
-/// branch of the tree that holds the records, which is another one as soon as one of them has changed. From any thread.
+/// A thread-safe cache of values that are computed from the records with a prefix. The cache key is the subtree that
+/// holds the records. Any change replaces that subtree, which invalidates the value.
 /// </summary>
 /// <param name="table">Holds the records.</param>
 /// <param name="compute">Gets the records in order. Its result depends on nothing else, and is never changed.</param>
@@ -25,7 +25,7 @@ internal sealed class BranchValues<
         view.Tree(table.Tree).Covering(prefix) switch
         {
             null => _empty,
-            // The branches of a transaction under way still change.
+            // An open transaction can still modify its nodes in place, so its values are not cached.
             var branch => view is StoreRoot
                 ? _values.GetOrAdd(branch, static (it, values) => values.Compute(it), this)
                 : Compute(branch),

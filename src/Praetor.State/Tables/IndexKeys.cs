@@ -4,12 +4,13 @@ using System.Runtime.InteropServices;
 namespace Praetor.State.Tables;
 
 /// <summary>
-/// Adds the keys that an index has for a record: none, one or several. A key ends in a way that no other continues.
+/// Adds a record's index keys, of which there may be any number. Each key is terminated, so that it is not a prefix of
+/// another.
 /// </summary>
 internal delegate void KeysOfRecord<in T>(T record, ref IndexKeys keys);
 
 /// <summary>
-/// Takes the keys that an index has for one record. For the usual single key it allocates only that key.
+/// Collects the keys that an index has for one record. For the usual single key it allocates only that key.
 /// </summary>
 /// <param name="suffix">Appended to each key.</param>
 internal struct IndexKeys(byte[] suffix)

@@ -5,8 +5,8 @@ using Praetor.State.Store;
 namespace Praetor.State.Tables;
 
 /// <summary>
-/// The names under which the last change of tables, nodes and services is kept, and how they are read and moved. The
-/// names are those of Consul's snapshots (type 16 records), peered data apart from our own.
+/// Stores the index of the last change to each table, node and service. The names are those in Consul's snapshots (type
+/// 16 records). Each peer's data has separate indexes.
 /// </summary>
 internal static class IndexTable
 {
@@ -41,17 +41,15 @@ internal static class IndexTable
     /// <summary>Not the index of a change, but the serial number of the certificate that was issued last.</summary>
     public const string CASerial = "connect-ca-builtin-serial";
 
-    /// <summary>Stands for a kind where names are listed: services with traffic in the mesh.</summary>
+    /// <summary>A pseudo-kind for the names of services in the mesh.</summary>
     public const string KindConnectEnabled = "connect-enabled";
 
-    /// <summary>
-    /// Stands for a kind where names are listed: services outside of the mesh that defaults describe.
-    /// </summary>
+    /// <summary>A pseudo-kind for the names of external destinations in service-defaults entries.</summary>
     public const string KindDestination = "destination";
 
     private const string LocalPeer = "~";
 
-    /// <summary>A name in the space of one peer; our own space is that of the empty name.</summary>
+    /// <summary>Prefixes an index name with a peer. An empty peer means the local cluster.</summary>
     public static string Scoped(string name, string peer) => $"peer.{SpaceOf(peer)}:{name}";
 
     /// <summary>The last change of a node or one of its services.</summary>
@@ -98,21 +96,21 @@ internal static class IndexTable
             var enlarged = transaction.EnlargedBytes;
             Schema.Indexes.Put(transaction, new IndexEntry { Key = name, Value = index });
 
-            // Only what follows a later dot is a client's name. The other indexes are few, and a deletion that adds one
-            // must not be refused.
+            // Only names with a later dot can contain a client's text. The other indexes are few and exempt from the
+            // quota, so that a deletion that creates one is not rejected.
             if (name.LastIndexOf('.') <= "peer".Length)
             {
                 transaction.EnlargedBytes = enlarged;
             }
         }
-        // One entry of the log often moves the same index many times.
+        // One log entry often sets the same index many times.
         else if (((IndexEntry)leaf.Value).Value != index)
         {
             transaction.Set(Schema.Indexes.Tree, leaf.Key, new IndexEntry { Key = name, Value = index });
         }
     }
 
-    /// <summary>Moves the index of a table of the catalog, for all peers together and for the one.</summary>
+    /// <summary>Advances both the overall index and the peer's index of a catalog table.</summary>
     public static void SetScoped(StoreTransaction transaction, string name, string peer, ulong index)
     {
         Set(transaction, name, index);
@@ -132,7 +130,7 @@ internal static class IndexTable
     private static string SpaceOf(string peer) => peer.Length == 0 ? LocalPeer : peer;
 
     /// <summary>
-    /// A registration can have any kind, and the index of a kind is never removed: so unknown kinds share one.
+    /// Unknown kinds share one index, because a registration can have any kind and these indexes are never removed.
     /// </summary>
     private static string KindName(string kind) =>
         kind switch

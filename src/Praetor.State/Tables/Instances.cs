@@ -5,8 +5,7 @@ using Praetor.State.Store;
 namespace Praetor.State.Tables;
 
 /// <summary>
-/// Joins a service with its node and its checks. It is done when one of them is written, so that a health query is a
-/// walk over finished answers.
+/// Joins a service with its node and checks at write time, so that a health query only enumerates ready results.
 /// </summary>
 internal static class Instances
 {

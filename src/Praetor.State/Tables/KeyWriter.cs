@@ -4,12 +4,10 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.State.Tables;
 
-/// <summary>
-/// Builds keys of several parts that sort like the tuple of their parts, and of which no two can be confused.
-/// </summary>
+/// <summary>Builds unambiguous composite keys that sort like the tuple of their parts.</summary>
 /// <remarks>
-/// A text ends with a zero byte. Bytes 0 and 1 within a text, which no sane name has but any client may send, become
-/// 01 01 and 01 02: order is kept and a part cannot reach into the next.
+/// A string ends with a zero byte. Clients can send the bytes 0 and 1, so they are escaped as 01 01 and 01 02. This
+/// preserves the order and keeps the parts separate.
 /// </remarks>
 internal ref struct KeyWriter(Span<byte> buffer)
 {
@@ -24,13 +22,12 @@ internal ref struct KeyWriter(Span<byte> buffer)
     private Span<byte> _buffer = buffer;
     private int _length;
 
-    /// <summary>What was built, as long as the writer and its buffer live.</summary>
+    /// <summary>The key so far. It is valid only while the writer's buffer is.</summary>
     public readonly ReadOnlySpan<byte> Written => _buffer[.._length];
 
-    /// <summary>What was built, to keep.</summary>
     public readonly byte[] ToArray() => Written.ToArray();
 
-    /// <summary>A text whose upper and lower case are the same name: nodes, services, checks.</summary>
+    /// <summary>Appends a case-insensitive name, such as that of a node, service or check.</summary>
     public void Name(string text)
     {
         Reserve(text.Length + 1);
@@ -52,7 +49,7 @@ internal ref struct KeyWriter(Span<byte> buffer)
         _length += target.Length;
     }
 
-    /// <summary>A text, case and all.</summary>
+    /// <summary>Appends a case-sensitive string.</summary>
     public void Text(string text)
     {
         Reserve(2 * Encoding.UTF8.GetMaxByteCount(text.Length) + 1);
@@ -66,7 +63,7 @@ internal ref struct KeyWriter(Span<byte> buffer)
         _buffer[_length++] = End;
     }
 
-    /// <summary>A number that sorts as a number.</summary>
+    /// <summary>Appends a big-endian number, so that keys sort numerically.</summary>
     public void Number(ulong number)
     {
         Reserve(sizeof(ulong));
@@ -74,7 +71,7 @@ internal ref struct KeyWriter(Span<byte> buffer)
         _length += sizeof(ulong);
     }
 
-    /// <summary>Bytes as they are; only as the last part, because nothing marks their end.</summary>
+    /// <summary>Appends raw bytes. They have no terminator, so they must be the last part.</summary>
     public void Rest(ReadOnlySpan<byte> bytes)
     {
         Reserve(bytes.Length);

@@ -1,13 +1,13 @@
 namespace Praetor.State.Tables;
 
-/// <summary>Keys of names: upper and lower case are the same, as in Consul's catalog.</summary>
+/// <summary>Builds case-insensitive keys, as in Consul's catalog.</summary>
 internal static class Keys
 {
-    /// <summary>A key of one or more names, or the prefix of a key of more.</summary>
+    /// <summary>Builds a key from names. It is also a prefix of the keys with further names.</summary>
     public static byte[] Of(params ReadOnlySpan<string> names) =>
         In(stackalloc byte[KeyWriter.StackSize], names).ToArray();
 
-    /// <summary>The same for a key that is only looked up: it is in the caller's buffer if it fits.</summary>
+    /// <summary>Builds a lookup key in the caller's buffer, and allocates only if the key does not fit.</summary>
     public static ReadOnlySpan<byte> In(Span<byte> buffer, params scoped ReadOnlySpan<string> names)
     {
         var key = new KeyWriter(buffer);

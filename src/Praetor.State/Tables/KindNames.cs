@@ -13,7 +13,9 @@ internal static class KindNames
     public static bool Has(StoreView view, NodeService service) =>
         Schema.KindNames.Find(view, KeyOf(service)) is not null;
 
-    /// <summary>Counts an instance that was written. Null before: it is new; null after: it was deleted.</summary>
+    /// <summary>
+    /// Updates the counts. <c>before</c> is null for a new instance, and <c>after</c> for a deleted one.
+    /// </summary>
     public static void Replace(StoreTransaction store, NodeService? before, NodeService? after)
     {
         if (before?.Service != after?.Service || before?.Kind != after?.Kind)

@@ -12,9 +12,7 @@ internal sealed record ServiceRecord(string Node, NodeService Service)
     public string? ProxiedName => Service.ProxiedName;
 }
 
-/// <summary>
-/// What a deleted key or prefix leaves behind for a while, so that the index of a listing never falls.
-/// </summary>
+/// <summary>Marks a deleted key or prefix for a while, so that the index of a list query does not decrease.</summary>
 internal sealed record Tombstone(ByteString Key, ulong Index);
 
 /// <summary>A part of a command that was too large for one log entry.</summary>
@@ -25,10 +23,12 @@ internal sealed record Tombstone(ByteString Key, ulong Index);
 /// <param name="Data">The part's bytes.</param>
 internal sealed record CommandChunk(ulong OpNum, uint SequenceNum, uint Count, ulong Term, byte[] Data);
 
-/// <summary>The checks that end a session.</summary>
+/// <summary>The checks whose failure invalidates a session.</summary>
 internal static class SessionChecks
 {
-    /// <summary>Their IDs in the order in which they are looked at: the old list, the node's, the services'.</summary>
+    /// <summary>
+    /// The distinct check IDs in evaluation order: the legacy list, the node checks, and the service checks.
+    /// </summary>
     public static IEnumerable<string> Of(Session session) =>
         (session.Checks ?? [])
             .Concat(session.NodeChecks ?? [])

@@ -13,9 +13,7 @@ namespace Praetor.State.Tables;
 /// A record counts as known only if its ID has a UID of the right length, a name, a group and a kind.
 /// </remarks>
 /// <param name="Key">Its type, tenancy and name; the hash of its bytes if it does not have the expected form.</param>
-/// <param name="Uid">
-/// Differs between resources that had the same name one after another; null without the expected form.
-/// </param>
+/// <param name="Uid">Distinguishes successive resources with the same name. Null for an unrecognized record.</param>
 /// <param name="Version">
 /// The index of the entry that wrote it last. In a request: the version to replace, empty for none.
 /// </param>
@@ -40,13 +38,13 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
         }
         catch (WireFormatException)
         {
-            // Not the expected form either.
+            // An undecodable message is kept as an unknown record too.
         }
 
         return Unknown(message);
     }
 
-    /// <summary>A record that is only kept: no log entry finds it.</summary>
+    /// <summary>An opaque record that is preserved in snapshots. No log entry can address it.</summary>
     public static Resource Unknown(ReadOnlySpan<byte> message) =>
         new(SHA256.HashData(message), Uid: null, "", message.ToArray());
 
@@ -60,8 +58,8 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
             return null;
         }
 
-        // The version of the group is no part of the key: a write with a newer one replaces the resource. Upper and
-        // lower case differ.
+        // The key is case-sensitive. It omits the group's version, so that a write with a newer version replaces the
+        // resource.
         var tenancy = id.Tenancy ?? new ResourceTenancy();
         var key = string.Join(
             '\0',
@@ -76,7 +74,7 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
         return new Resource(Encoding.UTF8.GetBytes(key), id.Uid, version, []);
     }
 
-    /// <summary>The same resource with this message, as the entry with that index writes it.</summary>
+    /// <summary>Returns this resource with new content, and with the log index as its version.</summary>
     public Resource WrittenAt(ulong index, ResourceMessage message) =>
         WithContent(new ResourceMessage(message) { Version = index.ToString(CultureInfo.InvariantCulture) });
 

@@ -2,10 +2,10 @@ using Praetor.Model.Acl;
 
 namespace Praetor.State.Tables;
 
-/// <summary>The tables of access control.</summary>
+/// <summary>The tables of the ACL system.</summary>
 internal static partial class Schema
 {
-    /// <summary>Tokens by accessor ID, which is what changes and deletions name.</summary>
+    /// <summary>Tokens by accessor ID, for updates and deletions.</summary>
     public static readonly TableIndex<AclToken> AclTokensByAccessor = new(
         StoreTree.AclTokensByAccessor,
         isUnique: true,
@@ -38,7 +38,7 @@ internal static partial class Schema
         }
     );
 
-    /// <summary>Tokens by secret ID, which is what every request brings. Unlike in names, case counts.</summary>
+    /// <summary>Tokens by secret ID, for authorizing requests. The key is case-sensitive.</summary>
     public static readonly Table<AclToken> AclTokens = new(
         StoreTree.AclTokens,
         static token =>

@@ -42,7 +42,7 @@ internal static partial class Schema
         static root => Keys.Of(root.Value.ID)
     );
 
-    /// <summary>What the built-in certificate authority keeps for itself, by the ID of its configuration.</summary>
+    /// <summary>The built-in CA's state, by the ID of its configuration.</summary>
     public static readonly Table<StoredRecord<CAProviderState>> CAProviderStates = new(
         StoreTree.CAProviderStates,
         static state => Keys.Of(state.Value.ID)
@@ -61,8 +61,8 @@ internal static partial class Schema
     );
 
     /// <summary>
-    /// The virtual address that was released last, which replaces an earlier one; and behind it the highest that was
-    /// ever given out.
+    /// Holds up to two records: the last released virtual IP, which replaces any earlier one, and then the highest IP
+    /// ever allocated.
     /// </summary>
     public static readonly Table<FreeVirtualIP> FreeVirtualIPs = new(
         StoreTree.FreeVirtualIPs,

@@ -20,7 +20,7 @@ internal static partial class Schema
         }
     );
 
-    /// <summary>Templates by what the names begin with that they answer, which may be nothing.</summary>
+    /// <summary>Templates by the name prefix that they match, which may be empty.</summary>
     public static readonly TableIndex<PreparedQuery> QueryTemplates = new(
         StoreTree.QueryTemplates,
         isUnique: true,
@@ -33,7 +33,7 @@ internal static partial class Schema
         }
     );
 
-    /// <summary>Prepared queries by the session that they end with.</summary>
+    /// <summary>Prepared queries by the session that they are bound to.</summary>
     public static readonly TableIndex<PreparedQuery> PreparedQueriesBySession = new(
         StoreTree.PreparedQueriesBySession,
         isUnique: false,
@@ -55,6 +55,6 @@ internal static partial class Schema
         PreparedQueriesBySession
     );
 
-    /// <summary>A name as the key that those of longer names begin with: nothing marks its end.</summary>
+    /// <summary>Encodes a name without a terminator, so that it is a prefix of longer names.</summary>
     public static byte[] NamePrefix(string name) => Encoding.UTF8.GetBytes(NameCase.Lower(name));
 }

@@ -9,9 +9,7 @@ using Praetor.Model.Sessions;
 
 namespace Praetor.State.Tables;
 
-/// <summary>
-/// All tables and their indexes. The number of a tree is its place in a root; nothing stores the numbers.
-/// </summary>
+/// <summary>All tables and their indexes. A tree's number is its position in a root, and is never persisted.</summary>
 internal static partial class Schema
 {
     /// <summary>How many trees a root has.</summary>
@@ -170,7 +168,7 @@ internal static partial class Schema
         static (tombstone, ref keys) => keys.Add(Keys.Of(tombstone.Index))
     );
 
-    /// <summary>What is left of deleted keys and prefixes, by key.</summary>
+    /// <summary>The tombstones of deleted keys and prefixes, by key.</summary>
     public static readonly Table<Tombstone> Tombstones = new(
         StoreTree.Tombstones,
         static tombstone => BytesOf(tombstone.Key),
@@ -183,7 +181,7 @@ internal static partial class Schema
         static (session, ref keys) => keys.Add(session.Node)
     );
 
-    /// <summary>Sessions by each check that can end them: node and check ID.</summary>
+    /// <summary>Sessions by the node and ID of each check that can invalidate them.</summary>
     public static readonly TableIndex<Session> SessionsByCheck = new(
         StoreTree.SessionsByCheck,
         isUnique: false,
@@ -218,20 +216,17 @@ internal static partial class Schema
     /// <summary>The one configuration of autopilot.</summary>
     public static readonly Table<AutopilotConfig> Autopilot = new(StoreTree.Autopilot, static _ => []);
 
-    /// <summary>
-    /// The index of the last change of each table and of what is watched finer than a table, by name.
-    /// </summary>
+    /// <summary>The index of the last change to each table, and to single nodes and services, by name.</summary>
     public static readonly Table<IndexEntry> Indexes = new(StoreTree.Indexes, static entry => Keys.Of(entry.Key));
 
-    /// <summary>The parts of commands that have not all arrived, by operation and place.</summary>
+    /// <summary>The chunks of incomplete commands, by operation and sequence number.</summary>
     public static readonly Table<CommandChunk> Chunks = new(
         StoreTree.Chunks,
         static chunk => [.. Keys.Of(chunk.OpNum), .. Keys.Of(chunk.SequenceNum)]
     );
 
     /// <summary>
-    /// The key of an address: an IP address is the same however it is written, and a host's name in any case of
-    /// letters.
+    /// Builds the key of an address. IP addresses are normalized, and host names are case-insensitive.
     /// </summary>
     public static byte[] AddressKey(string address, string peer) =>
         Keys.Of(peer, IPAddress.TryParse(address, out var parsed) ? parsed.ToString() : address);

@@ -4,8 +4,8 @@ using Praetor.State.Store;
 namespace Praetor.State.Tables;
 
 /// <summary>
-/// One kind of record, found by its primary key and kept findable by its other indexes. The table itself is only the
-/// description; what it holds is in the trees of the view or transaction that each method is given.
+/// Describes a table with its primary key and secondary indexes. The records are stored in the view or transaction that
+/// is passed to each method.
 /// </summary>
 internal sealed class Table<T>
     where T : class
@@ -103,7 +103,7 @@ internal sealed class Table<T>
     private static T? As(RadixLeaf? leaf) => leaf is null ? null : (T)leaf.Value;
 }
 
-/// <summary>Another way to find the records of a table.</summary>
+/// <summary>A secondary index of a table.</summary>
 internal sealed class TableIndex<T>
     where T : class
 {
@@ -147,7 +147,7 @@ internal sealed class TableIndex<T>
     public bool Any(StoreView view, ReadOnlySpan<byte> prefix) => view.Tree(Tree).Covering(prefix) is not null;
 
     /// <summary>
-    /// Updates the index after one record changed. Null before: it is new; null after: it was removed.
+    /// Updates the index. <c>before</c> is null for a new record, and <c>after</c> for a removed one.
     /// </summary>
     public void Replace(StoreTransaction transaction, byte[] primaryKey, T? before, T? after)
     {
@@ -163,7 +163,7 @@ internal sealed class TableIndex<T>
 
         foreach (var key in keysAfter.All)
         {
-            // Not null: there are keys only of a record that is there.
+            // Not null: a null record has no keys.
             var displaced = transaction.Set(Tree, key, after!);
             Invariant.Check(displaced is null || displaced == before, "A unique index has one record for a key.");
         }

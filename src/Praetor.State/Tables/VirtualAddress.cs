@@ -3,14 +3,12 @@ using System.Net;
 
 namespace Praetor.State.Tables;
 
-/// <summary>
-/// Virtual addresses as Consul keeps them: how far they are from the begin of their range, 240.0.0.0.
-/// </summary>
+/// <summary>Converts virtual IPs, which Consul stores as offsets from 240.0.0.0.</summary>
 internal static class VirtualAddress
 {
     private const uint Range = 240u << 24;
 
-    /// <summary>Its place in the range.</summary>
+    /// <summary>The offset from the start of the range.</summary>
     public static uint OffsetOf(byte[]? address) =>
         address is { Length: >= 4 } ? BinaryPrimitives.ReadUInt32BigEndian(address.AsSpan(address.Length - 4)) : 0;
 

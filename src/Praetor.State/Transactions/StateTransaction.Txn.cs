@@ -6,8 +6,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Does a list of operations, each of which sees what those before it wrote. If the answer has errors, the caller
-    /// gives the transaction up: all of the operations count, or none.
+    /// Runs operations in order, so that each sees the earlier writes. If the response has errors, the caller must
+    /// discard the whole transaction.
     /// </summary>
     public TxnResponse Txn(IReadOnlyList<TxnOp> operations) => new TxnRun(View, this).Run(operations);
 }

@@ -9,9 +9,11 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    /// <summary>Does a list of operations that only read; others are refused as unknown.</summary>
+    /// <summary>Runs a read-only transaction. A write operation is rejected as an unknown verb.</summary>
     /// <param name="operations">The operations.</param>
-    /// <param name="tree">Lists the keys with a prefix for <c>get-tree</c>; null for all that there are.</param>
+    /// <param name="tree">
+    /// Lists the entries for <c>get-tree</c>. If null, all entries with the prefix are returned.
+    /// </param>
     public TxnResponse Txn(IReadOnlyList<TxnOp> operations, Func<ByteString, IReadOnlyList<DirEntry>>? tree = null) =>
         new TxnRun(this, writes: null) { Tree = tree }.Run(operations);
 

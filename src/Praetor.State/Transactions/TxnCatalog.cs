@@ -126,7 +126,7 @@ internal static class TxnCatalog
         }
     }
 
-    /// <summary>One of the three kinds of things, with what the five verbs do to it.</summary>
+    /// <summary>An operation on a node, service or check, with the implementation of each verb.</summary>
     private sealed record Operation
     {
         public required string Kind { get; init; }
@@ -139,9 +139,9 @@ internal static class TxnCatalog
         public required Func<StateTransaction, WriteOutcome> DeleteIfUnchanged { get; init; }
 
         /// <summary>
-        /// Whether a <c>cas</c> with the right index that cannot be written is left out, and the other operations are
-        /// committed. Consul's servers do so for nodes and checks, and all servers of a group must commit the same.
-        /// Such a refusal has written nothing.
+        /// Whether a <c>cas</c> that has the right index but is rejected is skipped, while the other operations commit.
+        /// Consul does this for nodes and checks, and all servers must commit the same changes. The rejected operation
+        /// has written nothing.
         /// </summary>
         public bool SkipsRefusedCas { get; init; }
     }

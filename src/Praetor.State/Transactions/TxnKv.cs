@@ -4,7 +4,7 @@ using Praetor.Model.Transactions;
 
 namespace Praetor.State.Transactions;
 
-/// <summary>The operations on keys, with Consul's error texts.</summary>
+/// <summary>The KV operations, with Consul's error texts.</summary>
 internal static class TxnKv
 {
     public static void Run(TxnRun run, TxnKvOp operation)

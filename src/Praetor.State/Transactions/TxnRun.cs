@@ -6,10 +6,10 @@ using Praetor.Model.Transactions;
 namespace Praetor.State.Transactions;
 
 /// <summary>
-/// Runs the operations of one transaction. All are tried, so that every error can be reported; if
-/// anything is, nothing of it counts.
+/// Runs the operations of one transaction. It tries all of them, so that every error is reported. Any error fails the
+/// whole transaction.
 /// </summary>
-/// <param name="view">What is read: with writes, it shows them.</param>
+/// <param name="view">The state to read, including the transaction's own writes.</param>
 /// <param name="writes">What is written to; null for a transaction that only reads.</param>
 internal sealed class TxnRun(StateView view, StateTransaction? writes)
 {
@@ -22,10 +22,10 @@ internal sealed class TxnRun(StateView view, StateTransaction? writes)
     /// <summary>What is written to; null for a transaction that only reads.</summary>
     public StateTransaction? Writes => writes;
 
-    /// <summary>Lists the keys with a prefix; null for all that the view has.</summary>
+    /// <summary>Lists the entries for <c>get-tree</c>. If null, all entries with the prefix are returned.</summary>
     public Func<ByteString, IReadOnlyList<DirEntry>>? Tree { get; init; }
 
-    /// <summary>Does all operations. An answer with errors has no results, and its writes must be forgotten.</summary>
+    /// <summary>Runs all operations. A response with errors has no results, and its writes must be discarded.</summary>
     public TxnResponse Run(IReadOnlyList<TxnOp> operations)
     {
         for (_operation = 0; _operation < operations.Count; _operation++)
@@ -36,16 +36,14 @@ internal sealed class TxnRun(StateView view, StateTransaction? writes)
         return _errors.Count > 0 ? new TxnResponse { Errors = _errors } : new TxnResponse { Results = _results };
     }
 
-    /// <summary>Adds to the answer.</summary>
     public void Add(TxnResult result) => _results.Add(result);
 
-    /// <summary>Says what is wrong with the present operation.</summary>
+    /// <summary>Records an error for the current operation.</summary>
     public void Fail(string what) => _errors.Add(new TxnError { OpIndex = _operation, What = what });
 
-    /// <summary>Says that there is no such operation.</summary>
     public void FailUnknown(string kind, string verb) => Fail($"unknown {kind} verb {GoQuote.Quote(verb)}");
 
-    /// <summary>Whether the write was done; otherwise says why not.</summary>
+    /// <summary>Returns whether the write succeeded, and records an error if it did not.</summary>
     public bool Check(WriteOutcome outcome, string notDone)
     {
         if (!outcome.IsDone)

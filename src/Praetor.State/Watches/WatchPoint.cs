@@ -37,7 +37,9 @@ internal sealed class WatchPoint(WatchedRange range)
     }
 }
 
-/// <summary>That one set waits at one point: a link of two lists, so that a waiter leaves in constant time.</summary>
+/// <summary>
+/// Links a watch set to a watch point. It is in the linked lists of both, so it can be removed in constant time.
+/// </summary>
 internal sealed class Watch(WatchSet owner, WatchPoint point)
 {
     public readonly WatchSet Owner = owner;

@@ -4,19 +4,19 @@ using Praetor.State.Store;
 namespace Praetor.State.Watches;
 
 /// <summary>
-/// The registered watches, beside the tree. A commit names the keys it changed, and wakes the queries that watch one of
-/// them or a prefix of one, and no others.
+/// Holds the registered watches outside the trees. A commit wakes only the queries that watch a changed key or one of
+/// its prefixes.
 /// </summary>
 /// <remarks>
 /// <para>
-/// The watches do not hang on the tree's own nodes, because a node is the wrong grain: a key that does not exist has
-/// none, and the node where it would be inserted changes for its neighbours too, so that each insertion would visit
-/// every waiter for a missing neighbour. Here a waiter that is not concerned costs a commit nothing.
+/// Watches are not attached to tree nodes, because a missing key has no node. Its would-be parent also changes for
+/// neighboring keys, so each insertion would visit unrelated waiters. Here, an unaffected waiter costs a commit
+/// nothing.
 /// </para>
 /// <para>
-/// Nothing is missed between reading a root and waiting: (1) a commit publishes its root, then takes the lock and
-/// wakes; (2) a waiter takes the lock, puts itself in, then compares what it saw with the published root. Either the
-/// commit finds the waiter, or the waiter finds the commit's root.
+/// No change is lost between a read and the wait. A commit publishes its root, then takes the lock and wakes waiters. A
+/// waiter takes the lock, registers, and then compares what it read with the published root. Either the commit finds
+/// the waiter, or the waiter finds the new root.
 /// </para>
 /// </remarks>
 internal sealed class WatchRegistry
@@ -41,7 +41,7 @@ internal sealed class WatchRegistry
     public int Count { get; private set; }
 
     /// <summary>
-    /// Registers all ranges; false, and nothing registered, if one of them has changed since it was seen.
+    /// Registers all ranges. Returns false and registers nothing if a range has changed since it was read.
     /// </summary>
     public bool TryRegister(WatchSet set, List<WatchedRange> ranges, StoreRoot seen)
     {
@@ -69,7 +69,7 @@ internal sealed class WatchRegistry
         }
     }
 
-    /// <summary>Takes all watches of the set out.</summary>
+    /// <summary>Removes all watches of a set.</summary>
     public void Unregister(WatchSet set)
     {
         lock (_gate)
@@ -98,7 +98,7 @@ internal sealed class WatchRegistry
                     _trees[tree].Covering(key, points);
                 }
 
-                // At once: a point that was woken is gone, so the other keys with its prefix do not find it again.
+                // Wake the points now. That removes them, so other keys with the same prefix do not find them again.
                 foreach (var point in points)
                 {
                     WakeLocked(point, ref woken);
@@ -138,7 +138,7 @@ internal sealed class WatchRegistry
         });
     }
 
-    /// <summary>Whether a range is not as it was seen.</summary>
+    /// <summary>Whether any range has changed since it was read.</summary>
     /// <param name="ranges">What was read.</param>
     /// <param name="seen">The root from which it was read.</param>
     /// <param name="current">The published root.</param>

@@ -6,13 +6,12 @@ using Praetor.State.Tables;
 namespace Praetor.State.Watches;
 
 /// <summary>
-/// The keys and prefixes that a query has read, so that its caller can wait until the answer may have changed. Made by
-/// the caller of a query, filled by the query, waited for through <see cref="Changed"/>, and given back with
-/// <see cref="Dispose"/>.
+/// Collects the keys and prefixes that a query reads, so that the caller can wait until the result may have changed.
+/// Pass it to the query, await <see cref="Changed"/>, and then call <see cref="Dispose"/>.
 /// </summary>
 /// <remarks>
-/// Collecting costs a list of keys; nothing is registered until someone waits, because most queries answer at once.
-/// One set serves the queries of one snapshot, and the code of one caller; only its completion comes from elsewhere.
+/// Watches are registered only when the caller waits, because most queries return at once. A set belongs to one state
+/// view and one caller. Only its completion comes from another thread.
 /// </remarks>
 public sealed class WatchSet : IDisposable
 {
@@ -27,8 +26,8 @@ public sealed class WatchSet : IDisposable
     internal Watch? First { get; set; }
 
     /// <summary>
-    /// Done as soon as something the queries looked at is no longer what they saw, or the whole store was replaced.
-    /// It may be so already: a change between the query and this call is not missed. Waiters continue asynchronously.
+    /// Completes when a watched range changes or the whole store is replaced. A change between the query and this call
+    /// counts too. Continuations run asynchronously.
     /// </summary>
     public Task Changed
     {
@@ -51,7 +50,8 @@ public sealed class WatchSet : IDisposable
     }
 
     /// <summary>
-    /// True after a change, false if the wait was ended. In both cases <see cref="Changed"/> is complete afterwards.
+    /// True after a change, false if the wait was cancelled. In both cases <see cref="Changed"/> is complete
+    /// afterwards.
     /// </summary>
     public async ValueTask<bool> WaitAsync(CancellationToken ended)
     {
@@ -77,7 +77,7 @@ public sealed class WatchSet : IDisposable
     /// </summary>
     public bool IsStoreReplaced => Cause is null;
 
-    /// <summary>Stops watching and frees what it took. <see cref="Changed"/> will not complete any more.</summary>
+    /// <summary>Unregisters all watches. <see cref="Changed"/> will not complete any more.</summary>
     public void Dispose()
     {
         _registry?.Unregister(this);
