@@ -47,7 +47,8 @@ internal sealed record CallAdmission(
     /// <param name="request">Null unless the request <see cref="IsSmall"/>.</param>
     public static RequestKind Classify(RpcMethod method, object? request, QueueClient client)
     {
-        // The lookup of a deleted token is anonymous too, and the token keeps working at its agent until the reply.
+        // An agent's lookup of a deleted token counts as anonymous too. It must get through, because the token keeps
+        // working at that agent until the reply arrives.
         if (request is not null && (!client.IsAnonymous || method.Priority >= CallPriority.Vital))
         {
             return VitalCalls.Classify(method, request);

@@ -17,7 +17,7 @@ internal sealed class CallClient(Stream stream)
     /// Calls a method. After an exception or one of the <see cref="OverloadErrors"/>, the stream can not be used any
     /// more.
     /// </summary>
-    /// <exception cref="IOException">The connection broke. The call may have been answered nevertheless.</exception>
+    /// <exception cref="IOException">The connection failed. The server may still have executed the call.</exception>
     /// <exception cref="WireFormatException">The server does not speak the protocol.</exception>
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
@@ -44,7 +44,7 @@ internal sealed class CallClient(Stream stream)
             _messages.Trim();
             return error ?? Decode(method, body);
         }
-        // A write has been done, so its caller must not be told to repeat it.
+        // A write has already been applied, so its caller must not be told to repeat it.
         catch (IOException) when (_messages.Refusal is { } refusal && method.IsRead)
         {
             return refusal;

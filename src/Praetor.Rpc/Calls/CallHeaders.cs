@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>What stands before the arguments of a call (net/rpc's request).</summary>
+/// <summary>The header that precedes a call's arguments (net/rpc's Request).</summary>
 /// <param name="Sequence">The call's number.</param>
 /// <param name="Method">The method.</param>
 /// <param name="TraceParent">
@@ -11,11 +11,12 @@ namespace Praetor.Rpc.Calls;
 /// </param>
 internal readonly record struct CallHeader(ulong Sequence, string Method, string? TraceParent = null)
 {
-    // The W3C's present form has 55 characters. A longer one is ignored: the header is kept while its call waits, and
-    // counts for no budget.
+    // A W3C traceparent currently has 55 characters. A value above this limit is ignored, because a waiting call keeps
+    // its header outside of any memory budget.
     private const int TraceParentLengthMax = 256;
 
-    // Longer than any method's name. The reply repeats the name of an unknown one outside of the budgets, so it is cut.
+    // Longer than any method name. Longer names are truncated, because the reply repeats an unknown name outside of any
+    // memory budget.
     private const int MethodLengthMax = 256;
 
     public void Write(ref MsgPackWriter writer)
@@ -32,7 +33,7 @@ internal readonly record struct CallHeader(ulong Sequence, string Method, string
         }
     }
 
-    /// <exception cref="WireFormatException">The bytes are no header.</exception>
+    /// <exception cref="WireFormatException">The header is malformed.</exception>
     public static CallHeader Read(ReadOnlySpan<byte> bytes)
     {
         var (_, sequence, method, traceParent, _) = HeaderFields.Read(bytes);
@@ -41,7 +42,7 @@ internal readonly record struct CallHeader(ulong Sequence, string Method, string
     }
 }
 
-/// <summary>What stands before the result of a call (net/rpc's response).</summary>
+/// <summary>The header that precedes a call's result (net/rpc's Response).</summary>
 /// <param name="Error">Why the call failed; empty if it succeeded.</param>
 /// <param name="Sequence">The call's number.</param>
 /// <param name="Method">The call's method.</param>
@@ -68,7 +69,7 @@ internal readonly record struct ReplyHeader(string Error, ulong Sequence, string
         writer.WriteString(Method);
     }
 
-    /// <exception cref="WireFormatException">The bytes are no header.</exception>
+    /// <exception cref="WireFormatException">The header is malformed.</exception>
     public static ReplyHeader Read(ReadOnlySpan<byte> bytes)
     {
         var (error, sequence, method, _, errorCode) = HeaderFields.Read(bytes);

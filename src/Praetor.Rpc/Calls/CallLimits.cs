@@ -2,7 +2,9 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>How long messages may be. Consul has no limits; no legitimate message comes near these.</summary>
+/// <summary>
+/// The size and time limits of RPC messages. Consul has no size limits, but no legitimate message comes near these.
+/// </summary>
 public static class CallLimits
 {
     /// <summary>A header holds a number and a method's name, or an error.</summary>
@@ -12,23 +14,26 @@ public static class CallLimits
     public const int RequestBytesMax = SizeLimits.Requests.RpcBytes;
 
     /// <summary>
-    /// Header and request of a client without a certificate (<see cref="Port.ConnectionKind.TlsInsecure"/>), each. A
-    /// signing request and a JWT have some kilobytes together.
+    /// Limits both the header and the request of a client without a certificate
+    /// (<see cref="Port.ConnectionKind.TlsInsecure"/>). A signing request and a JWT together have a few kilobytes.
     /// </summary>
     public const int FirstCallBytesMax = 64 * 1024;
 
     /// <summary>
-    /// For the answer to such a call, which may wait for an election, an identity provider and Vault.
+    /// The response timeout for a client without a certificate. Its call may wait for an election, an identity provider
+    /// and Vault.
     /// </summary>
     public static readonly TimeSpan FirstResponseTimeMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>A request of an unknown method, which is read only so that the client receives the error.</summary>
+    /// <summary>
+    /// Limits a request for an unknown method, which is read only so that the client receives the error.
+    /// </summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
 
     // A link of half a megabit.
     private const int ReplyBytesPerSecondMin = 64 * 1024;
 
-    /// <summary>A longer text of an error is cut. Some repeat what the caller has sent.</summary>
+    /// <summary>Longer error texts are truncated, because some errors repeat the client's input.</summary>
     public const int ErrorLengthMax = 4 * 1024;
 
     /// <summary>
@@ -37,22 +42,23 @@ public static class CallLimits
     public const int FreeBytes = 16 * 1024;
 
     /// <summary>
-    /// The same for a reply that is received. Few such streams are idle, so each may keep a larger buffer.
+    /// A received reply of this size claims no memory. Few such streams are idle, so each may keep a larger buffer.
     /// </summary>
     public const int ReceivedFreeBytes = 64 * 1024;
 
     /// <summary>
-    /// A request that is estimated to take more is decoded only for a token that may write. Several times the largest
-    /// value.
+    /// A request with a larger memory estimate needs a permission check before it is decoded. The limit is several
+    /// times the largest KV value.
     /// </summary>
     public const int WithoutPermissionsBytesMax = 4 * 1024 * 1024;
 
     /// <summary>
-    /// For a header or a request that has begun to arrive. Callers give up after twice this time by default.
+    /// How long a header or a request may take once it has begun to arrive. By default, clients time out after twice
+    /// this time.
     /// </summary>
     public static readonly TimeSpan ArrivalTimeMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>A list of all keys with their values.</summary>
+    /// <summary>Large enough for a list of all KV entries with their values.</summary>
     public const int ReplyBytesMax = 1024 * 1024 * 1024;
 
     /// <summary>How long a caller may take to read a reply of so many bytes.</summary>

@@ -21,7 +21,7 @@ internal sealed class CallServer(
     Action<bool>? onResponse = null
 )
 {
-    // A shorter reply is copied behind its header, which costs less than a second write.
+    // A shorter reply is copied into the header's buffer, which costs less than a second write.
     private const int ReplyCopiedMax = 8 * 1024;
 
     private static readonly byte[] EmptyMap = [0x80];

@@ -21,13 +21,13 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     /// </summary>
     public BudgetClaim? Claim { get; set; }
 
-    /// <summary>What the last message will take when it is decoded.</summary>
+    /// <summary>The estimated memory of the last message after decoding.</summary>
     public DecodedSize Decoded { get; private set; }
 
     /// <summary>Set if the budget had no room for a message.</summary>
     public RpcError? Refusal { get; private set; }
 
-    /// <summary>Whether bytes have arrived behind the last message.</summary>
+    /// <summary>Whether bytes have arrived after the last message.</summary>
     public bool HasUnread => _start < _end;
 
     /// <summary>Waits for the first byte of the next message; false if the stream ends before it.</summary>
@@ -44,10 +44,10 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     }
 
     /// <summary>Reads the next value.</summary>
-    /// <param name="bytesMax">A longer value is refused.</param>
+    /// <param name="bytesMax">A longer value is rejected.</param>
     /// <param name="cancellationToken">Ends the wait. The reader can then not be used any more.</param>
     /// <returns>The value's bytes, valid until the next call; empty if the stream ended before a value began.</returns>
-    /// <exception cref="WireFormatException">The bytes are no msgpack value, or it is too long.</exception>
+    /// <exception cref="WireFormatException">The value is not valid msgpack, or is too long.</exception>
     /// <exception cref="IOException">
     /// The stream ended within a value, it failed, or the budget has no room for the value.
     /// </exception>
@@ -87,13 +87,13 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     }
 
     /// <summary>
-    /// Completes when more bytes have arrived: true, or false if the stream has ended. May be left waiting while the
-    /// caller works on a message, to see whether the peer is still there: the next <see cref="ReadAsync"/> continues
-    /// the wait. Messages that were read before are not valid any more.
+    /// Waits for more bytes, and returns false at the end of the stream. The caller may leave the task pending while it
+    /// handles a message, to detect a disconnect. The next <see cref="ReadAsync"/> continues the same wait. This call
+    /// invalidates the memory of earlier messages.
     /// </summary>
     public Task<bool> MoreAsync(CancellationToken cancellationToken) => _more ??= FillAsync(cancellationToken);
 
-    /// <summary>Discards the message that found no memory, and all that follows it, until the stream ends.</summary>
+    /// <summary>Discards the message that exceeded the memory budget, and the rest of the stream.</summary>
     public async Task DiscardAsync(CancellationToken cancellationToken)
     {
         _start = _end;
@@ -108,7 +108,10 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     /// <summary>Releases the claim. A buffer that has unread bytes stays claimed.</summary>
     public void Release() => Claim?.TryResize(HasUnread ? _buffer.Length : 0);
 
-    /// <summary>Gives up a long buffer if all of it is read. Not while <see cref="MoreAsync"/> waits.</summary>
+    /// <summary>
+    /// Releases a large buffer that has been read completely. Do not call this while <see cref="MoreAsync"/> is
+    /// pending.
+    /// </summary>
     public void Trim()
     {
         if (_start == _end)
@@ -126,7 +129,8 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
         Trim();
         if (_end == _buffer.Length)
         {
-            // Doubled only when it is full of one message, so a peer must send what it makes us hold.
+            // The buffer grows only when received data has filled it, so a peer cannot reserve memory without sending
+            // data.
             var larger = _start > _buffer.Length / 2 ? _buffer : NewBuffer(_buffer.Length * 2);
             _buffer.AsSpan(_start, _end - _start).CopyTo(larger);
             (_buffer, _start, _end) = (larger, 0, _end - _start);

@@ -9,7 +9,7 @@ namespace Praetor.Rpc.Calls;
 /// </summary>
 internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
 {
-    // What one large reply took is not kept for those that follow.
+    // A larger buffer is not reused for the next reply.
     private const int KeptMax = 64 * 1024;
 
     // A longer reply continues in further arrays. One array that doubles would take up to three times what is claimed.
@@ -29,7 +29,7 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
     // Set when the memory has run out. The encoding then goes on only to find the length, and its bytes are dropped.
     private long? _dropped;
 
-    /// <summary>The client that the next reply counts for.</summary>
+    /// <summary>The client that is charged for the next reply.</summary>
     public required QueueClient Client { get; set; }
 
     /// <summary>The claim of the request. A reply does not wait for memory while its request holds some.</summary>
@@ -59,7 +59,7 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
         CancellationToken cancellationToken
     )
     {
-        // A reply that another server has sent is a copy, which would stay in memory during a wait.
+        // A forwarded reply must not wait, because it is a copy that would stay in memory meanwhile.
         _mayWait = RequestClaim is not { Held: > 0 } && ReplyCopies.BytesOf(reply) == 0;
         try
         {

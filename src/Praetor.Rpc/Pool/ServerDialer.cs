@@ -21,18 +21,17 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
     private readonly Dialer _dialer = Dialer.Streams with { Source = source };
 
     /// <summary>
-    /// Takes the connections to other datacenters; null if their servers are reached at their addresses. Set before the
-    /// first call.
+    /// Dials the servers of other datacenters. If null, they are dialed directly. Set it before the first call.
     /// </summary>
     public GatewayDialer? Gateways { get; set; }
 
-    /// <summary>Connects and says what the connection is for. The caller owns the stream.</summary>
+    /// <summary>Connects and announces the kind of connection. The caller owns the stream.</summary>
     /// <remarks>
-    /// TLS is used if the configuration demands it, or if both sides can: the server says so in its tag <c>use_tls</c>.
-    /// So a cluster can change to TLS one agent at a time.
+    /// TLS is used if the configuration requires it, or if both sides support it, which a server announces in its
+    /// <c>use_tls</c> tag. A cluster can therefore enable TLS one agent at a time.
     /// </remarks>
     /// <param name="server">The server.</param>
-    /// <param name="kind">What for.</param>
+    /// <param name="kind">The protocol that the connection will carry.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>
     /// <exception cref="IOException">The server cannot be reached, or the handshake failed.</exception>
     public async ValueTask<Stream> DialAsync(

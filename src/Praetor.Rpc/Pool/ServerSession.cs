@@ -6,10 +6,10 @@ using Praetor.Rpc.Yamux;
 
 namespace Praetor.Rpc.Pool;
 
-/// <summary>A connection to one server with the streams that calls use in turn. From any thread.</summary>
+/// <summary>A connection to one server, with a pool of streams that calls reuse. Thread-safe.</summary>
 internal sealed class ServerSession : IAsyncDisposable
 {
-    // As Consul's clients; more are closed after their call.
+    // Consul's clients use the same limit. Further streams are closed after their call.
     private const int IdleStreamsMax = 32;
 
     private readonly Stream _connection;
@@ -33,8 +33,8 @@ internal sealed class ServerSession : IAsyncDisposable
     public bool IsOpen => _session.IsOpen;
 
     /// <summary>
-    /// What is probably wrong if the connection ended before the server sent anything; null otherwise. A server that
-    /// refuses a client closes the connection without a word, and only its own log has the reason.
+    /// The likely cause if the connection closed before the server sent anything, and otherwise null. A server that
+    /// rejects a client sends no error, and only logs the reason.
     /// </summary>
     public string? ProbableRefusal
     {
@@ -130,7 +130,7 @@ internal sealed class ServerSession : IAsyncDisposable
         }
         else
         {
-            // The server sees it and cancels the call.
+            // The reset makes the server cancel the call.
             stream.Reset();
         }
     }

@@ -36,7 +36,7 @@ public sealed class SnapshotDialer(ServerDialer dialer) : ISnapshotDialer
         }
         catch (SocketException closed)
         {
-            // As the stream's own methods report it.
+            // Report the failure in the same way as the stream's own methods.
             throw new IOException(closed.Message, closed);
         }
     }

@@ -3,9 +3,8 @@ using System.Net.Security;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// The names by which a client chooses the kind of its connection while it does the TLS handshake (ALPN). Such a client
-/// sends no byte for the kind, neither before the handshake nor after it: mesh gateways forward only connections that
-/// begin with a handshake.
+/// The ALPN names with which a client selects the kind of connection during the TLS handshake. Such a client sends no
+/// type byte, because mesh gateways forward only connections that begin with a handshake.
 /// </summary>
 public static class ApplicationProtocols
 {
@@ -26,7 +25,7 @@ public static class ApplicationProtocols
     /// <summary>What the server port offers.</summary>
     public static IReadOnlyList<SslApplicationProtocol> All { get; } = [.. Known.Select(static it => it.Name)];
 
-    /// <summary>What a client offers for a kind; every kind but those of TLS itself has a name.</summary>
+    /// <summary>The ALPN name of a connection kind. The two TLS kinds have none.</summary>
     internal static SslApplicationProtocol NameOf(ConnectionKind kind) => Known.First(it => it.Kind == kind).Name;
 
     /// <summary>The kind that a client has chosen; null if it has chosen none.</summary>

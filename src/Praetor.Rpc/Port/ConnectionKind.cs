@@ -1,6 +1,9 @@
 namespace Praetor.Rpc.Port;
 
-/// <summary>What a connection to the server port is for: its first byte, and again the first byte inside TLS.</summary>
+/// <summary>
+/// The protocol of a connection to the server port. It is sent as the first byte, and again as the first byte inside
+/// TLS.
+/// </summary>
 public enum ConnectionKind : byte
 {
     /// <summary>Calls, one after another.</summary>
@@ -27,11 +30,9 @@ public enum ConnectionKind : byte
     /// <summary>The connection carries gRPC over HTTP/2.</summary>
     Grpc = 8,
 
-    /// <summary>
-    /// Packets of the WAN pool. It is no first byte: only <see cref="ApplicationProtocols"/> choose it.
-    /// </summary>
+    /// <summary>Gossip packets of the WAN pool. Only <see cref="ApplicationProtocols"/> can select this kind.</summary>
     GossipPackets = 0xfe,
 
-    /// <summary>One stream of the WAN pool. It is no first byte either.</summary>
+    /// <summary>A gossip stream of the WAN pool. Only ALPN can select this kind.</summary>
     GossipStream = 0xff,
 }

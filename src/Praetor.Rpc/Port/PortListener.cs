@@ -11,11 +11,14 @@ using Praetor.Sockets;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// Serves one connection; completes when it is done with. The client of a Unix socket has the loopback address.
+/// Serves one connection, and completes when the connection is finished. The client of a Unix socket has the loopback
+/// address.
 /// </summary>
 public delegate Task ServeConnection(NetworkStream connection, IPAddress client, CancellationToken stopping);
 
-/// <summary>Accepts the connections of a port, limits them by address, and is the boundary of each.</summary>
+/// <summary>
+/// Accepts a port's connections, limits them per client address, and catches the exceptions of each connection.
+/// </summary>
 /// <param name="addresses">IP addresses with the port, or Unix sockets.</param>
 /// <param name="protocol">Names the port in the log: <c>RPC</c> or <c>gRPC</c>.</param>
 /// <param name="descriptors">Refuses connections before the process runs out of file descriptors.</param>
@@ -29,15 +32,15 @@ public sealed partial class PortListener(
     ILogger logger
 ) : IDisposable
 {
-    // After a failure to accept, which is mostly a lack of file descriptors.
+    // The pause after a failed accept, which usually means that the file descriptors are exhausted.
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(50);
 
     private readonly List<Socket> _sockets = [];
     private readonly ClientCounts<IPAddress> _connections = new();
     private readonly RateLimitedLog _tooMany = new(time, TimeSpan.FromSeconds(10));
 
-    // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a
-    // wrong certificate.
+    // Any host can make a connection fail, so the log is rate limited. The burst is enough to show every agent of a
+    // small cluster with wrong certificates.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1), burst: 60);
 
     /// <summary>
@@ -46,7 +49,7 @@ public sealed partial class PortListener(
     public int ConnectionsPerClientMax { get; set; }
 
     /// <summary>Binds the addresses; connections wait until <see cref="RunAsync"/>.</summary>
-    /// <exception cref="IOException">An address is in use, or not of this machine.</exception>
+    /// <exception cref="IOException">An address is in use, or does not belong to this host.</exception>
     public void Bind()
     {
         foreach (var address in addresses)
@@ -76,7 +79,7 @@ public sealed partial class PortListener(
         }
     }
 
-    /// <summary>Accepts connections until stopping, and then waits for those that are open to end.</summary>
+    /// <summary>Accepts connections until shutdown, and then waits for the open connections to close.</summary>
     public Task RunAsync(ServeConnection serve, CancellationToken stopping) =>
         Task.WhenAll(_sockets.Select(socket => AcceptAllAsync(socket, serve, stopping)));
 
@@ -162,7 +165,7 @@ public sealed partial class PortListener(
         }
         catch (Exception fault)
         {
-            // The boundary of a connection: no peer may end the agent.
+            // Catch everything here, so that no peer can terminate the agent.
             LogConnectionFaulted(logger, protocol, client, fault);
         }
         finally

@@ -14,17 +14,17 @@ using Praetor.Rpc.Yamux;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// The port on which servers are reached by agents and by each other (8300). The first byte of a connection says what
-/// it is for.
+/// The server RPC port (8300), to which agents and other servers connect. A connection's first byte selects its
+/// protocol.
 /// </summary>
 public sealed partial class ServerPort(ServerPortOptions options, TimeProvider time, ILogger<ServerPort> logger)
     : IDisposable
 {
-    // Each other voter opens up to three connections, and one for a snapshot. Further ones are served on the pool:
-    // refused, they could lock the leader out.
+    // Each other voter opens up to three connections, plus one for a snapshot. Further connections run on the thread
+    // pool, because rejecting them could lock out the leader.
     private const int RaftThreadsMax = 24;
 
-    // What the connection of a client without a certificate holds at most: TLS, its buffer, and the decoded request.
+    // The maximum memory for a client without a certificate: the TLS state, the buffer and the decoded request.
     private const int FirstCallBytes = 6 * CallLimits.FirstCallBytesMax;
 
     // A connection may have so many streams while the memory account is full. A stream is accepted before its call is
@@ -49,10 +49,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     }
 
     /// <summary>Binds the address; connections wait until <see cref="RunAsync"/>.</summary>
-    /// <exception cref="IOException">The address is in use, or not of this machine.</exception>
+    /// <exception cref="IOException">The address is in use, or does not belong to this host.</exception>
     public void Bind() => _listener.Bind();
 
-    /// <summary>Accepts connections until stopping, and then waits for those that are open to end.</summary>
+    /// <summary>Accepts connections until shutdown, and then waits for the open connections to close.</summary>
     public Task RunAsync(CancellationToken stopping) => _listener.RunAsync(ServeAsync, stopping);
 
     public void Dispose()
@@ -125,8 +125,8 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     }
 
     /// <summary>
-    /// Answers the one call with which an agent gets its certificate. Anyone can make it, so its size, time and number
-    /// are bounded first.
+    /// Serves the single call with which an agent requests its certificate. The client is unauthenticated, so the size,
+    /// duration and number of such calls are limited.
     /// </summary>
     private async Task ServeFirstCallAsync(
         Func<Stream, CancellationToken, ValueTask<SslStream>> accept,
@@ -235,7 +235,8 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             while (await session.AcceptAsync(stopping) is { } stream)
             {
-                // Not for each stream: a frame of 12 bytes would cost a visit to thousands.
+                // Prune only when the list is full. Otherwise, each 12-byte frame could cause a scan of thousands of
+                // tasks.
                 if (open.Count == open.Capacity)
                 {
                     open.RemoveAll(static ended => ended.IsCompleted);
@@ -277,13 +278,13 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             }
             catch (Exception broken) when (broken is IOException or WireFormatException)
             {
-                // The caller may still be sending, and would wait for room.
+                // Reset the stream, because a client that is still sending would wait for a window update.
                 stream.Reset();
                 LogStreamFailed(logger, broken.Message);
             }
             catch (Exception fault)
             {
-                // The boundary of a request: the caller gets no answer, and others are served.
+                // Catch everything here. This call gets no response, but the other streams continue.
                 LogStreamFaulted(logger, fault);
             }
         }

@@ -8,30 +8,30 @@ using Praetor.Rpc.Calls;
 
 namespace Praetor.Rpc.Port;
 
-/// <summary>How the server port behaves, and what it hands its connections to.</summary>
+/// <summary>The settings of the server port, and the handlers of its connections.</summary>
 public sealed record ServerPortOptions
 {
     public required IPEndPoint Address { get; init; }
 
-    /// <summary>Gives what answers the calls from a client address.</summary>
+    /// <summary>Returns the link that handles the calls from a client address.</summary>
     public required Func<IPAddress, IServerLink> LinkFor { get; init; }
 
-    /// <summary>Takes a connection for Raft; completes when the connection is done with.</summary>
+    /// <summary>Serves a Raft connection, and completes when the connection is finished.</summary>
     public required Func<Stream, CancellationToken, Task> Raft { get; init; }
 
-    /// <summary>Gives such a connection a thread of its own; null to serve it on the thread pool.</summary>
+    /// <summary>Runs Raft connections on dedicated threads. If null, they run on the thread pool.</summary>
     public ILoopThreads? RaftThreads { get; init; }
 
-    /// <summary>Takes a connection that saves or restores a snapshot; null refuses them.</summary>
+    /// <summary>Serves a connection that saves or restores a snapshot. If null, such connections are closed.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? Snapshot { get; init; }
 
-    /// <summary>Takes a connection for gRPC; null refuses them.</summary>
+    /// <summary>Serves a gRPC connection. If null, such connections are closed.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? Grpc { get; init; }
 
-    /// <summary>Takes a connection with packets of the WAN pool; null refuses them.</summary>
+    /// <summary>Serves a connection with WAN gossip packets. If null, such connections are closed.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? GossipPackets { get; init; }
 
-    /// <summary>Takes a connection that is one stream of the WAN pool; null refuses them.</summary>
+    /// <summary>Serves a connection with one WAN gossip stream. If null, such connections are closed.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? GossipStream { get; init; }
 
     /// <summary>Divides the processors and the memory among the clients.</summary>

@@ -11,29 +11,28 @@ internal enum FrameType : byte
     /// <summary>The receiver of a stream has room for more; the length says how many bytes more.</summary>
     WindowUpdate = 1,
 
-    /// <summary>A question whether the other side is alive, with a value to echo.</summary>
+    /// <summary>A liveness check. The length field holds a value for the peer to echo.</summary>
     Ping = 2,
 
     /// <summary>No more streams are accepted; the length says why.</summary>
     GoAway = 3,
 }
 
-/// <summary>What a frame of a stream says beside its content.</summary>
 [Flags]
 internal enum FrameFlags : ushort
 {
     None = 0,
 
-    /// <summary>Opens a stream, or asks (ping).</summary>
+    /// <summary>Opens a stream, or marks a ping request.</summary>
     Syn = 1,
 
-    /// <summary>Accepts a stream, or answers (ping).</summary>
+    /// <summary>Accepts a stream, or marks a ping response.</summary>
     Ack = 2,
 
     /// <summary>The sender writes nothing more.</summary>
     Fin = 4,
 
-    /// <summary>The sender has given the stream up.</summary>
+    /// <summary>The sender has aborted the stream.</summary>
     Reset = 8,
 }
 
@@ -53,7 +52,7 @@ internal readonly record struct YamuxHeader(FrameType Type, FrameFlags Flags, ui
         BinaryPrimitives.WriteUInt32BigEndian(destination[8..], Length);
     }
 
-    /// <exception cref="YamuxException">The bytes are no header of this protocol version.</exception>
+    /// <exception cref="YamuxException">The header has an unknown version or type.</exception>
     public static YamuxHeader Read(ReadOnlySpan<byte> source) =>
         source[0] == Version && source[1] <= (byte)FrameType.GoAway
             ? new YamuxHeader(

@@ -9,12 +9,12 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Rpc.Yamux;
 
 /// <summary>
-/// Many streams on one connection, as HashiCorp's yamux does it. Both sides may open streams. <see cref="RunAsync"/>
-/// moves the bytes; its caller owns the session. Everything else may be called from any thread.
+/// Multiplexes streams over one connection with HashiCorp's yamux protocol. Both sides may open streams.
+/// <see cref="RunAsync"/> performs the I/O, and its caller owns the session. All other members are thread-safe.
 /// </summary>
 /// <remarks>
-/// Memory: a stream holds at most <see cref="WindowBytes"/> that its reader has not taken; a connection has at most
-/// <see cref="StreamsMax"/> streams, and <see cref="UnsentMax"/> bytes that are not sent, whatever windows the peer
+/// Memory use is bounded. A stream buffers at most <see cref="WindowBytes"/> unread bytes. A connection has at most
+/// <see cref="StreamsMax"/> streams and <see cref="UnsentMax"/> unsent bytes, regardless of the windows that the peer
 /// grants.
 /// </remarks>
 public sealed class YamuxSession
@@ -25,21 +25,21 @@ public sealed class YamuxSession
     // Far more than the blocking queries of one client agent, which take a stream each.
     private const int StreamsMax = 8192;
 
-    // As yamux: the streams that wait to be accepted.
+    // Limits the streams that wait to be accepted, as in HashiCorp's yamux.
     private const int BacklogMax = 256;
 
-    // Above this the accepting side reads no further frames. Each may ask for an answer, so a peer that reads slowly
-    // would fill the memory.
+    // Above this limit, the server side stops reading frames. Each frame may require a response, so a peer that reads
+    // slowly could otherwise fill the memory.
     private const int UnsentMax = 1024 * 1024;
 
     // Above this the writers of streams wait. It is less than UnsentMax, so that data alone does not stop the reading
     // of frames.
     private const int UnsentDataMax = UnsentMax / 2;
 
-    // A frame of this size passes the waiting writers, so that a small reply does not wait for a frame of each large one.
+    // Frames up to this size bypass the waiting writers, so that large replies do not delay a small one.
     private const int SmallFrameMax = 4096;
 
-    // What is written with one timeout.
+    // The write timeout applies to each piece of this size.
     private const int PieceBytes = 64 * 1024;
 
     private static readonly TimeSpan KeepAliveInterval = TimeSpan.FromSeconds(30);
@@ -83,8 +83,8 @@ public sealed class YamuxSession
     }
 
     /// <summary>
-    /// Makes the claim of a stream for the bytes that its reader has not taken; a stream without room is reset. Null
-    /// for no limit.
+    /// Creates the memory claim for a stream's unread bytes. A stream that exceeds the budget is reset. Null means no
+    /// limit.
     /// </summary>
     internal Func<BudgetClaim>? NewClaim { get; init; }
 
@@ -107,10 +107,11 @@ public sealed class YamuxSession
     public bool HasHeard => _hasHeard;
 
     /// <summary>
-    /// Moves the bytes of the session until the connection ends, the peer breaks the protocol, or stopping.
+    /// Sends and receives frames until the connection closes, the peer violates the protocol, or the token is
+    /// cancelled.
     /// </summary>
     /// <returns>
-    /// Why it ended, for a log; empty if the peer closed the connection between frames or on stopping.
+    /// The reason for the log. Empty after cancellation, or if the peer closed the connection between frames.
     /// </returns>
     public async Task<string> RunAsync(CancellationToken stopping)
     {
@@ -122,7 +123,7 @@ public sealed class YamuxSession
             ObserveAsync(KeepAliveAsync(ended.Token)),
         ];
 
-        // Its exception, if it has one, is thrown only after the streams have ended.
+        // An exception of the first loop is rethrown only after the streams are closed.
         var first = await Task.WhenAny(loops);
         ended.Cancel();
         End();
@@ -131,8 +132,7 @@ public sealed class YamuxSession
     }
 
     /// <summary>
-    /// Opens a stream. It can be written to at once; only while as many streams as the peer queues are not accepted
-    /// yet, this waits.
+    /// Opens a stream, which is writable at once. Waits only while the peer's accept backlog is full.
     /// </summary>
     /// <exception cref="YamuxException">The session has ended, or the peer accepts no more streams.</exception>
     internal async ValueTask<YamuxStream> OpenAsync(CancellationToken cancellationToken)
@@ -229,7 +229,7 @@ public sealed class YamuxSession
 
         return WaitAsync(reserved, cancellationToken);
 
-        // The source itself is cancelled, so that no room is reserved for a writer that has left.
+        // Cancel the completion source itself, so that no room is reserved for a cancelled writer.
         static async ValueTask WaitAsync(TaskCompletionSource reserved, CancellationToken cancellationToken)
         {
             await using var leaving = cancellationToken.Register(() => reserved.TrySetCanceled(cancellationToken));
@@ -263,8 +263,8 @@ public sealed class YamuxSession
     }
 
     /// <summary>
-    /// Forgets a stream that both sides have closed. If it is forgotten already, the peer may have given its number to
-    /// another.
+    /// Removes a closed stream. Checks its identity first, because the peer may have reused the ID of a stream that was
+    /// already removed.
     /// </summary>
     internal void Remove(YamuxStream stream)
     {
@@ -300,7 +300,7 @@ public sealed class YamuxSession
         var input = PipeReader.Create(_transport, new StreamPipeReaderOptions(leaveOpen: true));
         while (true)
         {
-            // Only one side stops reading, or each could wait for the other.
+            // Only the server side stops reading. If both did, they could deadlock.
             while (!_isClient && Volatile.Read(ref _unsent) > UnsentMax)
             {
                 await SentAsync().WaitAsync(stopping);
@@ -334,7 +334,7 @@ public sealed class YamuxSession
         }
     }
 
-    /// <summary>Completes when the peer has taken more of what is unsent, which shows that it is alive.</summary>
+    /// <summary>Completes when the peer has read more of the unsent data, which shows that it is alive.</summary>
     private Task SentAsync()
     {
         lock (_sending)
@@ -382,7 +382,7 @@ public sealed class YamuxSession
     }
 
     /// <summary>
-    /// The stream that a frame is for; a new one if the peer opens it; null for one that this side has forgotten.
+    /// Finds a frame's stream, or creates it if the frame opens one. Null for an unknown or rejected stream.
     /// </summary>
     private YamuxStream? StreamOf(YamuxHeader header)
     {
@@ -399,7 +399,7 @@ public sealed class YamuxSession
                 throw new YamuxException("duplicate stream initiated");
             }
 
-            // End must find every stream that is handed out: the reader of any other would wait for ever.
+            // End must find every accepted stream. The reader of an unregistered stream would wait forever.
             var stream = new YamuxStream(this, header.Stream);
             if (!_isEnded && _streams.Count < StreamsMax && _accepted.Writer.TryWrite(stream))
             {
@@ -457,7 +457,7 @@ public sealed class YamuxSession
         }
     }
 
-    /// <summary>Writes in pieces with a timeout each: a slow link takes as long as it needs.</summary>
+    /// <summary>Applies the timeout to each piece, so that a slow link can still complete a large write.</summary>
     private async ValueTask WriteAsync(ReadOnlyMemory<byte> part, ResettableTimeout timeout)
     {
         for (var rest = part; !rest.IsEmpty; rest = rest[Math.Min(rest.Length, PieceBytes)..])

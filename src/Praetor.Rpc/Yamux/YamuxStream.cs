@@ -81,7 +81,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
         var length = (int)Math.Min(read.Buffer.Length, buffer.Length);
         read.Buffer.Slice(0, length).CopyTo(buffer.Span);
-        // From here on the buffer's memory is used for what arrives next.
+        // After this call, the pipe may reuse the buffer's memory.
         _incoming.Reader.AdvanceTo(read.Buffer.GetPosition(length));
         Consumed(length);
         return length;
@@ -105,7 +105,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
     public override Task FlushAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Gives the stream up: the peer's reads and writes fail.</summary>
+    /// <summary>Aborts the stream, so that the peer's reads and writes fail.</summary>
     public void Reset()
     {
         session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Reset, id, 0), default);
@@ -124,7 +124,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         }
     }
 
-    /// <summary>Takes what has arrived. Called by the session's receiving loop only.</summary>
+    /// <summary>Buffers received data. Called by the session's receiving loop only.</summary>
     public void Received(in ReadOnlySequence<byte> bytes)
     {
         bool hasRoom;
@@ -193,7 +193,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
     public override void SetLength(long value) => throw new NotSupportedException();
 
-    /// <summary>Says that nothing more is written. What the peer still sends is discarded.</summary>
+    /// <summary>Closes the stream and sends FIN. Further data from the peer is discarded.</summary>
     protected override void Dispose(bool disposing)
     {
         base.Dispose(disposing);
@@ -210,8 +210,8 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
         session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Fin, id, 0), default);
 
-        // Without waiting for the peer's end, which may never come: the stream and its unread bytes no longer count for
-        // any budget.
+        // Do not wait for the peer's FIN, which may never come. No memory budget covers the stream or its unread bytes
+        // any more.
         session.Remove(this);
         Break("stream closed");
     }
@@ -230,7 +230,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
                 if (_sendWindow > 0)
                 {
-                    // One frame is copied whole: smaller ones let other streams in between.
+                    // Limit the frame size, so that other streams can send between the frames.
                     var length = (int)Math.Min(Math.Min(wanted, _sendWindow), 32 * 1024);
                     _sendWindow -= length;
                     return length;
@@ -277,7 +277,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
             _roomToSend = null;
         }
 
-        // The writing end belongs to the session's receiving loop.
+        // Cancel the reader instead of completing the writer, which belongs to the session's receive loop.
         _incoming.Reader.CancelPendingRead();
     }
 
