@@ -3,11 +3,11 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Grpc;
 
-/// <summary>The statuses that several services and the server itself end calls with.</summary>
+/// <summary>The gRPC statuses that the server and several services share.</summary>
 internal static class CallStatuses
 {
     /// <summary>
-    /// For a request that is cut off, compressed, too long or no message. The text is that of Go's library.
+    /// For a truncated, compressed, oversized or invalid request. The text comes from Go's gRPC library.
     /// </summary>
     public static readonly Status Malformed = new(
         StatusCode.Internal,

@@ -2,9 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Grpc;
 
-/// <summary>
-/// Counts gRPC calls of one side: those that a server answers, or those that a client makes. From any thread.
-/// </summary>
+/// <summary>Counts the gRPC connections and calls of the server side or the client side. Thread-safe.</summary>
 internal sealed class GrpcMetrics : IDisposable
 {
     private readonly Meter _meter;

@@ -5,9 +5,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc;
 
-/// <summary>
-/// The headers in which a blocking query over gRPC has its options, and its reply the index and freshness.
-/// </summary>
+/// <summary>The gRPC headers that carry a blocking query's options, and the reply's index and staleness.</summary>
 internal static class QueryHeaders
 {
     private const string MinIndex = "min-query-index";
@@ -65,8 +63,8 @@ internal static class QueryHeaders
         };
 
     /// <summary>
-    /// The reply with what its headers say. A follower of Consul that forwards a call drops them: the reply then keeps
-    /// the index that its message has, and comes from a leader.
+    /// Copies the response headers into the reply. A Consul follower drops the headers when it forwards a call. The
+    /// reply then keeps the index from its message, and reports a known leader.
     /// </summary>
     public static TReply With<TReply>(this TReply reply, Metadata headers)
         where TReply : QueryMeta =>

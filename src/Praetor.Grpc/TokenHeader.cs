@@ -9,19 +9,19 @@ public static class TokenHeader
 {
     internal const string Name = "x-consul-token";
 
-    // Half of what all headers of a call may have.
+    // Half of the size limit for all headers of a call.
     private const int LengthMax = 4096;
 
     /// <summary>The secret that the caller sent; empty for none.</summary>
     /// <remarks>
-    /// Not from <see cref="ServerCallContext.RequestHeaders"/>, which throws if any other header is malformed.
+    /// This avoids <see cref="ServerCallContext.RequestHeaders"/>, which throws if any other header is malformed.
     /// </remarks>
     public static string Token(this ServerCallContext call) => call.GetHttpContext().Request.Headers[Name].ToString();
 
     /// <summary>
-    /// The headers of a call with this secret. One that no header can carry is replaced by a text that is no secret
-    /// either: the call would fail like one whose connection broke, and any client could make its agent change the
-    /// server.
+    /// Builds the headers that carry a secret. A secret that is not a valid header value is replaced by its hash, which
+    /// matches no token. Otherwise the call would fail like a broken connection, and any client could make its agent
+    /// switch servers.
     /// </summary>
     public static Metadata Of(string token)
     {

@@ -94,7 +94,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
         channel.Dispose();
     }
 
-    /// <summary>Null for an exception that the library does not throw for a call that has ended.</summary>
+    /// <summary>Converts the exceptions of a closed call to a status. Returns null for any other exception.</summary>
     private static CallStatus? StatusOf(Exception ended) =>
         ended switch
         {

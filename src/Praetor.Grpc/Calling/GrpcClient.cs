@@ -12,11 +12,11 @@ using Praetor.Rpc.Pool;
 namespace Praetor.Grpc.Calling;
 
 /// <summary>
-/// Calls the gRPC services of other servers. A connection that breaks is a status, as gRPC has it. From any thread.
+/// Calls the gRPC services of other servers. A failed connection is reported as a status. Thread-safe.
 /// </summary>
 /// <param name="dialer">Opens the connections.</param>
-/// <param name="keepAlive">After how much silence a connection with calls is checked.</param>
-/// <param name="keepAliveTimeout">How long the answer to that may take.</param>
+/// <param name="keepAlive">How long a connection with active calls may be quiet before it is pinged.</param>
+/// <param name="keepAliveTimeout">How long the response to a ping may take.</param>
 /// <param name="meters">Where measurements go; null if none are reported.</param>
 public sealed class GrpcClient(
     ServerDialer dialer,
@@ -100,7 +100,7 @@ public sealed class GrpcClient(
     {
         try
         {
-            // The call has the token already.
+            // The call already observes the cancellation token.
             while (await events.MoveNext(CancellationToken.None))
             {
                 if (events.Current.ToRecord() is { } it)
@@ -120,7 +120,7 @@ public sealed class GrpcClient(
         }
         catch (InvalidProtocolBufferException malformed)
         {
-            // What the caller has would be wrong from here on.
+            // Close the subscription, because the subscriber's state would be wrong after a skipped event.
             return new SubscriptionEnd(new CallStatus(CallCode.Internal, malformed.Message));
         }
     }

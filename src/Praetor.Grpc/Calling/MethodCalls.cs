@@ -8,7 +8,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc.Calling;
 
-/// <summary>Makes the gRPC call that stands for a method with <see cref="RpcMethod.IsGrpc"/>.</summary>
+/// <summary>Makes the gRPC call for a method with <see cref="RpcMethod.IsGrpc"/>.</summary>
 /// <param name="channel">To the server.</param>
 /// <param name="ended">Cancels the call.</param>
 internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
@@ -116,7 +116,7 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
             cancellationToken: ended
         );
 
-    /// <summary>For a reply that says only that it was done, which the status says too.</summary>
+    /// <summary>Awaits a call whose reply has no information beyond its status.</summary>
     private static Task<object> DoneAsync<T>(AsyncUnaryCall<T> call) => ReplyAsync(call, static _ => new EmptyReply());
 
     private static async Task<object> ReplyAsync<T>(AsyncUnaryCall<T> call, Func<T, object> convert)

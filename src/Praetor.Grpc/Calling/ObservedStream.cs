@@ -1,6 +1,6 @@
 namespace Praetor.Grpc.Calling;
 
-/// <summary>A connection that reports when it is closed. The HTTP client, which owns it, does not say so.</summary>
+/// <summary>Reports when a connection is closed, because the HTTP client that owns it has no such event.</summary>
 internal sealed class ObservedStream(Stream inner, Action closed) : Stream
 {
     private int _isClosed;

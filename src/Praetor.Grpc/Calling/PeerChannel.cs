@@ -14,12 +14,12 @@ using Praetor.Sockets;
 namespace Praetor.Grpc.Calling;
 
 /// <summary>
-/// One connection to a server of a peer, which the first call opens. It shows no certificate: the peering's secrets say
-/// who calls.
+/// A connection to a cluster peer's server, which the first call opens. It presents no client certificate, because the
+/// peering's secrets authenticate the dialer.
 /// </summary>
 internal sealed class PeerChannel : IDisposable
 {
-    // As between servers.
+    // The same timeout as for connections between servers.
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
 
     private readonly PeerTarget _target;
@@ -47,7 +47,7 @@ internal sealed class PeerChannel : IDisposable
             Uri.TryCreate($"http://{host}", UriKind.Absolute, out var address) ? address : new Uri("http://peer"),
             new GrpcChannelOptions
             {
-                // With a client instead of a handler, the library neither opens sockets of its own nor balances.
+                // Passing an HttpClient instead of a handler disables the library's own sockets and load balancing.
                 HttpClient = new HttpClient(connections) { Timeout = Timeout.InfiniteTimeSpan },
                 DisposeHttpClient = true,
                 MaxReceiveMessageSize = SizeLimits.Peers.MessageBytes,

@@ -10,16 +10,16 @@ using Praetor.Rpc.Port;
 namespace Praetor.Grpc.Calling;
 
 /// <summary>
-/// The library's channels to the port of servers. Each server has one HTTP/2 connection, which the dialer opens for the
-/// first call and which is closed when it was idle for two minutes. From any thread.
+/// Holds a gRPC channel for each server. Its HTTP/2 connection is opened by the first call, and closed after two idle
+/// minutes. Thread-safe.
 /// </summary>
 internal sealed class ServerChannels : IDisposable
 {
     // A snapshot is sent instance by instance; only a change of very many at once is large.
     private const int MessageLengthMax = 64 * 1024 * 1024;
 
-    // More than the servers of a large federation. Then all are forgotten, so that those of servers that are gone do
-    // not add up. A channel owns no connection, and its calls go on.
+    // More than the servers of a large federation. At this limit the cache is cleared, so that channels of removed
+    // servers do not accumulate. A channel owns no connection, so its calls continue.
     private const int ChannelsMax = 1024;
 
     private static readonly HttpRequestOptionsKey<ServerAddress> ServerKey = new("server");
@@ -74,7 +74,7 @@ internal sealed class ServerChannels : IDisposable
     }
 
     /// <summary>
-    /// With a client instead of a handler, the library neither opens sockets of its own nor balances.
+    /// Passing an HttpClient instead of a handler disables the library's own sockets and load balancing.
     /// </summary>
     private GrpcChannel NewChannel(ServerAddress server) =>
         GrpcChannel.ForAddress(
@@ -91,8 +91,8 @@ internal sealed class ServerChannels : IDisposable
         );
 
     /// <summary>
-    /// The HTTP client has one connection for each authority, and datacenters behind gateways may use the same
-    /// addresses.
+    /// Gives each server behind a gateway a unique URI authority. The HTTP client pools connections by authority, and
+    /// different datacenters may use the same addresses.
     /// </summary>
     private string UriAuthorityOf(ServerAddress server) =>
         _dialer.Gateways?.LeadsTo(server.Datacenter) == true
@@ -125,7 +125,7 @@ internal sealed class ServerChannels : IDisposable
     private sealed class UnreachableException(IOException cause) : IOException(cause.Message, cause);
 
     /// <summary>
-    /// Counts each call, and names its server: the dialer needs the datacenter and the TLS setting beside the address.
+    /// Counts each call and attaches its server, because the dialer also needs the datacenter and the TLS setting.
     /// </summary>
     private sealed class ServerHandler(ServerAddress server, GrpcMetrics metrics, HttpMessageHandler connections)
         : DelegatingHandler(connections)

@@ -14,7 +14,7 @@ internal static class CommonMessages
 {
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    /// <summary>Consul always writes this message, also without indexes.</summary>
+    /// <summary>Consul always writes this message, even without indexes.</summary>
     public static Protos.RaftIndex IndexesOf(IRaftIndexed record) =>
         new() { CreateIndex = record.CreateIndex, ModifyIndex = record.ModifyIndex };
 
@@ -40,7 +40,7 @@ internal static class CommonMessages
     public static IReadOnlyDictionary<string, string>? ToMap(this RepeatedField<Common.TextPair> pairs) =>
         pairs.ToMap(static pair => (pair.Key, pair.Value));
 
-    /// <summary>Sorted by key. Of pairs with the same key the last counts.</summary>
+    /// <summary>Sorts by key. If a key is repeated, the last value wins.</summary>
     public static IReadOnlyDictionary<string, TValue>? ToMap<T, TValue>(
         this ICollection<T> pairs,
         Func<T, (string Key, TValue Value)> convert

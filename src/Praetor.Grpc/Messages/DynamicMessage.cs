@@ -8,9 +8,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Grpc.Messages;
 
 /// <summary>
-/// Free-form values as the bytes of a <c>google.protobuf.Struct</c>. It has one type of numbers: whole numbers come
-/// back as fractions. They are encoded apart from the message around them, because the library's limit of 100 nested
-/// messages is only 33 nested maps.
+/// Encodes free-form values as a <c>google.protobuf.Struct</c>, which turns integers into doubles. They are encoded
+/// separately from the enclosing message, because the library's limit of 100 nested messages allows only 33 nested
+/// maps.
 /// </summary>
 internal static class DynamicMessage
 {
@@ -24,16 +24,14 @@ internal static class DynamicMessage
     // subscriber.
     private static readonly KeptEncodings<IReadOnlyDictionary<string, object?>, ByteString> Encoded = new();
 
-    /// <summary>The bytes of a map that never changes; empty for none.</summary>
+    /// <summary>Encodes an immutable map. A null or empty map produces no bytes.</summary>
     public static ByteString ToBytes(IReadOnlyDictionary<string, object?>? map) =>
         map is { Count: > 0 }
             ? Encoded.Of(map, static it => StructOf(it).ToByteString(), static it => it.Length)
             : ByteString.Empty;
 
     /// <summary>The map; null if it is empty.</summary>
-    /// <exception cref="InvalidProtocolBufferException">
-    /// The bytes are no such message, or are nested too deeply.
-    /// </exception>
+    /// <exception cref="InvalidProtocolBufferException">The message is malformed, or is nested too deeply.</exception>
     public static IReadOnlyDictionary<string, object?>? ToMap(ByteString bytes)
     {
         if (bytes.IsEmpty)

@@ -19,7 +19,7 @@ internal static class EntryMessage
     private delegate void Content(CodedOutputStream output, ref MsgPackReader reader);
 
     /// <summary>The bytes of the message, for a kind that has a topic.</summary>
-    /// <exception cref="WireFormatException">The entry has fields of other types than its kind.</exception>
+    /// <exception cref="WireFormatException">A field has the wrong type for this kind of config entry.</exception>
     public static ByteString Of(ConfigEntry entry) => Encoded.Of(entry, Encode, static it => it.Length);
 
     private static ByteString Encode(ConfigEntry entry)
@@ -83,7 +83,7 @@ internal static class EntryMessage
 
     private static void WritePair(CodedOutputStream output, string type, ref MsgPackReader reader)
     {
-        // The services of a bound gateway have a record for their key.
+        // The keys of a bound gateway's service map are records, not strings.
         var key = reader.NextKind == MsgPackKind.Map ? ServiceName.ReadMsgPack(ref reader).Name : reader.ReadString();
         WriteBytes(output, 1, ByteString.CopyFromUtf8(key));
         WriteValue(output, 2, type, ref reader);

@@ -1,20 +1,19 @@
 namespace Praetor.Grpc.Messages;
 
 /// <summary>
-/// The protobuf messages of Consul 1.16's package <c>hashicorp.consul.internal.configentry</c>, as far as writing them
-/// needs.
+/// The protobuf messages of Consul 1.16's package <c>hashicorp.consul.internal.configentry</c>, in enough detail to
+/// encode them.
 /// </summary>
 /// <remarks>
-/// Their fields have the names that stored entries have, so <see cref="EntryMessage"/> converts by this table.
-/// Generated classes and a conversion for each would be two thousand lines, and add to the size of every agent.
+/// The field names match those of stored entries, so <see cref="EntryMessage"/> can convert with this table. Generated
+/// classes and their conversions would add two thousand lines, and enlarge every agent.
 /// </remarks>
 internal static class EntrySchema
 {
-    // A line is a message and its fields in the order of their numbers. A field is its name, and after a colon its type
-    // unless that is a scalar:
-    // a message, {values} for a map, [message] for a message that has only such a list, or = and the texts of an enum
-    // in the order of their numbers. A list has the type of its elements. "-" is an unused number, and "+" an
-    // EnterpriseMeta, which is always there and empty.
+    // Each line has a message name and its fields, ordered by field number. A scalar field is only a name. Other fields
+    // are name:type, and a list has the type of its elements. A type is a message name, {values} for a map, [message]
+    // for a message that only wraps a list, or = followed by an enum's values in order. "-" is an unused field number.
+    // "+" is an EnterpriseMeta, which is always present and empty.
     private const string Table = """
         APIGateway Meta:{} Listeners:APIGatewayListener Status:Status Hash
         APIGatewayListener Name Hostname Port Protocol:=http,tcp TLS:APIGatewayTLSConfiguration

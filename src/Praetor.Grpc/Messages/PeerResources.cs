@@ -61,7 +61,7 @@ internal static class PeerResources
         }
     }
 
-    /// <summary>Without the messages that Consul leaves out of an exported instance.</summary>
+    /// <summary>Converts an instance, and removes the fields that Consul does not export.</summary>
     private static Protos.CheckServiceNode Exported(CheckServiceNode instance)
     {
         var message = instance.ToMessage();
@@ -123,7 +123,8 @@ internal static class PeerResources
         using var bytes = new MemoryStream();
         using (var output = new CodedOutputStream(bytes, leaveOpen: true))
         {
-            // A longer message is not sent. Its rest could take gigabytes, since each instance repeats its node.
+            // Stop at the size limit, because a longer message is not sent. The rest could take gigabytes, since each
+            // instance repeats its node.
             foreach (var element in elements.TakeWhile(_ => bytes.Length <= SizeLimits.Peers.MessageBytes))
             {
                 output.WriteTag(ElementTag);

@@ -41,7 +41,7 @@ internal static class SubscriptionMessages
             IsWildcard = message.WildcardSubject,
         };
 
-    /// <summary>Not for the end of a subscription, which is no message but the status of the call.</summary>
+    /// <summary>Does not accept the end of a subscription, which is sent as the call's status.</summary>
     public static Protos.Event ToMessage(this SubscriptionEvent it) =>
         it switch
         {
@@ -129,7 +129,7 @@ internal static class SubscriptionMessages
             },
         };
 
-    /// <summary>Of an instance that is gone, Consul sends the service and the node's name.</summary>
+    /// <summary>For a deregistered instance, Consul sends only the service and the node's name.</summary>
     private static CheckServiceNode DeregisteredInstance(CheckServiceNode instance) =>
         new()
         {

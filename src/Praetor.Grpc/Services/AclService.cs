@@ -8,7 +8,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>Logs in and out. Servers of Consul forward the logins of dataplanes to the leader with it.</summary>
+/// <summary>
+/// Serves ACL login and logout. Consul's servers also use it to forward dataplane logins to the leader.
+/// </summary>
 internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, IGrpcService
 {
     // A usual bearer token has some KiB.

@@ -9,7 +9,7 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>Tells a dataplane what this server can do, and what to build Envoy's bootstrap from.</summary>
+/// <summary>Gives a dataplane the supported features and the parameters for Envoy's bootstrap configuration.</summary>
 internal sealed class BootstrapService(IDataplaneCalls calls) : DataplaneService.DataplaneServiceBase, IGrpcService
 {
     private static readonly DataplaneFeatures[] Features =

@@ -16,7 +16,8 @@ internal sealed class CAService(IServerLink link, IDataplaneCalls calls)
     : ConnectCAService.ConnectCAServiceBase,
         IGrpcService
 {
-    // The authority takes a CSR of up to 64 KiB, and says so for one that is somewhat longer.
+    // The CA accepts a CSR of up to 64 KiB. This limit is higher, so that a slightly longer CSR gets the CA's error
+    // message.
     private const int SignLengthMax = 128 * 1024;
 
     public void AddTo(GrpcMethods methods)

@@ -6,8 +6,10 @@ using Praetor.Grpc.Serving;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>Answers a DNS message as the agent's DNS port does.</summary>
-/// <returns>The answer; empty if the message is no question; null if the client has too many questions open.</returns>
+/// <summary>Handles a DNS query in the same way as the agent's DNS port.</summary>
+/// <returns>
+/// The response. Empty if the message is not a query, and null if the client has too many pending queries.
+/// </returns>
 public delegate ValueTask<byte[]?> DnsRelay(
     ReadOnlyMemory<byte> message,
     bool isTcp,
@@ -16,7 +18,8 @@ public delegate ValueTask<byte[]?> DnsRelay(
 );
 
 /// <summary>
-/// Answers the DNS queries that a dataplane passes on. As on the DNS port, the agent's token decides what is seen.
+/// Serves the DNS queries that a dataplane forwards. As on the DNS port, the agent's token decides which records are
+/// visible.
 /// </summary>
 internal sealed class DnsRelayService(DnsRelay relay) : DNSService.DNSServiceBase, IGrpcService
 {

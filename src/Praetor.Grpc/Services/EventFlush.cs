@@ -8,9 +8,9 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Grpc.Services;
 
 /// <summary>
-/// Flushes the messages of one subscription, and counts the event that its source keeps while the caller does not read.
-/// The state may replace the event's records meanwhile, and they can be far larger than the message: that of an
-/// instance that is gone has no checks. Not thread-safe.
+/// Flushes a subscription's messages, and charges the pending event to the memory budget while the client does not
+/// read. The event may keep replaced records alive, which can be far larger than the message. For example, a
+/// deregistration message omits the checks. Not thread-safe.
 /// </summary>
 internal sealed class EventFlush(PipeWriter body, BudgetClaim claim)
 {

@@ -3,12 +3,12 @@ using Praetor.Links;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>The services of the gRPC ports (8502, 8503) beside xDS.</summary>
+/// <summary>The services of the gRPC ports (8502, 8503) other than xDS.</summary>
 public static class ExternalServices
 {
-    /// <summary>Those that only a server has, one line for each.</summary>
-    /// <param name="link">Answers calls, after it has checked the caller's rights.</param>
-    /// <param name="dataplanes">The same for the calls that are no methods of the link.</param>
+    /// <summary>The services that only servers offer.</summary>
+    /// <param name="link">Authorizes and executes RPC methods.</param>
+    /// <param name="dataplanes">Authorizes and executes the dataplane calls that are not RPC methods.</param>
     public static IEnumerable<IGrpcService> OfServer(IServerLink link, IDataplaneCalls dataplanes) =>
         [
             new AclService(link),

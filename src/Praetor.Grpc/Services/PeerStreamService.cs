@@ -13,7 +13,8 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Grpc.Services;
 
 /// <summary>
-/// What the servers of a peer call. They have no token: the secrets of the peering are in the messages.
+/// The service that a cluster peer's servers call. They authenticate with the peering's secrets in the messages, not
+/// with an ACL token.
 /// </summary>
 internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor)
     : Protos.PeerStreamService.PeerStreamServiceBase,
@@ -112,7 +113,9 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
             }
         }
 
-        /// <summary>Null for an exception that the library does not throw for a call that has ended.</summary>
+        /// <summary>
+        /// Converts the exceptions of a closed call to a status. Returns null for any other exception.
+        /// </summary>
         private static CallStatus? StatusOf(Exception ended) =>
             ended switch
             {

@@ -9,7 +9,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>Answers <see cref="PeeringMethods"/> for other agents and servers.</summary>
+/// <summary>Serves <see cref="PeeringMethods"/> for other agents and servers.</summary>
 internal sealed class PeeringsService(IServerLink link) : PeeringService.PeeringServiceBase, IGrpcService
 {
     public void AddTo(GrpcMethods methods)
@@ -118,8 +118,8 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
     }
 
     /// <summary>
-    /// Consul's status for an error of these methods. Only a refused secret has the code for a denial there; a missing
-    /// right is known by its text.
+    /// Converts an error to Consul's status. Only a rejected peering secret gets PermissionDenied. Clients recognize an
+    /// ACL denial by its text.
     /// </summary>
     public static Status StatusOf(RpcError error) =>
         new(

@@ -7,13 +7,13 @@ namespace Praetor.Grpc.Services;
 /// <summary>The services of the server port (8300).</summary>
 public static class ServerPortServices
 {
-    /// <summary>One line for each service.</summary>
-    /// <param name="link">Answers calls, after it has checked the caller's rights.</param>
-    /// <param name="dataplanes">The same for the calls that are no methods of the link.</param>
+    /// <summary>Creates the gRPC services that agents and other servers call.</summary>
+    /// <param name="link">Authorizes and executes RPC methods.</param>
+    /// <param name="dataplanes">Authorizes and executes the dataplane calls that are not RPC methods.</param>
     /// <param name="subscriptions">
-    /// Answers subscriptions; null: they are answered with Unimplemented (<c>rpc.enable_streaming</c>).
+    /// Serves subscriptions. If null, they fail with Unimplemented (<c>rpc.enable_streaming</c>).
     /// </param>
-    /// <param name="reads">Where subscribers are recorded; null for nowhere.</param>
+    /// <param name="reads">Records the subscribers. May be null.</param>
     public static IEnumerable<IGrpcService> Of(
         IServerLink link,
         IDataplaneCalls dataplanes,

@@ -16,8 +16,9 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
     : Protos.StateChangeSubscription.StateChangeSubscriptionBase,
         IGrpcService
 {
-    // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each
-    // instance. Less at a small server, whose budget would refuse the message only after it is made.
+    // The largest message that an agent reads. A longer batch fails the subscription, and the agent resubscribes and
+    // gets a snapshot with one message per instance. The limit is lower on a small server, whose memory budget would
+    // reject the message only after it was built.
     private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, MemoryShares.Ceilings.EventBatch.Bytes);
 
     private static readonly Status TooLong = new(StatusCode.ResourceExhausted, "the changes of one write are too long");
@@ -35,7 +36,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
         ServerCallContext context
     )
     {
-        // What is there already is sent together: a snapshot has an event for each instance.
+        // Events that are already available are sent together, because a snapshot has one event per instance.
         responseStream.WriteOptions = Buffered;
         var http = context.GetHttpContext();
         var wanted = request.ToRecord() with { Client = http.Connection.RemoteIpAddress };
@@ -48,7 +49,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
         }
         finally
         {
-            // The events are freed by now, however long the caller takes.
+            // The events have been released, so a slow client no longer keeps them in memory.
             await flush.Pending;
         }
     }
@@ -66,7 +67,8 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
             var next = events.MoveNextAsync();
             if (!next.IsCompleted)
             {
-                // Not awaited here: the next event may come while the caller reads nothing, and must be counted then.
+                // The flush is not awaited here. The next event may arrive while the client is not reading, and must
+                // then be charged to the budget.
                 flush.Begin(CancellationToken.None);
             }
 
@@ -103,8 +105,8 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
             : null;
 
     /// <summary>
-    /// Measured before the message is made: each instance repeats the checks of its node, so a short write can change
-    /// gigabytes.
+    /// Estimates the length before the message is built. Each instance repeats its node's checks, so a small write can
+    /// produce gigabytes.
     /// </summary>
     private static long LengthOf(SubscriptionEvent it) =>
         it switch
@@ -118,7 +120,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
             _ => 0,
         };
 
-    /// <summary>Ends above the limit.</summary>
+    /// <summary>Stops adding as soon as the sum exceeds the limit.</summary>
     private static long SumOf(IEnumerable<long> lengths)
     {
         var sum = 0L;

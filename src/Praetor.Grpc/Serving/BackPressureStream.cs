@@ -1,15 +1,15 @@
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// A connection from which nothing is read while its client does not take what is written. Kestrel keeps a call whose
-/// answer is not sent yet, although its handler has ended and no limit counts it any more; it would go on accepting
-/// 8,192 of them on each connection.
+/// Stops reading from a connection while the client does not read its responses. Kestrel keeps a call until its
+/// response is sent, although no limit counts the call after its handler has returned. Kestrel would otherwise accept
+/// 8,192 such calls per connection.
 /// </summary>
 /// <remarks>
-/// Clients of HTTP/2 read while they write, so this is no deadlock. One that reads nothing misses Kestrel's pings, and
-/// is disconnected.
+/// This cannot deadlock, because HTTP/2 clients read while they write. A client that reads nothing misses Kestrel's
+/// pings and is disconnected.
 /// </remarks>
-/// <param name="inner">Stays its owner's.</param>
+/// <param name="inner">The caller keeps ownership of this stream.</param>
 internal sealed class BackPressureStream(Stream inner) : Stream
 {
     // The shortest call has 12 bytes, so one read begins at most 85 of them.
@@ -33,12 +33,11 @@ internal sealed class BackPressureStream(Stream inner) : Stream
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        // The calls that the last read has begun wait in the thread pool. They answer first, so that a write which
-        // blocks is seen here.
+        // Let the calls from the last read run first, so that a blocked write is visible here.
         await Task.Yield();
         while (_write is { IsCompleted: false } blocked)
         {
-            // The writer gets the failure of a write.
+            // A write's exception is reported to the writer, not here.
             await blocked.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             cancellationToken.ThrowIfCancellationRequested();
         }

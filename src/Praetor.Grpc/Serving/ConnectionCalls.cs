@@ -9,9 +9,9 @@ namespace Praetor.Grpc.Serving;
 /// thread.
 /// </summary>
 /// <remarks>
-/// Kestrel keeps a call beyond the end of its handler while the client's window has no room for the reply, and does not
-/// report when it is sent. But each such call holds a block of the connection's memory pool. So this is that pool, and
-/// as many ended calls stay counted as there are blocks in use.
+/// Kestrel keeps a finished call while the client's window has no room for the reply, and does not report when the
+/// reply is sent. Each such call holds a block of the connection's memory pool. This class therefore acts as that pool,
+/// and counts at most one finished call for each block in use.
 /// </remarks>
 internal sealed class ConnectionCalls(FairQueue queue, IPAddress client) : MemoryPool<byte>
 {

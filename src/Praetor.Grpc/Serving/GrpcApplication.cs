@@ -14,8 +14,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// What Kestrel calls for each gRPC call: admits it, puts the limits around its request and its replies, hands it to
-/// the library, and turns an exception into a status.
+/// Kestrel's entry point for each gRPC call. It admits the call, applies the request and reply limits, runs the
+/// library's handler, and converts exceptions to statuses.
 /// </summary>
 internal sealed partial class GrpcApplication(
     IReadOnlyDictionary<string, ServedMethod> methods,
@@ -25,8 +25,8 @@ internal sealed partial class GrpcApplication(
     ILogger<GrpcApplication> logger
 ) : IHttpApplication<HttpContext>
 {
-    // Of an unknown service or method in the status. A client can make a long name of one byte, by the compression of
-    // headers.
+    // Limits an unknown service or method name in the status. With header compression, a client can send a long name in
+    // one byte.
     private const int ShownNameLengthMax = 128;
 
     private static readonly Status Bug = new(StatusCode.Internal, "Internal error; see the server's log");
@@ -78,7 +78,7 @@ internal sealed partial class GrpcApplication(
     }
 
     /// <summary>
-    /// Subscriptions and the streams of peers have their secret in the first message, so they count for their address.
+    /// Subscriptions and peering streams carry their secret in the first message, so they are charged to their address.
     /// </summary>
     private QueueClient ClientOf(HttpContext context, MethodLimits method)
     {
@@ -89,7 +89,7 @@ internal sealed partial class GrpcApplication(
             : queue.ClientOf(token, address);
     }
 
-    /// <summary>In the words of Go's library, by which a client can find out whether a service exists.</summary>
+    /// <summary>Uses the texts of Go's gRPC library, from which a client can tell whether a service exists.</summary>
     private Status UnknownStatusOf(string path)
     {
         var names = path.Trim('/')
@@ -131,8 +131,8 @@ internal sealed partial class GrpcApplication(
             new RequestReader(context.Request.BodyReader, method.Limits, request, time)
         );
 
-        // A caller cancels its call when its deadline has passed. The library's timer would end the response in the
-        // middle of a message.
+        // Ignore the deadline, because the client cancels the call itself. The library's timer could cut off the
+        // response in the middle of a message.
         context.Request.Headers.GrpcTimeout = default;
         await method.Handle(context);
 
@@ -157,7 +157,7 @@ internal sealed partial class GrpcApplication(
     }
 
     /// <summary>
-    /// Null if the caller has cancelled the call, disconnected or stopped reading: there is no one to answer.
+    /// Null if the client cancelled the call, disconnected or stopped reading, so that no status can be sent.
     /// </summary>
     private Status? StatusOf(Exception failure, HttpContext context)
     {
@@ -174,7 +174,7 @@ internal sealed partial class GrpcApplication(
                 ExceptionDispatchInfo.Throw(failure);
                 return null;
             default:
-                // The boundary of a call: others on the connection are served.
+                // Only this call fails. The other calls on the connection continue.
                 LogCallFailed(logger, context.Request.Path.Value, failure);
                 return Bug;
         }

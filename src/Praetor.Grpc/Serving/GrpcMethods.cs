@@ -30,9 +30,11 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
     /// <summary>Declares a type of request, before the methods that take it are bound.</summary>
     /// <param name="parser">The generated parser of the type.</param>
     /// <param name="lengthMax">
-    /// The limit for each message, in bytes. It is read and decoded before any rights are known.
+    /// The limit for each message, in bytes. A message is decoded before the client is authorized.
     /// </param>
-    /// <param name="isCheap">Whether a message of that length may be decoded; null if all may.</param>
+    /// <param name="isCheap">
+    /// Decides whether a message within the limit is cheap enough to decode. Null accepts all.
+    /// </param>
     /// <param name="opensWithSecret">See <see cref="MethodLimits.OpensWithSecret"/>.</param>
     public void Accept<T>(
         MessageParser<T> parser,
@@ -106,7 +108,7 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
             .ToDictionary(static method => method.Limits.Path, StringComparer.Ordinal);
     }
 
-    /// <summary>The library's parts. None of them holds anything that must be disposed.</summary>
+    /// <summary>Builds the gRPC library's service provider. None of its services needs disposal.</summary>
     private ServiceProvider NewLibrary()
     {
         var library = new ServiceCollection();
@@ -185,8 +187,8 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
 internal sealed record MethodLimits(string Path, MethodType Type, int RequestLengthMax)
 {
     /// <summary>
-    /// Whether the service reads on only if the first message of a stream has a valid secret. That message must be
-    /// small, and the later ones have a budget that strangers cannot use up.
+    /// Whether a stream must authenticate with a secret in its first message. That message must be small. Later
+    /// messages use a budget that unauthenticated clients cannot exhaust.
     /// </summary>
     public bool OpensWithSecret { get; init; }
 }

@@ -1,10 +1,10 @@
 namespace Praetor.Grpc.Serving;
 
-/// <summary>A service that a <see cref="GrpcServer"/> serves. One object answers all calls, on any thread.</summary>
+/// <summary>A service that a <see cref="GrpcServer"/> serves. One object handles all calls, on any thread.</summary>
 public interface IGrpcService
 {
     /// <summary>
-    /// Names the requests that it accepts, and binds its methods. Called once, for the server's first connection.
+    /// Declares the service's request types and binds its methods. Called once, at the server's first connection.
     /// </summary>
     void AddTo(GrpcMethods methods);
 }

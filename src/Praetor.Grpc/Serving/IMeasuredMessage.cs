@@ -1,8 +1,8 @@
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// A message whose sender is paced by its bytes. The decoded form does not show them: fields can be unknown, or replace
-/// each other.
+/// A message whose sender is rate limited by bytes. The decoded message does not show its wire size, because fields can
+/// be unknown or overwritten.
 /// </summary>
 internal interface IMeasuredMessage
 {

@@ -10,18 +10,18 @@ using Praetor.Rpc.Calls;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// The body of a response as the library writes it, with the limits that the library lacks: a budget for the large
-/// messages of all calls, and a time for the caller to take one. Kestrel gets a slice at a time, because it keeps its
-/// copy beyond the end of a call, for as long as the connection takes nothing.
+/// Wraps the response body to add the limits that the gRPC library lacks: a shared memory budget for large messages,
+/// and a timeout for sending each. It writes one slice at a time, because Kestrel keeps its copy of unsent data even
+/// after the call has finished.
 /// </summary>
-/// <param name="body">Kestrel's.</param>
+/// <param name="body">Kestrel's response body.</param>
 /// <param name="claim">Holds a large message until it is sent.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim claim, TimeProvider time)
     : PipeWriter,
         IHttpResponseBodyFeature
 {
-    /// <summary>A frame of HTTP/2. A service that buffers messages flushes when it has written so much.</summary>
+    /// <summary>The size of an HTTP/2 frame. A service that buffers messages flushes at this size.</summary>
     public const int SliceLength = CallLimits.FreeBytes;
 
     // A slice of buffered messages and one more small message are outside of the budget.
@@ -29,8 +29,8 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
 
     private static readonly PipeOptions Unbounded = new(pauseWriterThreshold: 0, resumeWriterThreshold: 0);
 
-    // Gives its memory back after each flush: a subscription lasts for days, and must not keep that of its largest
-    // message.
+    // A pipe releases its memory after each flush. A subscription lasts for days, and must not keep a buffer for its
+    // largest message.
     private readonly Pipe _unsent = new(Unbounded);
 
     public override bool CanGetUnflushedBytes => true;
@@ -42,7 +42,7 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     PipeWriter IHttpResponseBodyFeature.Writer => this;
 
     /// <summary>
-    /// Counts the rejection of a message that has found no memory, and returns the error for its call.
+    /// Counts the rejection of a message that exceeds the memory budget, and returns the error for its call.
     /// </summary>
     public static RpcException Reject(BudgetClaim claim, long bytes) =>
         new(new Status(StatusCode.ResourceExhausted, OverloadErrors.Reject(claim, bytes).Text));
@@ -54,10 +54,10 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     public override void Advance(int bytes) => _unsent.Writer.Advance(bytes);
 
     /// <summary>
-    /// Holds room for a message until the next flush ends. A service calls it before it makes one that can be very
-    /// long.
+    /// Reserves memory until the next flush completes. A service calls this before it builds a message that may be
+    /// large.
     /// </summary>
-    /// <exception cref="RpcException">It is large and the budget has no room for it.</exception>
+    /// <exception cref="RpcException">The message exceeds the memory budget.</exception>
     public void Reserve(long length)
     {
         // The service may hold the message beside its bytes.
@@ -68,9 +68,9 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     }
 
     /// <summary>Sends what was written, and waits while the caller does not read.</summary>
-    /// <exception cref="RpcException">It is large and the budget has no room for it; nothing of it is sent.</exception>
+    /// <exception cref="RpcException">The data exceeds the memory budget. Nothing was sent.</exception>
     /// <exception cref="OperationCanceledException">
-    /// It is large and the caller has not taken it in time; the stream is reset.
+    /// The client did not read a large message in time. The stream is reset.
     /// </exception>
     public override async ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
     {

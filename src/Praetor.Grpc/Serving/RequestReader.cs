@@ -9,11 +9,10 @@ using Praetor.Rpc.Calls;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// The body of a request as the library reads it, with the limits that the library lacks: a time for each message to
-/// arrive, and a budget for the messages of all calls. The library takes whole messages only, so the unread bytes
-/// always begin with the prefix of a message.
+/// Wraps the request body to add the limits that the gRPC library lacks: a timeout for each message, and a shared
+/// memory budget. The library consumes only whole messages, so the unread bytes always start with a message prefix.
 /// </summary>
-/// <param name="body">Kestrel's.</param>
+/// <param name="body">Kestrel's request body.</param>
 /// <param name="method">Which method is called.</param>
 /// <param name="claim">
 /// Holds the length of a large message until the next one is asked for. Its owner disposes it when the call ends.
@@ -40,7 +39,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     {
         claim.TryResize(0);
 
-        // Between the messages of a stream the caller may be silent for as long as it answers pings.
+        // There is no timeout between the messages of a stream, as long as the client responds to pings.
         var isTimed = _isFirst;
         var lengthMax = _isFirst && method.OpensWithSecret ? GrpcMethods.SmallLengthMax : method.RequestLengthMax;
         _isFirst = false;
@@ -82,7 +81,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
         }
     }
 
-    /// <summary>Never has a result: bytes pass through <see cref="ReadAsync"/> only.</summary>
+    /// <summary>Always returns false, so that all bytes pass through <see cref="ReadAsync"/>.</summary>
     public override bool TryRead(out ReadResult result)
     {
         result = default;
@@ -99,8 +98,8 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     public override void Complete(Exception? exception = null) => body.Complete(exception);
 
     /// <summary>
-    /// A single request is ready when its end has arrived too: the library would wait for that with the decoded message
-    /// in memory.
+    /// A unary request is ready only at the end of its body. Otherwise, the library would wait for the end with the
+    /// decoded message in memory.
     /// </summary>
     private bool IsReady(ReadResult result, int lengthMax, out int length)
     {

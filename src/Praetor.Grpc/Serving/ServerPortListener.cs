@@ -10,14 +10,14 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// A listener for Kestrel without a socket: what it accepts are connections that the server port has accepted.
+/// A Kestrel listener without a socket. It supplies the connections that the server port has already accepted.
 /// </summary>
 internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerFactory, IConnectionListener
 {
     /// <summary>The address in Kestrel's options that selects this listener instead of a socket.</summary>
     public static readonly EndPoint ListenAddress = new HandedEndPoint();
 
-    // Kestrel takes them at once; when it is slower, those who hand over wait.
+    // Kestrel normally accepts connections at once. If the queue is full, ServeAsync waits.
     private readonly Channel<HandedConnection> _handed = Channel.CreateBounded<HandedConnection>(64);
     private long _count;
 
@@ -57,7 +57,7 @@ internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerF
         public override string ToString() => "the server port";
     }
 
-    /// <summary>A connection as Kestrel sees it. The stream stays its owner's.</summary>
+    /// <summary>Adapts a stream to Kestrel's connection type. The caller keeps ownership of the stream.</summary>
     private sealed class HandedConnection : DefaultConnectionContext, IMemoryPoolFeature
     {
         private static readonly StreamPipeReaderOptions Reading = new(leaveOpen: true);

@@ -7,13 +7,13 @@ using Praetor.Foundation;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// A stream of replies that consist of bytes which the service already holds and counts. The library would copy each
-/// whole, so a large one needs room in the budget of replies, and ends the call without it. Here a large reply is
-/// copied a slice at a time, and is never refused.
+/// Streams replies whose bytes the service already holds and has charged to a budget. The gRPC library would copy each
+/// whole reply, and the call would fail if the copy exceeded the reply budget. This class copies one slice at a time,
+/// so a large reply is never rejected.
 /// </summary>
 /// <param name="library">Sends the small replies.</param>
-/// <param name="call">Whose replies they are.</param>
-/// <param name="encode">Gives the encoding of a reply in pieces of any length, as they are needed.</param>
+/// <param name="call">The call that receives the replies.</param>
+/// <param name="encode">Lazily encodes a reply in pieces of any length.</param>
 public sealed class SlicedReplies<T>(
     IServerStreamWriter<T> library,
     ServerCallContext call,
