@@ -6,8 +6,8 @@ using Org.BouncyCastle.Math.EC.Rfc8032;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// The signature of a certificate (RFC 5280, section 4.1.1), which is verified by ECDSA or RSA with SHA-2, or by
-/// Ed25519. One with another algorithm, such as SHA-1, is valid for no key.
+/// A certificate's signature (RFC 5280, section 4.1.1). ECDSA and RSA with SHA-2, and Ed25519, are supported. A
+/// signature with any other algorithm, such as SHA-1, never verifies.
 /// </summary>
 internal sealed class CertificateSignature
 {
@@ -47,7 +47,6 @@ internal sealed class CertificateSignature
         _value = fields.ReadBitString(out _);
     }
 
-    /// <summary>Whether the algorithm is one that is verified.</summary>
     public bool IsSupported => _digest is not null || _algorithm == Ed25519Oid;
 
     /// <summary>Whether the owner of a key has made the signature.</summary>
@@ -61,7 +60,7 @@ internal sealed class CertificateSignature
         }
         catch (CryptographicException)
         {
-            // A key that the library cannot use has made no signature.
+            // An unusable key fails the verification.
             return false;
         }
     }
@@ -87,7 +86,7 @@ internal sealed class CertificateSignature
         && Ed25519.Verify(_value, 0, point, 0, _signed.ToArray(), 0, _signed.Length);
 
     /// <summary>
-    /// The algorithm as the signed part names it, after the version, if there is one, and the serial number.
+    /// Reads the algorithm in the signed part, where it follows the optional version and the serial number.
     /// </summary>
     private static ReadOnlyMemory<byte> SignedAlgorithm(ReadOnlyMemory<byte> signed)
     {
@@ -102,8 +101,8 @@ internal sealed class CertificateSignature
     }
 
     /// <summary>
-    /// The digest in the parameters of RSASSA-PSS (RFC 4055, section 3.1), if the mask is made with it too and the salt
-    /// has its length; otherwise null.
+    /// Reads the digest from RSASSA-PSS parameters (RFC 4055, section 3.1). Returns null unless the mask function uses
+    /// the same digest and the salt has the digest's length.
     /// </summary>
     private static Digest? DigestOfPss(AsnReader identifier)
     {

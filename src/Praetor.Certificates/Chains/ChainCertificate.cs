@@ -5,8 +5,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// What the verification of a chain needs of one certificate, decoded once. Immutable; it holds no native resource and
-/// does not refer to the certificate that it was made of.
+/// The decoded fields of a certificate that chain verification needs. It is immutable, and holds neither a native
+/// resource nor the original certificate.
 /// </summary>
 internal sealed class ChainCertificate
 {
@@ -16,8 +16,8 @@ internal sealed class ChainCertificate
     // P-224, P-256, P-384 and P-521.
     private static readonly string[] Curves = ["1.3.132.0.33", "1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35"];
 
-    // Key identifiers, lists of revocations, policies and the issuer's addresses. As in Go they decide nothing, even if
-    // they are critical.
+    // Key identifiers, CRL distribution points, certificate policies and Authority Information Access. As in Go, they
+    // are ignored even if they are critical.
     private static readonly string[] Ignored =
     [
         "2.5.29.14",
@@ -86,7 +86,7 @@ internal sealed class ChainCertificate
     /// <summary>The value of the extension Subject Alternative Name; empty without it.</summary>
     public ReadOnlyMemory<byte> AlternativeNames { get; private set; }
 
-    /// <summary>The names in that extension.</summary>
+    /// <summary>The decoded subject alternative names.</summary>
     public IReadOnlyList<GeneralName> Names { get; private set; } = [];
 
     /// <summary>Null if it may issue certificates for all names.</summary>
@@ -94,7 +94,9 @@ internal sealed class ChainCertificate
 
     public bool HasUnknownCriticalExtension { get; }
 
-    /// <summary>How many intermediate certificates may be between it and a peer's own; null for any number.</summary>
+    /// <summary>
+    /// The maximum number of intermediates between this certificate and the leaf certificate. Null means unlimited.
+    /// </summary>
     public int? PathLengthMax { get; private set; }
 
     /// <summary>
@@ -118,8 +120,8 @@ internal sealed class ChainCertificate
         && AlternativeNames.Span.SequenceEqual(other.AlternativeNames.Span);
 
     /// <summary>
-    /// Whether its key may sign certificates. A certificate before version 3 cannot say so, and may only if it is
-    /// configured.
+    /// Whether the key may sign certificates. A certificate before version 3 has no Basic Constraints, and may sign
+    /// only if it is configured as a trusted CA.
     /// </summary>
     public bool MaySign(bool isConfigured) =>
         (_isCA ?? (isConfigured && _version < 3))
@@ -144,7 +146,7 @@ internal sealed class ChainCertificate
         }
     }
 
-    /// <summary>Takes what an extension says; false if it is not understood.</summary>
+    /// <summary>Reads an extension. Returns false if the extension is not understood.</summary>
     private bool TryApply(X509Extension extension)
     {
         switch (extension)

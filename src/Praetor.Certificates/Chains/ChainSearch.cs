@@ -4,16 +4,17 @@ using System.Security.Cryptography;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// One search for a valid chain from a peer's certificate to a trusted authority (RFC 5280, section 6). It is
-/// depth-first and tries every issuer, so an expired or cross-signed form of a certificate does not hide the valid one
-/// (RFC 4158, section 2.4).
+/// One search for a valid chain from a peer's certificate to a trusted CA (RFC 5280, section 6). It is depth-first and
+/// tries every issuer, so an expired or cross-signed form of a certificate does not hide the valid one (RFC 4158,
+/// section 2.4).
 /// </summary>
 /// <remarks>
-/// 1. The peer's own certificate is valid now, and is for the host.
-/// 2. Each further certificate has signed the one before it, may do so, and is valid now. That includes the authority.
-/// 3. The chain ends at an authority, which need not be self-signed. The peer's own certificate may be one itself.
-/// 4. The whole chain permits the purpose and the names. This comes last, so that only constraints that an authority
-///    has signed cost time.
+/// 1. The leaf certificate must be currently valid, and must match the host.
+/// 2. Each issuer, including the CA, must be currently valid, be allowed to sign, and have signed the previous
+///    certificate.
+/// 3. The chain must end at a trusted CA, which need not be self-signed. The leaf certificate may itself be trusted.
+/// 4. The whole chain must permit the purpose and the names. This is checked last, so that no time is spent on
+///    constraints that no trusted CA has signed.
 /// </remarks>
 /// <param name="caCertificates">The trusted certificates.</param>
 /// <param name="sent">The further certificates that the peer has sent, in any order. None of them is trusted.</param>
@@ -26,7 +27,8 @@ internal sealed class ChainSearch(
     DateTimeOffset now
 )
 {
-    // As in Go. A peer can send certificates that all sign each other; after so many signatures its chain is refused.
+    // As in Go, a chain is rejected after this many signature checks. A peer could send certificates that all sign each
+    // other.
     private const int SignaturesMax = 100;
 
     private readonly List<ChainCertificate> _chain = [];
@@ -36,8 +38,8 @@ internal sealed class ChainSearch(
     private string? _fault;
 
     /// <summary>Go's error text if there is no valid chain; null if there is one.</summary>
-    /// <param name="own">The certificate whose key the peer has.</param>
-    /// <param name="host">The host that it must be for; null for any.</param>
+    /// <param name="own">The peer's leaf certificate.</param>
+    /// <param name="host">The host that the certificate must match, or null for any.</param>
     public string? FaultOf(ChainCertificate own, string? host)
     {
         if ((FaultOfItself(own) ?? (host is null ? null : HostNames.FaultOf(own, host))) is { } fault)
@@ -122,7 +124,8 @@ internal sealed class ChainSearch(
         : null;
 
     /// <summary>
-    /// As in the Go of Consul 1.16, an issuer's constraints apply to the peer's names and to the issuer's own.
+    /// As in the Go version of Consul 1.16, an issuer's constraints apply to the leaf certificate's names and to the
+    /// issuer's own names.
     /// </summary>
     private string? FaultOfChain()
     {

@@ -21,11 +21,11 @@ internal enum NameKind
 /// </summary>
 /// <param name="Kind">What it names.</param>
 /// <param name="Value">
-/// ASCII; for an address its bytes, which in a constraint are followed by those of the mask.
+/// ASCII text, or the bytes of an IP address. In a constraint, the mask follows the address.
 /// </param>
 internal sealed partial record GeneralName(NameKind Kind, byte[] Value)
 {
-    /// <summary>The name as people write it. Not for the address of a constraint.</summary>
+    /// <summary>The name as text. Do not use it for an IP address constraint.</summary>
     public string Text => Kind == NameKind.Address ? new IPAddress(Value).ToString() : Encoding.ASCII.GetString(Value);
 
     /// <summary>The host of a URI with its port, if it has one; empty if it has no host.</summary>
@@ -59,7 +59,7 @@ internal sealed partial record GeneralName(NameKind Kind, byte[] Value)
         }
     }
 
-    /// <summary>Takes one name from a reader; null if it is of another kind.</summary>
+    /// <summary>Reads the next name. Returns null for an unsupported kind of name.</summary>
     /// <exception cref="AsnContentException">It is malformed.</exception>
     public static GeneralName? Next(AsnReader reader)
     {

@@ -10,7 +10,7 @@ namespace Praetor.Certificates.Chains;
 /// </summary>
 internal static partial class HostNames
 {
-    /// <summary>Go's error text if a certificate is not for a host; null if it is.</summary>
+    /// <summary>Returns Go's error text if the certificate does not match the host, and otherwise null.</summary>
     /// <param name="certificate">The peer's own certificate.</param>
     /// <param name="host">A DNS name, or an IP address with or without brackets.</param>
     public static string? FaultOf(ChainCertificate certificate, string host)
@@ -53,7 +53,8 @@ internal static partial class HostNames
     }
 
     /// <summary>
-    /// The address that a text is; null for a name. .NET alone would also take <c>127.1</c> and <c>0x7f000001</c>.
+    /// Parses an IP address strictly, and returns null for a host name. .NET's parser would also accept <c>127.1</c>
+    /// and <c>0x7f000001</c>.
     /// </summary>
     public static IPAddress? AddressOf(string text) =>
         IPAddress.TryParse(text, out var address)

@@ -5,12 +5,12 @@ using System.Text;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// The names for which an authority may issue certificates: RFC 5280, section 4.2.1.10. A kind of name without
-/// permitted subtrees is not limited by those of other kinds.
+/// The names for which a CA may issue certificates (RFC 5280, section 4.2.1.10). Each constraint applies only to its
+/// own kind of name.
 /// </summary>
 internal sealed class NameConstraints
 {
-    // As in Go. A certificate with more names times constraints is refused.
+    // As in Go, a certificate is rejected if the number of names times constraints exceeds this limit.
     private const int ComparisonsMax = 250_000;
 
     private readonly List<GeneralName> _permitted = [];
@@ -44,7 +44,7 @@ internal sealed class NameConstraints
         }
     }
 
-    /// <summary>Why the authority may not vouch for these names; null if it may.</summary>
+    /// <summary>Returns why the constraints forbid one of the names, or null if they permit all.</summary>
     public string? FaultOf(IReadOnlyList<GeneralName> names) =>
         (long)names.Count * (_permitted.Count + _excluded.Count) > ComparisonsMax
             ? "too many names and constraints"
@@ -78,7 +78,7 @@ internal sealed class NameConstraints
         return null;
     }
 
-    /// <summary>The labels of the domain in a name that is no address; null if it has no valid one.</summary>
+    /// <summary>The domain labels of a DNS name, email address or URI. Null if the domain is invalid.</summary>
     private static string[]? DomainOf(GeneralName name) =>
         name.Kind switch
         {

@@ -5,13 +5,13 @@ using System.Runtime.InteropServices;
 namespace Praetor.Certificates.Connections;
 
 /// <summary>
-/// Makes OpenSSL answer a client without a certificate with the alert <c>certificate required</c>.
-/// <see cref="SslStream"/> asks its callback only after the handshake, when it can send no alert on Linux, so such a
-/// client would see the connection end without a reason.
+/// Makes OpenSSL reject a client without a certificate with the alert <c>certificate required</c>.
+/// <see cref="SslStream"/> invokes its callback only after the handshake, when it can send no alert on Linux, so such a
+/// client would see the connection close without a reason.
 /// </summary>
 /// <remarks>
-/// The framework has no option for it, so this sets the flag on its private handle. It decides no trust: where it has
-/// no effect, <see cref="TlsServer"/> refuses the client after the handshake.
+/// .NET has no option for this, so the flag is set on its private handle. Security does not depend on the flag, because
+/// <see cref="TlsServer"/> also rejects the client after the handshake.
 /// </remarks>
 public static partial class MissingCertificateAlert
 {
@@ -29,14 +29,15 @@ public static partial class MissingCertificateAlert
     /// <param name="server">Its handshake has read the client's first message and not yet the second.</param>
     public static void Enable(SslStream server)
     {
-        // The handle belongs to the library that the framework has loaded, which must be the one that is called here.
+        // The handle is valid only for the OpenSSL version that .NET has loaded, so check that this code calls the same
+        // version.
         if (
             OperatingSystem.IsLinux()
             && System.Security.Cryptography.SafeEvpPKeyHandle.OpenSslVersion >> 28 == 3
             && Handle?.GetValue(server) is SafeHandle { IsInvalid: false } ssl
         )
         {
-            // Without a callback, that of the framework stays.
+            // A null callback keeps .NET's callback.
             SetVerify(ssl, CertificateRequired, callback: 0);
         }
     }

@@ -9,8 +9,7 @@ using Praetor.Certificates.Pem;
 namespace Praetor.Certificates.Connections;
 
 /// <summary>
-/// The certificate that this side of a connection shows, with its key and the further certificates of its file.
-/// Immutable.
+/// The certificate that this side presents, with its private key and the other certificates in its file. Immutable.
 /// </summary>
 public sealed class OwnCertificate
 {
@@ -29,7 +28,7 @@ public sealed class OwnCertificate
     internal SslStreamCertificateContext Context { get; }
 
     /// <summary>
-    /// Reads the texts of the two files. As in Go, peers get every certificate of the first, in its order.
+    /// Parses a certificate file and a key file. As in Go, peers receive all certificates in the file's order.
     /// </summary>
     /// <exception cref="CryptographicException">
     /// A certificate or the key is missing or malformed, or they do not belong together.
@@ -72,9 +71,9 @@ public sealed class OwnCertificate
     }
 
     /// <summary>
-    /// The private constructor. The public <c>Create</c> builds one chain and sends only that, so peers with the other
-    /// root of a cross-signed authority would refuse us; it also reads all authorities of the machine. The runtime is
-    /// shipped with the program, and every test of a handshake fails if this constructor changes.
+    /// Calls .NET's private constructor. The public <c>Create</c> sends only the one chain that it builds, which peers
+    /// with the other root of a cross-signed CA would reject. It also reads all system CAs. The runtime ships with the
+    /// program, and every handshake test fails if this constructor changes.
     /// </summary>
     [UnsafeAccessor(UnsafeAccessorKind.Constructor)]
     private static extern SslStreamCertificateContext NewContext(

@@ -12,18 +12,18 @@ namespace Praetor.Certificates.Connections;
 /// </summary>
 public sealed record TlsClient
 {
-    /// <summary>Trusts the authorities of the machine, and shows no certificate.</summary>
+    /// <summary>Trusts the system CAs, and presents no client certificate.</summary>
     public static TlsClient Default { get; } = new() { Trust = CertificateTrust.Machine };
 
     /// <summary>
-    /// The authorities of the servers; null accepts every server, where the operator has asked for that.
+    /// The CAs that verify servers. Null disables verification, for operators who have configured that.
     /// </summary>
     public required CertificateTrust? Trust { get; init; }
 
-    /// <summary>Whether a server's certificate must be for the host that is asked for.</summary>
+    /// <summary>Whether the server's certificate must match the requested host.</summary>
     public bool VerifiesHost { get; init; } = true;
 
-    /// <summary>Shown to servers that ask for one; null for none.</summary>
+    /// <summary>The client certificate for servers that request one, or null.</summary>
     public OwnCertificate? Certificate { get; init; }
 
     /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
@@ -33,7 +33,7 @@ public sealed record TlsClient
         {
             TargetHost = host,
             ClientCertificateContext = Certificate?.Context,
-            // A resumed session has no intermediate certificates, and may have been verified with other authorities.
+            // A resumed session has no intermediate certificates, and may have been verified with other CAs.
             AllowTlsResume = false,
             AllowRenegotiation = false,
             CertificateChainPolicy = CertificateTrust.PolicyOf(Trust),

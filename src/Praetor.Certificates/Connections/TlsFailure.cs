@@ -11,7 +11,7 @@ public static partial class TlsFailure
     /// <summary>Go's error text for a peer that does not speak TLS.</summary>
     public const string NotTls = "tls: first record does not look like a TLS handshake";
 
-    /// <summary>The reason, as Go's error text where there is one; null if the failure is not one of TLS.</summary>
+    /// <summary>Returns the reason, in Go's words if possible. Null if the failure is not a TLS error.</summary>
     public static string? ReasonOf(Exception failure)
     {
         var innermost = failure.GetBaseException();

@@ -10,31 +10,29 @@ public sealed record TlsServer
     /// <summary>The certificate that this server presents to clients.</summary>
     public required OwnCertificate Certificate { get; init; }
 
-    /// <summary>The authorities of the certificates that clients must show; null asks for none.</summary>
+    /// <summary>The CAs that verify client certificates. If null, no client certificate is requested.</summary>
     public required CertificateTrust? ClientTrust { get; init; }
 
     /// <summary>
-    /// Gives further authorities, or null. It is called only for a client that <see cref="ClientTrust"/> does not vouch
-    /// for.
+    /// Returns additional CAs, or null. It is called only for a client that fails verification with
+    /// <see cref="ClientTrust"/>.
     /// </summary>
     public Func<CertificateTrust?>? FurtherTrust { get; init; }
 
     /// <summary>
-    /// Chooses a client's authorities by its certificate, in place of <see cref="ClientTrust"/>, or gives null to
-    /// refuse it.
+    /// Selects the CAs for a client's certificate, instead of <see cref="ClientTrust"/>. A null result rejects the
+    /// client.
     /// </summary>
     public Func<X509Certificate2, CertificateTrust?>? TrustFor { get; init; }
 
     /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
-    /// <param name="refused">
-    /// Called with the reason before the handshake with a client that is not trusted fails.
-    /// </param>
+    /// <param name="refused">Receives the reason before the handshake with an untrusted client fails.</param>
     public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> refused) =>
         new()
         {
             ServerCertificateContext = Certificate.Context,
             ClientCertificateRequired = ClientTrust is not null,
-            // A resumed session has no intermediate certificates, and may have been verified with other authorities.
+            // A resumed session has no intermediate certificates, and may have been verified with other CAs.
             AllowTlsResume = false,
             CertificateChainPolicy = CertificateTrust.PolicyOf(ClientTrust),
             RemoteCertificateValidationCallback = (_, certificate, chain, _) =>

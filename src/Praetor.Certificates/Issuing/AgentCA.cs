@@ -16,10 +16,10 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
 {
     private const int SerialBytes = 16;
 
-    /// <summary>The authority's own certificate, with the private key.</summary>
+    /// <summary>The CA certificate, with its private key.</summary>
     public X509Certificate2 Certificate => certificate;
 
-    /// <summary>Makes an authority with a new key.</summary>
+    /// <summary>Creates a self-signed CA with a new P-256 key.</summary>
     public static AgentCA Create(CAOptions options, DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -53,7 +53,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
     }
 
     /// <summary>Issues a certificate with a new key.</summary>
-    /// <exception cref="CryptographicException">The authority's key is neither ECDSA nor RSA.</exception>
+    /// <exception cref="CryptographicException">The CA's key is neither ECDSA nor RSA.</exception>
     public X509Certificate2 Issue(CertificateOptions options, DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -94,7 +94,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
         }
 
         request.CertificateExtensions.Add(alternatives.Build());
-        // Not the overload that takes the issuer's certificate: it refuses a certificate that outlives its authority.
+        // The overload that takes the issuer's certificate would reject a certificate that outlives its CA.
         using var signed = request.Create(
             certificate.SubjectName,
             Generator(),
@@ -127,7 +127,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
         var product = options.HasConsulSubject ? "Consul" : "Praetor";
         var number = new BigInteger(serial, isUnsigned: true, isBigEndian: true).ToString(CultureInfo.InvariantCulture);
         var subject = new X500DistinguishedNameBuilder();
-        // The builder encodes what was added last first.
+        // The builder encodes the attributes in reverse order.
         subject.AddCommonName(options.CommonName.Length > 0 ? options.CommonName : $"{product} Agent CA {number}");
         if (!options.HasConsulSubject)
         {
@@ -147,7 +147,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
     private static byte[] NewSerial()
     {
         var serial = RandomNumberGenerator.GetBytes(SerialBytes);
-        // A serial number is positive, and has no zero in front.
+        // A serial number must be positive, without a leading zero.
         serial[0] = (byte)((serial[0] & 0x7F) | 0x40);
         return serial;
     }

@@ -22,7 +22,7 @@ public sealed record AlternativeNames
 
     public IReadOnlyList<string> Uris { get; init; } = [];
 
-    /// <summary>They are read, and never written.</summary>
+    /// <summary>Email addresses are decoded, but never encoded.</summary>
     public IReadOnlyList<string> Emails { get; init; } = [];
 
     /// <summary>The names in all such extensions, should there be several.</summary>

@@ -7,10 +7,12 @@ using Praetor.Certificates.Trust;
 
 namespace Praetor.Certificates.Issuing;
 
-/// <summary>The extensions of the mesh's certificates, which are those of Consul's built-in authority.</summary>
+/// <summary>The extensions of mesh certificates, which match those of Consul's built-in CA.</summary>
 public static class MeshCertificates
 {
-    /// <summary>The constraints of an authority. One that signs only leaves has the path length 0.</summary>
+    /// <summary>
+    /// The extensions of a CA certificate. A CA that signs only leaf certificates has a path length of 0.
+    /// </summary>
     public static IEnumerable<X509Extension> ForCA(bool signsOnlyLeaves) =>
         [
             new X509KeyUsageExtension(
@@ -20,7 +22,7 @@ public static class MeshCertificates
             new X509BasicConstraintsExtension(true, signsOnlyLeaves, 0, critical: true),
         ];
 
-    /// <summary>The constraints of a leaf, which is both client and server.</summary>
+    /// <summary>The extensions of a leaf certificate, which is valid for both clients and servers.</summary>
     public static IEnumerable<X509Extension> ForLeaf() =>
         [
             new X509KeyUsageExtension(
@@ -35,8 +37,8 @@ public static class MeshCertificates
         ];
 
     /// <summary>
-    /// Refuses an ECDSA key that peers would refuse. The system also knows weak curves, and takes any that is given by
-    /// its numbers.
+    /// Rejects an ECDSA key that peers would reject. The system library also accepts weak curves and explicit curve
+    /// parameters.
     /// </summary>
     /// <exception cref="CryptographicException">Its curve is not one of P-224, P-256, P-384 and P-521.</exception>
     public static void CheckCurve(PublicKey key)
@@ -54,7 +56,7 @@ public static class MeshCertificates
     /// <summary>The ID of a key: the whole SHA-256 of its SubjectPublicKeyInfo.</summary>
     public static byte[] KeyIdOf(PublicKey key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo());
 
-    /// <summary>The ID that a certificate gives its key, or else the computed one.</summary>
+    /// <summary>The certificate's Subject Key Identifier, or the computed key ID if it has none.</summary>
     public static byte[] KeyIdOf(X509Certificate2 certificate) =>
         certificate
             .Extensions.OfType<X509SubjectKeyIdentifierExtension>()
@@ -70,9 +72,9 @@ public static class MeshCertificates
         );
 
     /// <summary>
-    /// A signing request with all extensions that it asks for, which must never be signed as they are.
+    /// Parses a signing request with its requested extensions. Never sign these extensions unchecked.
     /// </summary>
-    /// <exception cref="CryptographicException">The first block is no request, or it is malformed.</exception>
+    /// <exception cref="CryptographicException">The first PEM block is not a valid signing request.</exception>
     public static CertificateRequest RequestFromPem(string pem)
     {
         if (!PemEncoding.TryFind(pem, out var block))

@@ -29,7 +29,7 @@ public sealed class SigningKey : IDisposable
         };
 
     /// <summary>A new key in PEM, as Go writes it: SEC 1 for <c>ec</c>, PKCS #1 for <c>rsa</c>.</summary>
-    /// <exception cref="CryptographicException">There is no such key.</exception>
+    /// <exception cref="CryptographicException">The key type or length is not supported.</exception>
     public static string NewPem(string type, int bits)
     {
         if (type == "rsa" && bits is 2048 or 4096)
@@ -73,7 +73,7 @@ public sealed class SigningKey : IDisposable
         }
         catch (Exception other) when (other is ArgumentException or CryptographicException)
         {
-            // A key of PKCS #8 does not tell its algorithm by its label, so the caller tries the next one.
+            // A PKCS #8 label does not name the algorithm, so the caller tries the next algorithm.
             key.Dispose();
             return null;
         }

@@ -9,15 +9,18 @@ namespace Praetor.Certificates.Pem;
 /// </summary>
 public static class CAFiles
 {
-    // A folder of all public authorities has 300 files.
+    // A directory with all public CAs has about 300 files.
     private const int FilesMax = 2_000;
 
-    /// <summary>The files in a folder and below it, ordered by path; or the path itself, if it is a file.</summary>
+    /// <summary>
+    /// Lists a directory's files recursively, sorted by path. If the path is a file, returns only that file.
+    /// </summary>
     /// <remarks>
-    /// Links to files count, links to folders are not followed: the folder of a Kubernetes secret has both.
+    /// Includes symbolic links to files, but does not follow links to directories. A mounted Kubernetes secret has
+    /// both.
     /// </remarks>
-    /// <exception cref="IOException">The folder cannot be read, or has more than 2,000 files.</exception>
-    /// <exception cref="UnauthorizedAccessException">The folder may not be read.</exception>
+    /// <exception cref="IOException">The directory cannot be read, or has more than 2,000 files.</exception>
+    /// <exception cref="UnauthorizedAccessException">The directory may not be read.</exception>
     public static IReadOnlyList<string> Under(string path)
     {
         if (File.Exists(path))
@@ -42,7 +45,7 @@ public static class CAFiles
 
     /// <summary>Trusts the certificates in all these files.</summary>
     /// <param name="paths">The files.</param>
-    /// <param name="textOf">Reads one; its exceptions are passed on.</param>
+    /// <param name="textOf">Reads a file. Its exceptions are not caught.</param>
     /// <param name="skipped">
     /// Called with file and reason for each certificate that is damaged. As in Go, the others are used.
     /// </param>

@@ -9,7 +9,7 @@ public static class KeyPair
 {
     /// <summary>The first certificate of a PEM text, with the first key of another.</summary>
     /// <remarks>
-    /// As in Go, the content of the key's block tells its form (PKCS #1, PKCS #8 or SEC 1), and not its label.
+    /// As in Go, the key's format (PKCS #1, PKCS #8 or SEC 1) is detected from its content, not from its PEM label.
     /// </remarks>
     /// <exception cref="CryptographicException">
     /// One is missing or malformed, or they do not belong together.

@@ -7,30 +7,30 @@ using Praetor.Certificates.Pem;
 namespace Praetor.Certificates.Trust;
 
 /// <summary>
-/// A set of authorities, and the one place that decides whether a peer's certificate is trusted. It accepts what Go's
-/// <c>crypto/x509</c> accepts, never fetches an address from a certificate, and asks for no revocations:
-/// docs/internals/certificates.md. Immutable; from any thread.
+/// A set of trusted CAs, and the only place that verifies a peer's certificate. It accepts what Go's <c>crypto/x509</c>
+/// accepts, never fetches a URL from a certificate, and does not check revocation. See docs/internals/certificates.md.
+/// Immutable and thread-safe.
 /// </summary>
 public sealed class CertificateTrust
 {
-    // A peer chooses the names that an error text repeats. A longer text is cut.
+    // Error texts are truncated to this length, because they repeat names that the peer chose.
     private const int FaultLengthMax = 600;
 
     private readonly Lazy<List<ChainCertificate>> _caCertificates;
 
     private CertificateTrust(Func<List<ChainCertificate>> caCertificates) => _caCertificates = new(caCertificates);
 
-    /// <summary>The authorities of this machine. They are read when the first certificate is verified.</summary>
+    /// <summary>The system CAs. They are loaded on first use.</summary>
     public static CertificateTrust Machine { get; } = new(MachineCACertificates);
 
-    /// <summary>Each authority in PEM, without whatever else its file has.</summary>
+    /// <summary>Each CA certificate in PEM, without any other content of its file.</summary>
     public IReadOnlyList<string> Pems => [.. CACertificates.Select(static it => it.Pem)];
 
-    /// <summary>The authorities; for <see cref="Machine"/> this reads them.</summary>
+    /// <summary>For <see cref="Machine"/>, the first access loads the system CAs.</summary>
     internal IReadOnlyList<ChainCertificate> CACertificates => _caCertificates.Value;
 
-    // Windows adds authorities when they are first needed, and like macOS it has a list of those that it distrusts. Go
-    // asks these systems too.
+    // Windows adds CAs on demand, and both Windows and macOS keep lists of distrusted CAs. Go also uses the system's
+    // verifier there.
     private bool UsesSystemRoots => this == Machine && !OperatingSystem.IsLinux();
 
     /// <summary>Trusts the certificates in a PEM text, which need not be self-signed.</summary>
@@ -58,24 +58,22 @@ public sealed class CertificateTrust
         return caCertificates.Count > 0 ? new CertificateTrust(() => caCertificates) : null;
     }
 
-    /// <summary>Trusts the authorities of all these sets.</summary>
+    /// <summary>Trusts the CAs of all these sets.</summary>
     internal static CertificateTrust Union(IReadOnlyList<CertificateTrust> sets) =>
         new(() => [.. sets.SelectMany(static set => set.CACertificates)]);
 
-    /// <summary>
-    /// Whether the certificate of a connection's peer is for a host. It says nothing about who has signed it.
-    /// </summary>
+    /// <summary>Whether the peer's certificate matches a host. This does not verify the chain.</summary>
     public static bool HasName(SslStream connection, string host) =>
         connection.RemoteCertificate is X509Certificate2 certificate
         && HostNames.FaultOf(new ChainCertificate(certificate), host) is null;
 
-    /// <summary>
-    /// The URIs among a certificate's alternative names, as they are written. It says nothing about who has signed it.
-    /// </summary>
+    /// <summary>A certificate's URI alternative names, without normalization. This does not verify the chain.</summary>
     /// <returns>None if the certificate is malformed.</returns>
     public static IReadOnlyList<string> UrisOf(X509Certificate2 certificate) => NamesOf(certificate, NameKind.Uri);
 
-    /// <summary>The same for the DNS names of a connection's peer; none if it has shown no certificate.</summary>
+    /// <summary>
+    /// The DNS names in the peer's certificate, or an empty list if it presented none. This does not verify the chain.
+    /// </summary>
     public static IReadOnlyList<string> DnsNamesOf(SslStream connection) =>
         connection.RemoteCertificate is X509Certificate2 certificate ? NamesOf(certificate, NameKind.Dns) : [];
 
@@ -97,7 +95,7 @@ public sealed class CertificateTrust
     /// <summary>
     /// Why a peer is not trusted, as Go's error text that begins with <c>x509:</c>; null if it is trusted.
     /// </summary>
-    /// <param name="own">The certificate whose key the peer has.</param>
+    /// <param name="own">The peer's leaf certificate.</param>
     /// <param name="sent">The further certificates that it has sent.</param>
     /// <param name="purpose">One of <see cref="CertificatePurpose"/>.</param>
     /// <param name="host">The DNS name or IP address that the certificate must be for; null for any.</param>
@@ -126,14 +124,14 @@ public sealed class CertificateTrust
         }
     }
 
-    /// <summary>A text that a peer has chosen, made fit for one line of a log.</summary>
+    /// <summary>Truncates a peer's text and replaces its control characters, so that it is safe to log.</summary>
     internal static string Printable(string text) =>
         string.Concat(text.Take(FaultLengthMax).Select(static letter => char.IsControl(letter) ? '?' : letter));
 
     /// <summary>
-    /// What a handshake needs, whether it verifies the peer or not. <see cref="SslStream"/> always builds a chain of
-    /// its own, which collects the certificates that the peer has sent. Without a policy it would fetch issuers from
-    /// the addresses in them.
+    /// The chain policy that every handshake needs, whether it verifies the peer or not. <see cref="SslStream"/> always
+    /// builds a chain of its own, which collects the certificates that the peer has sent. Without a policy it would
+    /// fetch issuers from the addresses in them.
     /// </summary>
     internal static X509ChainPolicy PolicyOf(CertificateTrust? trust) =>
         new()
@@ -146,7 +144,7 @@ public sealed class CertificateTrust
         };
 
     /// <summary>
-    /// The same as the other overload, for what a handshake with <see cref="PolicyOf"/> hands to its callback.
+    /// Verifies the certificate and chain that a handshake with <see cref="PolicyOf"/> passes to its callback.
     /// </summary>
     internal string? FaultOf(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
     {

@@ -3,13 +3,15 @@ using Praetor.Certificates.Connections;
 
 namespace Praetor.Certificates.Trust;
 
-/// <summary>Where a time is in the life of a certificate.</summary>
+/// <summary>Whether a certificate is valid, about to expire, or invalid at a given time.</summary>
 public enum CertificateAge
 {
     /// <summary>It is valid, and there is no reason to warn.</summary>
     Valid,
 
-    /// <summary>It is valid for less than 28 days, and for less than a third of its life.</summary>
+    /// <summary>
+    /// The remaining validity is less than 28 days, and less than a third of the certificate's lifetime.
+    /// </summary>
     NearExpiry,
 
     /// <summary>It has expired, or is not yet valid.</summary>
@@ -22,19 +24,19 @@ public enum CertificateAge
 /// <param name="NotAfter">When it expires.</param>
 public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateTimeOffset NotAfter)
 {
-    // As in Consul. Programs renew short-lived certificates after two thirds of their life, so for these the warning
-    // begins then.
+    // Consul also warns 28 days ahead. Short-lived certificates are usually renewed after two thirds of their lifetime,
+    // so their warning starts only then.
     private static readonly TimeSpan WarningTimeMax = TimeSpan.FromDays(28);
 
     /// <summary>The time of validity as an interval of ISO 8601.</summary>
     public string Period => $"{ChainSearch.TextOf(NotBefore)}/{ChainSearch.TextOf(NotAfter)}";
 
     /// <summary>
-    /// Follows the issuers' names from our own certificate up to an authority. Of several certificates with one name
-    /// the last to expire counts, so a renewed one hides the old one. Without a certificate of our own, the last
-    /// authority to expire counts. This is for warnings, and verifies nothing.
+    /// Finds the first certificate to expire in the chain from this agent's certificate to a CA. Issuers are matched by
+    /// name, and the one that expires last is used, so a renewed certificate hides the old one. If the agent has no
+    /// certificate, the result is the last CA to expire. This is only for warnings, and verifies nothing.
     /// </summary>
-    /// <returns>Null if there is neither a certificate nor an authority.</returns>
+    /// <returns>Null if there is neither a certificate nor a CA.</returns>
     public static ChainExpiry? Of(OwnCertificate? own, CertificateTrust? trust)
     {
         var caCertificates = trust?.CACertificates ?? [];
@@ -42,7 +44,6 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
         return first is null ? null : new ChainExpiry(first.Subject.Name, first.NotBefore, first.NotAfter);
     }
 
-    /// <summary>Whether to warn at a time.</summary>
     public CertificateAge AgeAt(DateTimeOffset now) =>
         now < NotBefore || now > NotAfter ? CertificateAge.NotValid
         : NotAfter - now < WarningTimeMax && NotAfter - now < (NotAfter - NotBefore) / 3 ? CertificateAge.NearExpiry
