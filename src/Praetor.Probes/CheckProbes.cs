@@ -6,15 +6,14 @@ using Praetor.RestClient.Connecting;
 namespace Praetor.Probes;
 
 /// <summary>
-/// The probes of all check types that this machine supports. A type that is missing here is refused when it is
-/// registered.
+/// The probes for all check types that this host supports. Registering a check of another type fails.
 /// </summary>
 public static class CheckProbes
 {
     /// <summary>One probe of each kind.</summary>
     /// <param name="time">The clock for their time limits.</param>
     /// <param name="agent">
-    /// Gives the agent's own TLS, or null if checks do not use it. Asked for each connection.
+    /// Returns the agent's TLS settings, or null if checks do not use them. Called for each run of a check.
     /// </param>
     public static IReadOnlyList<ICheckProbe> All(TimeProvider time, Func<AgentTls?> agent) =>
         [

@@ -4,17 +4,17 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Probes;
 
-/// <summary>Runs a command of a check as a process of this machine.</summary>
+/// <summary>Runs a check's command as a child process.</summary>
 internal static class ChildCommand
 {
     private const int FileNotFound = 2;
 
-    /// <summary>Runs a command to its end. After the timeout it is ended together with all its descendants.</summary>
-    /// <param name="args">The program and its arguments; no shell reads them.</param>
+    /// <summary>Runs a command until it exits. On timeout, kills the process and all its descendants.</summary>
+    /// <param name="args">The program and its arguments, which are passed without a shell.</param>
     /// <param name="timeout">How long it may take.</param>
-    /// <param name="outputMax">How many bytes of its output are kept, of the end.</param>
+    /// <param name="outputMax">How many bytes at the end of the output are kept.</param>
     /// <param name="time">The clock for the timeout.</param>
-    /// <param name="cancellationToken">Ends it before.</param>
+    /// <param name="cancellationToken">Kills the command.</param>
     public static async ValueTask<CommandResult> RunAsync(
         IReadOnlyList<string> args,
         GoDuration timeout,
@@ -40,7 +40,7 @@ internal static class ChildCommand
             return CommandResult.Failed(Describe(args[0], failure));
         }
 
-        // Disposing the process does not close them.
+        // Disposing the process does not close its output streams.
         await using var printed = process.StandardOutput.BaseStream;
         await using var errors = process.StandardError.BaseStream;
         var output = new TailBuffer(outputMax);
@@ -55,7 +55,7 @@ internal static class ChildCommand
         }
         catch (OperationCanceledException)
         {
-            // With all its descendants. Otherwise a check that hangs would leave a process behind at each run.
+            // Kill the descendants too, or a hanging check would leak a process on every run.
             process.Kill(entireProcessTree: true);
             OrphanedWriters.Kill(printed, errors);
             cancellationToken.ThrowIfCancellationRequested();

@@ -5,14 +5,12 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Probes;
 
-/// <summary>The result of a check's command, on this machine or in a container.</summary>
-/// <param name="ExitCode">Null if the command did not run to its end.</param>
-/// <param name="Output">What it wrote; without an exit code, why there is none.</param>
+/// <summary>The result of a check's command, on this host or in a container.</summary>
+/// <param name="ExitCode">Null if the command could not start or did not finish.</param>
+/// <param name="Output">The command's output, or the reason why there is no exit code.</param>
 internal readonly record struct CommandResult(int? ExitCode, string Output)
 {
-    /// <summary>
-    /// The command ran to its end. Of an output that was too long, the note in front says how much is missing.
-    /// </summary>
+    /// <summary>The command exited. A truncated output starts with a note that says how many bytes were kept.</summary>
     public static CommandResult Ended(int exitCode, TailBuffer output) =>
         new(
             exitCode,
@@ -24,7 +22,7 @@ internal readonly record struct CommandResult(int? ExitCode, string Output)
                 )
         );
 
-    /// <summary>The command was ended, because it took longer than its check allows.</summary>
+    /// <summary>The command exceeded the check's timeout.</summary>
     public static CommandResult TimedOut(GoDuration timeout) => Failed($"Timed out ({timeout}) running check");
 
     /// <summary>The command could not be run.</summary>

@@ -7,7 +7,7 @@ using Praetor.Model.RemoteExecution;
 
 namespace Praetor.Probes;
 
-/// <summary>Runs the commands of <c>consul exec</c> as processes of this machine.</summary>
+/// <summary>Runs the commands of <c>consul exec</c> as child processes.</summary>
 public sealed class CommandRunner : ICommandRunner
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -41,7 +41,7 @@ public sealed class CommandRunner : ICommandRunner
                 await stream.WriteAsync(script, cancellationToken);
             }
 
-            // The shell runs a script without an interpreter line itself.
+            // Use the shell, which can also run a script without a shebang line.
             return await RunAsync(ShellCommand.StartInfo([$"\"{file}\""], usesShell: true), output, cancellationToken);
         }
         finally

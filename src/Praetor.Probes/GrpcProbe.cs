@@ -74,7 +74,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
     )
     {
         var connections = HttpConnections.Handler(type, agent(), SslApplicationProtocol.Http2);
-        // The health of another server must not count.
+        // A redirect would report the health of another server.
         connections.AllowAutoRedirect = false;
         using var client = new HttpClient(new NamedAsConsul(connections)) { Timeout = Timeout.InfiniteTimeSpan };
         using var channel = GrpcChannel.ForAddress(
@@ -116,14 +116,14 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         return Failed(StatusCode.Unavailable, $"connection error: desc = \"transport: {step}{Reasons.Of(broken)}\"");
     }
 
-    /// <summary>Go's names of the codes are those of the library, but for one.</summary>
+    /// <summary>Go and .NET use the same names for status codes, except for the spelling of Canceled.</summary>
     private static ProbeResult Failed(StatusCode code, string description)
     {
         var name = code == StatusCode.Cancelled ? "Canceled" : Enum.GetName(code) ?? "Unknown";
         return new(HealthStatus.Critical, $"rpc error: code = {name} desc = {description}");
     }
 
-    /// <summary>Replaces the library's user agent: services keep checks out of their logs by it.</summary>
+    /// <summary>Sends Consul's User-Agent, which services use to filter health checks out of their logs.</summary>
     private sealed class NamedAsConsul(HttpMessageHandler connections) : DelegatingHandler(connections)
     {
         protected override Task<HttpResponseMessage> SendAsync(

@@ -4,15 +4,15 @@ using System.Globalization;
 namespace Praetor.Probes;
 
 /// <summary>
-/// The beginning of an HTTP/2 connection with one ping on it. .NET's HTTP client sends pings only to keep connections
-/// alive, and reports none, so that the few frames are encoded and decoded here.
+/// Starts an HTTP/2 connection and sends one ping. The frames are handled here, because .NET's HTTP client sends only
+/// keep-alive pings and does not report their result.
 /// </summary>
 /// <remarks>RFC 9113, sections 3.4 (preface), 4.1 (frames), 6.5 (settings), 6.7 (ping) and 6.8 (goaway).</remarks>
 internal static class Http2Ping
 {
     private const int HeaderLength = 9;
 
-    // What every client must accept, and what a server may send to a client that has not announced more.
+    // The default maximum frame size, which applies unless the client announces a larger one.
     private const int PayloadLengthMax = 16_384;
 
     private const byte Settings = 4;
@@ -42,7 +42,7 @@ internal static class Http2Ping
             var (type, flags) = (buffer[3], buffer[4]);
             if (length > PayloadLengthMax)
             {
-                // The text of a server that uses HTTP/1.1 looks like this too.
+                // An HTTP/1.1 response also looks like an oversized frame.
                 throw new IOException("http2: frame too large");
             }
 

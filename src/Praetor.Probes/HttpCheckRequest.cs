@@ -9,8 +9,8 @@ namespace Praetor.Probes;
 
 /// <summary>
 /// One request of an HTTP check: the first, or one that follows a redirect. Redirects are followed by the rules of Go's
-/// client, which Consul uses: https://pkg.go.dev/net/http#Client. The redirects of .NET's client were rejected, because
-/// it never sends <c>Authorization</c> again and does not follow a redirect from https to http.
+/// client, which Consul uses: https://pkg.go.dev/net/http#Client. .NET's redirect handling is not used, because it
+/// never sends <c>Authorization</c> again and does not follow a redirect from https to http.
 /// </summary>
 /// <param name="Check">The check's definition.</param>
 /// <param name="Method">The method, which a redirect may change.</param>
@@ -25,7 +25,7 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
         "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
     );
 
-    // As in Go, these follow from the body, whatever the definition says.
+    // As in Go, these headers are derived from the body, and the check's own values are ignored.
     private static readonly string[] FramingHeaders = ["Content-Length", "Transfer-Encoding", "Trailer"];
 
     // Go sends these to the first host and its subdomains only.
@@ -113,12 +113,12 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
 
     /// <summary>The request that follows a redirect; null if its location cannot be requested.</summary>
     /// <param name="status">The status of the redirect.</param>
-    /// <param name="location">Its <c>Location</c>: a URL, or a part of one, which the current URL completes.</param>
+    /// <param name="location">The <c>Location</c> header, which may be relative to the current URL.</param>
     public HttpCheckRequest? Redirected(HttpStatusCode status, string location)
     {
         var text = location.StartsWith("//", StringComparison.Ordinal) ? $"{Url.Scheme}:{location}" : location;
         var isRelative = SchemeOf(text).Length == 0;
-        // Not UriKind.RelativeOrAbsolute: on Unix "/path" would be the URL of a file.
+        // UriKind.RelativeOrAbsolute would parse "/path" as a file URL on Unix.
         if (
             !Uri.TryCreate(text, isRelative ? UriKind.Relative : UriKind.Absolute, out var target)
             || !Uri.TryCreate(Url, target, out var url)

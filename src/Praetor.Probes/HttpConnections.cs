@@ -16,14 +16,14 @@ internal static class HttpConnections
     /// <summary>A handler whose connections follow a check's definition.</summary>
     /// <param name="type">The check.</param>
     /// <param name="agent">The agent's own TLS, if checks use it.</param>
-    /// <param name="protocol">The protocol to agree on where TLS is spoken; null for HTTP/1.1.</param>
+    /// <param name="protocol">The ALPN protocol for TLS connections. Null for HTTP/1.1.</param>
     public static SocketsHttpHandler Handler(CheckType type, AgentTls? agent, SslApplicationProtocol? protocol)
     {
         var handler = TlsClient.Default.Handler();
         handler.UseCookies = false;
-        // A proxy could answer instead of the service.
+        // A proxy could respond instead of the service.
         handler.UseProxy = false;
-        // As Go does. The default refuses to send anything but ASCII.
+        // Send UTF-8 header values, as Go does. By default, .NET rejects anything but ASCII.
         handler.RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8;
         handler.ConnectCallback = (context, cancellationToken) =>
             ConnectAsync(type, agent, protocol, context, cancellationToken);

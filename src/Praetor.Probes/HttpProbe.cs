@@ -13,7 +13,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
 {
     private const int TooManyRequests = 429;
 
-    // Go's own limit: the tenth answer that is a redirect is an error.
+    // As in Go, the tenth redirect is an error.
     private const int RequestsMax = 10;
 
     /// <inheritdoc/>
@@ -95,7 +95,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         return new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    /// <summary>Where a redirect leads; null if the response is none, or does not say where.</summary>
+    /// <summary>The target of a redirect. Null if the response is not a redirect, or has no location.</summary>
     private static string? LocationOf(HttpResponseMessage response) =>
         response.StatusCode
             is HttpStatusCode.MovedPermanently
@@ -121,7 +121,8 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         }
         catch (Exception cut) when (cut is OperationCanceledException or IOException or HttpRequestException)
         {
-            // The status decides, as in Consul (hashicorp/consul#5440). The output has what has arrived.
+            // As in Consul, the status code decides even if the body is incomplete (hashicorp/consul#5440). The output
+            // contains the partial body.
         }
 
         var code = (int)response.StatusCode;

@@ -6,8 +6,8 @@ using System.IO.Pipes;
 namespace Praetor.Probes;
 
 /// <summary>
-/// Ends the processes that a command has left in the background and that keep its output open. Once their parent has
-/// ended they are no longer its descendants, and .NET cannot start a command in a process group of its own. Linux only.
+/// Kills background processes that keep a command's output open. They are no longer its descendants once their parent
+/// has exited, and .NET cannot start a command in its own process group. Linux only.
 /// </summary>
 internal static class OrphanedWriters
 {
@@ -53,7 +53,7 @@ internal static class OrphanedWriters
         }
         catch (Exception failure) when (failure is ArgumentException or Win32Exception)
         {
-            // It has ended meanwhile, or has become another user's.
+            // The process has exited, or now belongs to another user.
         }
     }
 }

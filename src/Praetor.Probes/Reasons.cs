@@ -9,8 +9,8 @@ namespace Praetor.Probes;
 internal static class Reasons
 {
     /// <summary>
-    /// The reason of an exception of the network or of TLS. .NET wraps the reason in exceptions that only refer to the
-    /// inner one, so that the innermost counts. Go's error text is used where it is known.
+    /// Describes a network or TLS exception, with Go's error text if that is known. It looks at the inner exceptions,
+    /// because .NET's outer exceptions only refer to them.
     /// </summary>
     public static string Of(Exception failure)
     {

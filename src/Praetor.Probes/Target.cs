@@ -10,7 +10,7 @@ namespace Praetor.Probes;
 /// <param name="Port">The port.</param>
 internal readonly record struct Target(string Host, int Port)
 {
-    /// <summary>Go takes an empty host for the local one.</summary>
+    /// <summary>As in Go, an empty host means localhost.</summary>
     public string HostToDial => Host.Length > 0 ? Host : "localhost";
 
     /// <summary>Parses <c>host:port</c>. False with an error text if it is not valid.</summary>

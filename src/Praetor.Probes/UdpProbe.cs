@@ -6,8 +6,8 @@ using Praetor.Sockets;
 namespace Praetor.Probes;
 
 /// <summary>
-/// Sends a datagram. Critical only if it is refused: no answer within the timeout is passing, because most services
-/// ignore unknown messages.
+/// Sends a datagram. A socket error is critical. A missing response counts as passing, because most services ignore
+/// unknown messages.
 /// </summary>
 public sealed class UdpProbe(TimeProvider time) : ICheckProbe
 {
@@ -31,8 +31,8 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
         var isConnected = false;
         try
         {
-            // Not "localhost" for an empty host: only its first address would get the datagram, which may be that of
-            // IPv6.
+            // An empty host means 127.0.0.1. With "localhost", only the first address would get the datagram, and that
+            // may be the IPv6 address.
             var host = target.Host.Length > 0 ? target.Host : "127.0.0.1";
             using var socket = await Dialer.Datagrams.ConnectAsync(host, target.Port, ended.Token);
             isConnected = true;
@@ -41,7 +41,7 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
         }
         catch (SocketException cut) when (cut.SocketErrorCode == SocketError.MessageSize)
         {
-            // Windows reports an answer that is longer than the buffer as an error: passing.
+            // Windows reports a response that is longer than the buffer as an error. The check passes.
         }
         catch (SocketException refused)
         {

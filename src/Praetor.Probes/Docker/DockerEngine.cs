@@ -20,8 +20,8 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
     /// written.
     /// </summary>
     /// <returns>The exit code.</returns>
-    /// <exception cref="IOException">The engine refuses, in its own words, or its answer is damaged.</exception>
-    /// <exception cref="HttpRequestException">The engine cannot be reached, or its answer is too long.</exception>
+    /// <exception cref="IOException">The engine returned an error or a malformed response.</exception>
+    /// <exception cref="HttpRequestException">The engine cannot be reached, or its response is too long.</exception>
     public async Task<int> RunAsync(
         string container,
         IReadOnlyList<string> command,
@@ -31,7 +31,7 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
     {
         try
         {
-            // The library puts names into paths as they are, and an answer that is JSON's null becomes null.
+            // The library does not escape names in paths, and returns null if the response is a JSON null.
             var created = await _client.Exec.CreateContainerExecAsync(
                 Uri.EscapeDataString(container),
                 new ContainerExecCreateParameters
@@ -73,8 +73,8 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         catch (IOException reset)
             when (reset.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionReset })
         {
-            // Engines end the output so now and then. A command that still runs has no exit code, and fails the check
-            // by that.
+            // Engines sometimes close the output with a reset. If the command is still running, it has no exit code,
+            // and the check fails.
         }
     }
 

@@ -5,10 +5,9 @@ using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes.Docker;
 
-/// <summary>Runs a command in a container; the exit code decides as for a command of this machine.</summary>
+/// <summary>Runs a command in a container. The exit code has the same meaning as in a script check.</summary>
 /// <remarks>
-/// The engine cannot end a command that it runs in a container. After the timeout the check is critical, and the
-/// command goes on.
+/// The engine cannot kill the command. After the timeout, the check is critical and the command keeps running.
 /// </remarks>
 /// <param name="time">The clock for the timeout.</param>
 /// <param name="host">Where the engine listens, as in <c>DOCKER_HOST</c>.</param>

@@ -8,13 +8,12 @@ namespace Praetor.Probes.Docker;
 
 /// <summary>Connects Docker.DotNet's client to a container engine.</summary>
 /// <remarks>
-/// The library's own transports read answers of any length. The one on .NET's HTTP client also waits for a command's
-/// output on a thread of the pool, and no timeout ends that wait.
+/// The library's own transports do not limit the response size. Its transport for .NET's HTTP client also blocks a pool
+/// thread while it waits for a command's output, without a timeout.
 /// </remarks>
 internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
 {
-    // Answers are some hundred bytes; only the output of a command is longer, and that is not read as a whole. A longer
-    // answer fails.
+    // A longer response fails. Responses have a few hundred bytes, except for a command's output, which is streamed.
     private const int ResponseLengthMax = 65_536;
 
     /// <summary>
@@ -39,8 +38,8 @@ internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
         new CommandStream(await content.ReadAsStreamAsync());
 
     /// <summary>
-    /// Reads each answer before the library does, except the output of a command, for which the library asks with an
-    /// upgrade.
+    /// Buffers each response with a size limit. A command's output, which the library requests with an Upgrade header,
+    /// is streamed instead.
     /// </summary>
     private sealed class BoundedResponses(HttpMessageHandler inner) : DelegatingHandler(inner)
     {

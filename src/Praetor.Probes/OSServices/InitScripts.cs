@@ -4,9 +4,9 @@ using Praetor.Model.Catalog;
 namespace Praetor.Probes.OSServices;
 
 /// <summary>
-/// The scripts of System V's init, and of those that took its place: each tells the status of its service.
+/// Queries a service's status through its System V init script, which compatible init systems also provide.
 /// </summary>
-/// <param name="folder">Where they are.</param>
+/// <param name="folder">The directory that contains the scripts.</param>
 /// <remarks>
 /// https://refspecs.linuxfoundation.org/LSB_5.0.0/LSB-Core-generic/LSB-Core-generic/iniscrptact.html: exit code 0 means
 /// that the service runs.

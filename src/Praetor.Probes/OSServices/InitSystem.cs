@@ -4,14 +4,14 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Probes.OSServices;
 
-/// <summary>What starts the services of the operating system, and knows whether they run.</summary>
+/// <summary>The operating system's service manager, which reports whether a service is running.</summary>
 internal abstract class InitSystem
 {
     // https://www.freedesktop.org/software/systemd/man/latest/sd_booted.html
     private const string SystemdFolder = "/run/systemd/system";
     private const string ScriptFolder = "/etc/init.d";
 
-    /// <summary>The one that started this machine; null if there is none that is known.</summary>
+    /// <summary>Detects this host's init system. Returns null if none is recognized.</summary>
     public static InitSystem? OfThisMachine()
     {
         if (Directory.Exists(SystemdFolder))
@@ -31,7 +31,7 @@ internal abstract class InitSystem
     /// <summary>The command that tells the state of a service.</summary>
     public abstract IReadOnlyList<string> StatusCommand(string service);
 
-    /// <summary>What the exit code and the output of that command say.</summary>
+    /// <summary>Converts the status command's exit code and output to a check result.</summary>
     public abstract ProbeResult ResultOf(string service, int exitCode, string output);
 
     public static ProbeResult Running(string service) =>

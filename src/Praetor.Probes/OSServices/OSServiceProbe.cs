@@ -17,7 +17,7 @@ public sealed class OSServiceProbe : ICheckProbe
     /// <inheritdoc/>
     public CheckKind Kind => CheckKind.OSService;
 
-    /// <summary>The probe for this machine; null if it has no init system, as most containers.</summary>
+    /// <summary>The probe for this host. Null if there is no init system, as in most containers.</summary>
     public static ICheckProbe? OfThisMachine(TimeProvider time) =>
         OperatingSystem.IsWindows() ? new WindowsServiceProbe()
         : InitSystem.OfThisMachine() is { } system ? new OSServiceProbe(time, system)

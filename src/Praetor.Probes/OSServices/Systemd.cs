@@ -4,7 +4,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Probes.OSServices;
 
-/// <summary>systemd, asked through its command.</summary>
+/// <summary>Queries systemd through <c>systemctl</c>.</summary>
 /// <param name="program">The command: <c>systemctl</c>.</param>
 /// <remarks>https://www.freedesktop.org/software/systemd/man/latest/systemctl.html (<c>show</c>)</remarks>
 internal sealed class Systemd(string program) : InitSystem

@@ -8,7 +8,7 @@ using Praetor.Model.Catalog;
 namespace Praetor.Probes.OSServices;
 
 /// <summary>
-/// Asks the service control manager of Windows whether a service runs. Needs no rights of an administrator.
+/// Asks the service control manager of Windows whether a service runs. It needs no administrator privileges.
 /// </summary>
 [SupportedOSPlatform("windows")]
 internal sealed class WindowsServiceProbe : ICheckProbe
