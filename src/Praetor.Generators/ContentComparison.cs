@@ -18,8 +18,9 @@ internal static class ContentComparison
     }
 
     /// <summary>
-    /// Returns the record just read, or the shared empty one if it says no more: most instances are no proxies and
-    /// most checks have no definition, and ten thousand of those are memory. A record with indexes is never empty.
+    /// Generates the statement that returns a decoded record, or the shared empty record if both are equal. This saves
+    /// memory, because most instances have no proxy settings and most checks have no definition. A record with Raft
+    /// indexes is never shared.
     /// </summary>
     public static string SharesEmpty(RecordModel record) =>
         record.Fields.Any(f => IsIndex(f)) ? "return record;" : "return record.SameContent(Empty) ? Empty : record;";

@@ -12,7 +12,7 @@ internal static class FilterFields
         text.Line("").Line("/// <inheritdoc/>");
         text.Line($"public static {type} FilterType => Selectable.Fields;").Line("");
 
-        // In a class of its own, so that it is made when the first filter comes.
+        // A nested class defers the initialization until the first filter is used.
         text.Open("private static class Selectable");
         text.Line($"public static readonly {type} Fields = {Types}.Record<{record.Name}>(");
         var fields = record.Fields.Where(f => !f.IsFilterIgnored && !ContentComparison.IsIndex(f)).ToArray();

@@ -1,8 +1,8 @@
 namespace Praetor.Generators;
 
 /// <summary>
-/// Generates a record's method <c>HeapBytes</c>. No interface has it, so the executable keeps it only for records that
-/// are measured.
+/// Generates a record's method <c>HeapBytes</c>. The method is not part of an interface, so the executable keeps it
+/// only for records that are measured.
 /// </summary>
 internal static class HeapEstimate
 {

@@ -103,8 +103,8 @@ internal static class JsonCodec
     }
 
     /// <summary>
-    /// A null empties a pointer, slice or map, and leaves anything else as it is. A duration that Consul's own decoders
-    /// read decides for itself.
+    /// Whether a JSON null leaves the field unchanged. As in Go, null clears only pointers, slices and maps. Durations
+    /// with a custom Consul decoder handle null themselves.
     /// </summary>
     private static bool KeepsOnNull(FieldModel field) =>
         !field.Type.IsNullable
@@ -114,7 +114,9 @@ internal static class JsonCodec
     private static bool HasOwnForm(FieldModel field) =>
         field is { Type.Kind: TypeKindModel.Duration, Json.Duration: not "Number" };
 
-    /// <summary>Go decodes into what is there: a record or map that stands in the text twice is merged.</summary>
+    /// <summary>
+    /// Decodes into the existing value, as Go does. A record or map that occurs twice in the JSON is merged.
+    /// </summary>
     private static string ParseInto(FieldModel field)
     {
         var (type, present) = (field.Type, field.Value);
@@ -135,8 +137,8 @@ internal static class JsonCodec
     private static string NameOf(TypeModel type) => type.Name.TrimEnd('?');
 
     /// <summary>
-    /// What errors call a member. Where Consul decodes a type by a method of its own, the members are those of an
-    /// embedded <c>Alias</c>, and the further names are members beside it.
+    /// The field's name in error messages. Where Consul has a custom decoder, the regular fields belong to an embedded
+    /// <c>Alias</c> struct, and the alternative names are fields outside of it.
     /// </summary>
     private static string PathOf(RecordModel record, FieldModel field, string name) =>
         !record.DecodesItself ? field.WireName

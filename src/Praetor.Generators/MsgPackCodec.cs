@@ -9,8 +9,8 @@ internal static class MsgPackCodec
             .Fields.Where(f => !f.Wire.Ignore)
             .OrderBy(f => f.WireName, StringComparer.Ordinal)
             .ToArray();
-        // More than half of a registration's bytes are records in which nothing is set. They are copied and compared as
-        // a whole.
+        // More than half of a registration's bytes are empty records, so their encoding is cached, and is copied and
+        // compared as a whole.
         text.Line("").Line("private static byte[] EncodedEmpty => field ??= WireRecords.Encode(Empty with { });");
         WriteWriter(text, fields);
         WriteReader(text, record, fields);

@@ -4,14 +4,13 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace Praetor.Generators;
 
 /// <summary>
-/// Writes the msgpack form, the JSON form and the comparison of every partial record that carries
-/// <c>[WireRecord]</c> or <c>[JsonRecord]</c>, and the fields for filter expressions and for lenient decoding if it
-/// carries <c>[FilterRecord]</c> or <c>[ShapedRecord]</c> too, so that none of this is written by hand and none uses
-/// reflection.
+/// Generates the msgpack codec, the JSON codec and the content comparison for partial records with <c>[WireRecord]</c>
+/// or <c>[JsonRecord]</c>. <c>[FilterRecord]</c> adds the fields for filter expressions, and <c>[ShapedRecord]</c> adds
+/// those for lenient decoding. The generated code uses no reflection.
 /// </summary>
 /// <remarks>
-/// A record is read by a private constructor: it alone may set init-only properties after the initializers ran,
-/// which are the defaults for what is missing.
+/// A private constructor decodes each record. Only a constructor can set init-only properties after the initializers
+/// have supplied the defaults for missing fields.
 /// </remarks>
 [Generator(LanguageNames.CSharp)]
 public sealed class RecordCodecGenerator : IIncrementalGenerator

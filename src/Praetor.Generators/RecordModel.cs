@@ -1,8 +1,8 @@
 namespace Praetor.Generators;
 
 /// <summary>
-/// What the generator knows of one record. Only values: the compiler's incremental pipeline compares it with the one
-/// from before, and writes nothing when they are equal.
+/// The generator's model of a record. It must have value equality, so that the incremental pipeline can skip unchanged
+/// records.
 /// </summary>
 internal sealed record RecordModel(
     string Namespace,
@@ -22,9 +22,7 @@ internal sealed record RecordModel(
 /// <summary>One property of a record, its own or a base record's.</summary>
 internal sealed record FieldModel(string Property, string WireName, TypeModel Type, WireRules Wire, JsonRules Json)
 {
-    /// <summary>
-    /// The property of the containing record that holds this one, if its members stand among the record's own.
-    /// </summary>
+    /// <summary>The containing property if this field is inlined from a nested record, and otherwise empty.</summary>
     public string Owner { get; init; } = "";
 
     /// <summary>The name that JSON is written with, where its case differs from that in msgpack.</summary>
@@ -46,10 +44,10 @@ internal sealed record FieldModel(string Property, string WireName, TypeModel Ty
             : $"this.{Owner} = this.{Owner} with {{ {Property} = {value} }};";
 }
 
-/// <summary>How a property stands in msgpack.</summary>
+/// <summary>How a property is encoded in msgpack.</summary>
 internal sealed record WireRules(bool Ignore, bool OmitEmpty, string? Codec);
 
-/// <summary>How a property stands in JSON.</summary>
+/// <summary>How a property is encoded in JSON.</summary>
 internal sealed record JsonRules(
     bool Ignore,
     bool OmitEmpty,
@@ -63,7 +61,7 @@ internal sealed record JsonRules(
 /// <param name="Kind">Which form it has.</param>
 /// <param name="Name">Its C# name, in full, with <c>?</c> where null is allowed.</param>
 /// <param name="IsNullable">Whether it may be null.</param>
-/// <param name="Element">What a list, a map or a value that may be null holds.</param>
+/// <param name="Element">The element type of a list, a map or a nullable value.</param>
 internal sealed record TypeModel(TypeKindModel Kind, string Name, bool IsNullable, TypeModel? Element);
 
 internal enum TypeKindModel

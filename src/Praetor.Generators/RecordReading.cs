@@ -37,9 +37,7 @@ internal static class RecordReading
         );
     }
 
-    /// <summary>
-    /// The members of the JSON object: the fields, and instead of one that is inlined those of its record.
-    /// </summary>
+    /// <summary>The members of the JSON object. An inlined property is replaced by the fields of its record.</summary>
     private static IEnumerable<FieldModel> JsonFields(INamedTypeSymbol record)
     {
         foreach (var property in Properties(record))
@@ -67,7 +65,10 @@ internal static class RecordReading
         }
     }
 
-    /// <summary>Own properties first, then the base record's: Go's order for embedded structs at the end.</summary>
+    /// <summary>
+    /// Lists the record's own properties before those of its base record. Go has the same order when an embedded struct
+    /// comes last.
+    /// </summary>
     private static IEnumerable<FieldModel> Fields(INamedTypeSymbol record) => Properties(record).Select(Field);
 
     private static IEnumerable<IPropertySymbol> Properties(INamedTypeSymbol record)

@@ -14,7 +14,7 @@ internal static class ShapeFields
         text.Line("").Line("/// <inheritdoc/>");
         text.Line($"public static {Shape} Shape => Shaped.Fields;").Line("");
 
-        // In a class of its own, so that it is made when the first record is decoded.
+        // A nested class defers the initialization until the first record is decoded.
         text.Open("private static class Shaped");
         text.Line($"public static readonly {Shape} Fields = new([");
         foreach (var field in record.Fields.Where(IsDecoded))
