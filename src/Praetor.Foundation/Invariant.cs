@@ -3,7 +3,9 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Praetor.Foundation;
 
-/// <summary>Checks that stay on in release builds: a broken invariant stops the process, it does not spread.</summary>
+/// <summary>
+/// Assertions that stay enabled in release builds, so that corrupt state stops the process before it spreads.
+/// </summary>
 public static class Invariant
 {
     /// <summary>Ends the process, through <see cref="InvariantException"/>, unless the condition holds.</summary>
@@ -22,7 +24,7 @@ public static class Invariant
 }
 
 /// <summary>
-/// A programmer's mistake or corrupted state. It ends the process, or at the boundary of a connection or request only
-/// that.
+/// Reports a bug or corrupt state. It terminates the process, unless it is caught at the boundary of a connection or
+/// request. In that case only the connection or request fails.
 /// </summary>
 public sealed class InvariantException(string message) : Exception(message);

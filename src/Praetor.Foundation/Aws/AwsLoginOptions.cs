@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Aws;
 
 /// <summary>
-/// How the bearer token for an auth method of the type <c>aws-iam</c> is made. An empty text means the default.
+/// The options for creating the bearer token of an <c>aws-iam</c> auth method. An empty string selects the default.
 /// </summary>
 public sealed class AwsLoginOptions
 {
@@ -15,7 +15,7 @@ public sealed class AwsLoginOptions
     /// <summary>Names the cluster that the token is for, so that it cannot be used at another one.</summary>
     public required string ServerId { get; init; }
 
-    /// <summary>The header that carries <see cref="ServerId"/>. Vault has another than Consul.</summary>
+    /// <summary>The header that carries <see cref="ServerId"/>. Vault and Consul use different headers.</summary>
     public string ServerIdHeader { get; init; } = AwsLoginFormat.ServerIdHeader;
 
     public required string AccessKeyId { get; init; }

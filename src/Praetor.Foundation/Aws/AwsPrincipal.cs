@@ -11,7 +11,9 @@ public sealed record AwsPrincipal
     /// <summary>The ARN in IAM without the path, which STS does not give for roles.</summary>
     public required string ArnWithoutPath { get; init; }
 
-    /// <summary>Null for other callers, such as the root of an account or a federated user.</summary>
+    /// <summary>
+    /// Parses an ARN. Returns null for other principals, such as an account's root or a federated user.
+    /// </summary>
     public static AwsPrincipal? Of(string arn)
     {
         if (arn.Split(':', 6) is not ["arn", var partition, "iam" or "sts", _, var account, var resource])

@@ -14,7 +14,8 @@ public sealed class AwsResponse
     public IReadOnlyList<AwsResponse> Children => _children;
 
     /// <summary>
-    /// The document, whose one child is the root element; null unless the whole body is XML without a DTD.
+    /// Parses a body into a document whose only child is the root element. Returns null if the body is not XML or has a
+    /// DTD.
     /// </summary>
     public static AwsResponse? Read(byte[] body)
     {
@@ -48,7 +49,7 @@ public sealed class AwsResponse
         }
     }
 
-    /// <summary>The result in the answer to an action; null if the document answers another action.</summary>
+    /// <summary>Returns the action's result element, or null if this is the response to another action.</summary>
     public AwsResponse? ResultOf(string action) => Child($"{action}Response")?.Child($"{action}Result");
 
     public AwsResponse? Child(string name) => _children.Find(child => child._name == name);

@@ -1,25 +1,24 @@
 namespace Praetor.Foundation.Backups;
 
 /// <summary>
-/// Where backups are kept: a folder of this machine, or a prefix in a bucket of S3 or of a compatible store. Empty
-/// texts mean "not set".
+/// The location of backups: a local directory, or a prefix in an S3-compatible bucket. An empty string means "not set".
 /// </summary>
 public sealed record BackupPlace
 {
     private const string Scheme = "s3://";
 
-    /// <summary>The folder; used if there is no bucket.</summary>
+    /// <summary>The local directory, which is used if no bucket is set.</summary>
     public string Folder { get; init; } = "";
 
     public string Bucket { get; init; } = "";
 
-    /// <summary>What stands before the slash and the name in each key.</summary>
+    /// <summary>The prefix of each object key. A slash and the file name follow it.</summary>
     public string KeyPrefix { get; init; } = "";
 
-    /// <summary>Without it, that of <c>AWS_REGION</c>, or else us-east-1.</summary>
+    /// <summary>Defaults to <c>AWS_REGION</c>, and then to us-east-1.</summary>
     public string Region { get; init; } = "";
 
-    /// <summary>The URL of another store than AWS's; without a scheme it is asked by HTTPS.</summary>
+    /// <summary>The URL of a store other than AWS. The default scheme is HTTPS.</summary>
     public string Endpoint { get; init; } = "";
 
     /// <summary>Whether the bucket is named in the path of requests, and not in their host name.</summary>
@@ -28,18 +27,18 @@ public sealed record BackupPlace
     /// <summary>Whether the store is asked to encrypt with a key of its own (SSE-S3).</summary>
     public bool IsEncrypted { get; init; }
 
-    /// <summary>The key of KMS with which the store is asked to encrypt instead (SSE-KMS).</summary>
+    /// <summary>The KMS key for server-side encryption (SSE-KMS). It takes precedence over SSE-S3.</summary>
     public string KmsKey { get; init; } = "";
 
-    /// <summary>Without it, credentials are searched as AWS's programs do.</summary>
+    /// <summary>If empty, the credentials are looked up in the same way as in the AWS tools.</summary>
     public string AccessKeyId { get; init; } = "";
 
     public string SecretAccessKey { get; init; } = "";
 
-    /// <summary>Whether an argument is an address in S3, and no path.</summary>
+    /// <summary>Whether an argument is an S3 URL instead of a local path.</summary>
     public static bool IsInS3(string address) => address.StartsWith(Scheme, StringComparison.Ordinal);
 
-    /// <summary>This way to the store, for a folder or for <c>s3://BUCKET/PREFIX</c>.</summary>
+    /// <summary>Returns a copy that points to the given directory or <c>s3://BUCKET/PREFIX</c>.</summary>
     public BackupPlace At(string address) =>
         IsInS3(address) && address[Scheme.Length..].Split('/', 2) is var parts
             ? this with
@@ -53,7 +52,7 @@ public sealed record BackupPlace
                 Bucket = "",
             };
 
-    /// <summary>This place with the access key of another.</summary>
+    /// <summary>Returns a copy that has the access key of <c>other</c>.</summary>
     public BackupPlace WithKeyOf(BackupPlace other) =>
         this with
         {
@@ -61,7 +60,7 @@ public sealed record BackupPlace
             SecretAccessKey = other.SecretAccessKey,
         };
 
-    /// <summary>What contradicts itself; null if nothing does.</summary>
+    /// <summary>Validates the settings. Returns an error message, or null if they are valid.</summary>
     public string? Fault()
     {
         if (AccessKeyId.Length > 0 != SecretAccessKey.Length > 0)
@@ -92,7 +91,7 @@ public sealed record BackupPlace
         return null;
     }
 
-    /// <summary>Null for AWS itself, and if the endpoint is no URL.</summary>
+    /// <summary>Returns null if no endpoint is set, or if it is not an HTTP or HTTPS URL.</summary>
     public Uri? EndpointUrl() =>
         Uri.TryCreate(
             Endpoint.Contains("://", StringComparison.Ordinal) ? Endpoint : $"https://{Endpoint}",
@@ -109,6 +108,6 @@ public sealed record BackupPlace
     public string AddressOf(string name) =>
         Bucket.Length > 0 ? $"{Scheme}{Bucket}/{KeyOf(name)}" : $"{Folder.TrimEnd('/')}/{name}";
 
-    /// <summary>The folder or the address, with a slash at its end. Never the secret.</summary>
+    /// <summary>Returns the directory or the S3 URL with a trailing slash. It never contains the secret key.</summary>
     public override string ToString() => AddressOf("");
 }

@@ -2,11 +2,11 @@ namespace Praetor.Foundation.Backups;
 
 /// <summary>When backups are taken, and how many are kept.</summary>
 /// <param name="Place">Where they are kept.</param>
-/// <param name="Interval">From the beginning of a good backup to that of the next one.</param>
+/// <param name="Interval">The time from the start of a successful backup to the start of the next one.</param>
 /// <param name="Retain">How many are kept; 0 keeps all.</param>
 public sealed record BackupPlan(BackupPlace Place, TimeSpan Interval, int Retain)
 {
-    // Each backup is a snapshot of Raft, and a write.
+    // Each backup costs a Raft snapshot and a write.
     private static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
 
     /// <summary>Why the plan would give no backups; null if it is valid.</summary>

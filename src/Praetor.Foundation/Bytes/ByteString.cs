@@ -3,8 +3,8 @@ using System.Text;
 namespace Praetor.Foundation.Bytes;
 
 /// <summary>
-/// An immutable sequence of bytes that is usually UTF-8 text, ordered byte by byte. Keys of the KV store are this and
-/// not strings: Consul keeps any bytes a client sends, and a string could not hold those that are no text.
+/// An immutable sequence of bytes, usually UTF-8, that is ordered byte by byte. KV keys use this type because Consul
+/// accepts any bytes in a key, and a string cannot hold invalid UTF-8.
 /// </summary>
 /// <remarks>It also halves the memory of a key, and compares and copies to a response without transcoding.</remarks>
 public readonly struct ByteString : IEquatable<ByteString>, IComparable<ByteString>
@@ -18,7 +18,6 @@ public readonly struct ByteString : IEquatable<ByteString>, IComparable<ByteStri
 
     public int Length => _bytes?.Length ?? 0;
 
-    /// <summary>Whether there are no bytes.</summary>
     public bool IsEmpty => Length == 0;
 
     public ReadOnlySpan<byte> Span => _bytes;
@@ -30,7 +29,7 @@ public readonly struct ByteString : IEquatable<ByteString>, IComparable<ByteStri
     public static ByteString Copy(ReadOnlySpan<byte> bytes) =>
         bytes.IsEmpty ? default : new ByteString(bytes.ToArray());
 
-    /// <summary>Takes over an array that must not be written to any more.</summary>
+    /// <summary>Takes ownership of the array. The caller must not change it afterwards.</summary>
     public static ByteString Adopt(byte[] bytes) => bytes.Length == 0 ? default : new ByteString(bytes);
 
     /// <summary>Encodes the text as UTF-8.</summary>
@@ -49,7 +48,7 @@ public readonly struct ByteString : IEquatable<ByteString>, IComparable<ByteStri
         return hash.ToHashCode();
     }
 
-    /// <summary>Byte order, shorter first where one begins with the other.</summary>
+    /// <summary>Compares in byte order. A prefix sorts before the longer value.</summary>
     public int CompareTo(ByteString other) => Span.SequenceCompareTo(other.Span);
 
     /// <summary>The bytes from an offset on, as a copy.</summary>
@@ -59,7 +58,7 @@ public readonly struct ByteString : IEquatable<ByteString>, IComparable<ByteStri
     /// <summary>Whether these bytes begin with the given ones.</summary>
     public bool StartsWith(ReadOnlySpan<byte> prefix) => Span.StartsWith(prefix);
 
-    /// <summary>As text; bytes that are no UTF-8 become U+FFFD, as in Go's JSON.</summary>
+    /// <summary>Decodes the bytes. Invalid UTF-8 becomes U+FFFD, as in Go's JSON.</summary>
     public override string ToString() => Encoding.UTF8.GetString(Span);
 
     public static bool operator ==(ByteString left, ByteString right) => left.Equals(right);

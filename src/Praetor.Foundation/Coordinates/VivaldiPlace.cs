@@ -1,9 +1,9 @@
 namespace Praetor.Foundation.Coordinates;
 
 /// <summary>
-/// A node's place in a space where distances are round trips in seconds: a vector for the net's core, a height for the
-/// node's own access link, and an adjustment for what the space cannot express. The one home of the distance: gossip
-/// moves places by it, a server sorts by it, and the command line shows it.
+/// A node's network coordinate, in which distances are round-trip times in seconds. The vector models the core of the
+/// network, the height models the node's access link, and the adjustment corrects the remaining error. Gossip, the
+/// servers and the command line all compute distances with this type.
 /// </summary>
 /// <remarks>Vivaldi with heights: https://pdos.csail.mit.edu/papers/vivaldi:sigcomm/paper.pdf, section 5.4.</remarks>
 public readonly record struct VivaldiPlace
@@ -11,10 +11,10 @@ public readonly record struct VivaldiPlace
     /// <summary>How many dimensions Serf's space has; a coordinate with another count is not comparable.</summary>
     public const int Dimensions = 8;
 
-    /// <summary>The least height, in seconds; also the first.</summary>
+    /// <summary>The minimum and initial height, in seconds.</summary>
     public const double HeightMin = 10e-6;
 
-    /// <summary>The error of a node that knows nothing, and the largest.</summary>
+    /// <summary>The maximum error, which a node has before its first measurement.</summary>
     public const double ErrorMax = 1.5;
 
     /// <summary>The Euclidean part of the coordinate, in seconds.</summary>
@@ -29,11 +29,11 @@ public readonly record struct VivaldiPlace
     /// <summary>The latency of the node's access link, in seconds; positive.</summary>
     public required double Height { get; init; }
 
-    /// <summary>Whether all its numbers are numbers.</summary>
+    /// <summary>Whether no component is infinite or NaN.</summary>
     public bool IsFinite =>
         Vector.All(double.IsFinite) && double.IsFinite(Error) && double.IsFinite(Adjustment) && double.IsFinite(Height);
 
-    /// <summary>The estimated round trip to another place, in seconds; infinite if that is in another space.</summary>
+    /// <summary>Estimates the round-trip time in seconds. Returns infinity if the dimensions differ.</summary>
     public double SecondsTo(VivaldiPlace other)
     {
         var raw = RawSecondsTo(other);
@@ -41,7 +41,7 @@ public readonly record struct VivaldiPlace
         return adjusted > 0 ? adjusted : raw;
     }
 
-    /// <summary>The same without adjustments.</summary>
+    /// <summary>Like <c>SecondsTo</c>, but without the adjustments.</summary>
     public double RawSecondsTo(VivaldiPlace other)
     {
         if (Vector.Count != other.Vector.Count)

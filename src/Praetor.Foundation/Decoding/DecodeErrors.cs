@@ -2,16 +2,17 @@ using System.Globalization;
 
 namespace Praetor.Foundation.Decoding;
 
-/// <summary>Collects the errors of one text while it is decoded, with the texts of Consul's decoder.</summary>
+/// <summary>Collects the errors from decoding one document. The messages match those of Consul's decoder.</summary>
 public sealed class DecodeErrors
 {
-    // Of each kind, and more than a person reads. Further ones are dropped: two bytes of a request can make one.
+    // The limit for each kind of error, which is more than a person reads. Further errors are dropped, because every
+    // two bytes of a request can cause one.
     private const int CountMax = 1000;
 
     private readonly List<string> _errors = [];
     private readonly List<string> _unknown = [];
 
-    /// <summary>Values of the wrong type, in order of their texts.</summary>
+    /// <summary>The sorted error messages for values of the wrong type.</summary>
     public IReadOnlyList<string> WrongValues => [.. _errors.Order(StringComparer.Ordinal)];
 
     /// <summary>Paths of unknown keys, in order.</summary>

@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Decoding;
 
-/// <summary>Has Praetor.Generators write <see cref="IShapedRecord"/> for a record that has codecs too.</summary>
+/// <summary>
+/// Tells Praetor.Generators to implement <see cref="IShapedRecord"/> for a record that also has codecs.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class ShapedRecordAttribute : Attribute;
 
@@ -33,7 +35,7 @@ public abstract record ValueShape
 /// <summary>A record with the fields that a text may set.</summary>
 public sealed record RecordShape(IReadOnlyList<FieldShape> Fields) : ValueShape
 {
-    /// <summary>The field that a key of a text names; null if there is none.</summary>
+    /// <summary>Returns the field that a key names, or null.</summary>
     public FieldShape? Find(string key) => Fields.FirstOrDefault(field => field.IsNamed(key));
 }
 
@@ -44,8 +46,8 @@ public sealed record RecordShape(IReadOnlyList<FieldShape> Fields) : ValueShape
 public sealed record FieldShape(ValueShape Value, string Name, params string[] Aliases)
 {
     /// <summary>
-    /// Whether a key means this field. Case does not count, and each name may be written with underscores between its
-    /// words (<c>mesh_gateway</c>): the files that people write do so.
+    /// Whether a key names this field. The comparison ignores case and underscores, because handwritten files use names
+    /// such as <c>mesh_gateway</c>.
     /// </summary>
     public bool IsNamed(string key)
     {

@@ -26,7 +26,7 @@ public static class UntypedValue
     public static SortedList<string, object?> Map(ObjectNode value)
     {
         var map = new SortedList<string, object?>(StringComparer.Ordinal);
-        // In another order each key would move those behind it. Of equal keys the last one still counts.
+        // Inserting in sorted order avoids moving elements. The sort is stable, so the last duplicate key still wins.
         foreach (var entry in value.Entries.OrderBy(static it => it.Key, StringComparer.Ordinal))
         {
             map[entry.Key] = Of(entry.Value);

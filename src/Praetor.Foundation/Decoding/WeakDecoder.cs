@@ -13,7 +13,7 @@ namespace Praetor.Foundation.Decoding;
 /// <remarks>Rules and words: https://pkg.go.dev/github.com/mitchellh/mapstructure, with weakly typed input.</remarks>
 public sealed class WeakDecoder
 {
-    // The path of each element below a key repeats it, so a longer key is cut there.
+    // Longer keys are truncated in error paths, because the path of every nested element repeats the key.
     private const int PathKeyLengthMax = 128;
 
     private readonly DecodeErrors _errors = new();
@@ -35,7 +35,7 @@ public sealed class WeakDecoder
         return T.ReadMsgPack(ref reader);
     }
 
-    /// <summary>Encodes a value; nothing if it is null or wrong.</summary>
+    /// <summary>Encodes a value as msgpack. Returns null if the value is null or invalid.</summary>
     private byte[]? Value(ValueNode node, ValueShape shape, string path) =>
         (node, shape) switch
         {

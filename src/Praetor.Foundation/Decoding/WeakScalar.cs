@@ -5,7 +5,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Foundation.Decoding;
 
-/// <summary>Converts single values to the expected type, or says in Go's words why that is impossible.</summary>
+/// <summary>Converts scalars to the expected type, or reports Go's error message.</summary>
 internal static class WeakScalar
 {
     /// <summary>The value in msgpack; null if there is an error.</summary>

@@ -3,13 +3,12 @@ using System.Diagnostics;
 namespace Praetor.Foundation.Diagnostics;
 
 /// <summary>
-/// The spans of traced requests. A trace begins where a client's request arrives: at the HTTP API and at DNS. Calls
-/// between agents carry it on. Where no trace is recorded, everything here returns null. Without a listener it
-/// allocates nothing.
+/// Creates the spans of traced requests. A trace starts at the HTTP API or at DNS, and calls between agents propagate
+/// it. If no trace is recorded, no span is returned. Without a listener, nothing is allocated.
 /// </summary>
 /// <remarks>
-/// A span is found through the flow of asynchronous code, so that no part passes it on. Loops that a traced request has
-/// started inherit it for as long as they live: what they do after the request has ended belongs to no trace.
+/// The current span flows with the execution context, so no code has to pass it. A loop that a traced request starts
+/// inherits the span, but the loop's work after the end of the request is not traced.
 /// </remarks>
 public static class Spans
 {
@@ -25,7 +24,7 @@ public static class Spans
     public static Activity? Current => Activity.Current is { IsStopped: false } span ? span : null;
 
     /// <summary>Begins the span of a request that has arrived. The caller disposes it in the same method.</summary>
-    /// <param name="name">What is asked for, in few different words.</param>
+    /// <param name="name">The name of the operation. It must have few distinct values.</param>
     /// <param name="parent">
     /// The span of the client, as in W3C's <c>traceparent</c> header; anything else begins a new trace.
     /// </param>
@@ -37,14 +36,14 @@ public static class Spans
             return null;
         }
 
-        // A connection's code may run in the flow of an earlier request.
+        // The connection may still have the execution context of an earlier request.
         Activity.Current = null;
         _ = ActivityContext.TryParse(parent, state, isRemote: true, out var context);
         var span = Source.StartActivity(name, ActivityKind.Server, context);
         if (span is { Recorded: false })
         {
-            // OpenTelemetry's SDK makes a span also for a request that it does not record. No part should work for that
-            // one.
+            // The OpenTelemetry SDK also creates a span for a request that it does not record. Dropping that span saves
+            // the work of tracing.
             span.Dispose();
             return null;
         }

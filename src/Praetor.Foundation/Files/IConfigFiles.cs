@@ -1,31 +1,31 @@
 namespace Praetor.Foundation.Files;
 
-/// <summary>What a path is.</summary>
+/// <summary>What a configuration path refers to.</summary>
 public enum ConfigPathKind
 {
-    /// <summary>Nothing that can be read: the reason says why.</summary>
+    /// <summary>The path cannot be read.</summary>
     Unreadable,
 
     /// <summary>A file; links are followed.</summary>
     File,
 
-    /// <summary>A folder; links are followed.</summary>
+    /// <summary>A directory. Symbolic links are followed.</summary>
     Folder,
 }
 
 /// <summary>
-/// The files that configurations are read from. Failures are values here, since each becomes an error text.
+/// Reads configuration files. Failures are returned as values, because each becomes an error message.
 /// </summary>
 public interface IConfigFiles
 {
-    /// <summary>What the path is.</summary>
+    /// <summary>Determines whether the path is a file or a directory.</summary>
     /// <param name="reason">The system's error text, lower case, such as <c>no such file or directory</c>.</param>
     ConfigPathKind Examine(string path, out string reason);
 
     /// <summary>
-    /// The full paths of the files right in a folder, in any order; folders and broken links are left out.
+    /// Lists the full paths of a directory's files, in any order. Omits subdirectories and broken links.
     /// </summary>
-    /// <returns>Null when the folder cannot be read.</returns>
+    /// <returns>Null if the directory cannot be read.</returns>
     IReadOnlyList<string>? List(string folder, out string reason);
 
     /// <summary>The whole text of a file.</summary>

@@ -5,8 +5,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// The comparisons of an expression while they are bound to the fields of a record, one after another. Holds the first
-/// fault, with Consul's error text.
+/// The state for binding an expression's comparisons to the fields of a record, one at a time. It keeps the first
+/// error, with Consul's message.
 /// </summary>
 public sealed class FilterBinding
 {
@@ -27,12 +27,14 @@ public sealed class FilterBinding
     /// </summary>
     internal StepBudget Budget { get; }
 
-    /// <summary>Ends the reading of regular expressions.</summary>
+    /// <summary>Cancels the parsing of regular expressions.</summary>
     internal CancellationToken Cancellation { get; init; }
 
     internal string? Fault { get; private set; }
 
-    /// <summary>What the regular expressions cost to read. Together they may cost as much as one.</summary>
+    /// <summary>
+    /// The total cost of parsing the regular expressions. It has the same limit as a single expression.
+    /// </summary>
     internal int PatternWork { get; private set; }
 
     internal FilterOperator Operator => _comparison.Operator;
@@ -48,11 +50,12 @@ public sealed class FilterBinding
         _namesPassed = 0;
     }
 
-    /// <summary>Passes the selector's next name: a field, or a key of a map.</summary>
+    /// <summary>Consumes the selector's next name, which is a field or a map key.</summary>
     internal string TakeName() => _comparison.Selector[_namesPassed++];
 
     /// <summary>
-    /// Whether the selector ends here and the operator, or its opposite, is one of these; notes the fault otherwise.
+    /// Checks that the selector ends here and that the operator or its negation is in the list. Records an error
+    /// otherwise.
     /// </summary>
     internal bool Accepts(params ReadOnlySpan<FilterOperator> operators)
     {
@@ -72,10 +75,10 @@ public sealed class FilterBinding
         return false;
     }
 
-    /// <summary>The last name that was passed does not exist.</summary>
+    /// <summary>Records that the last consumed name does not exist.</summary>
     internal void RefuseSelector() => Refuse($"Selector {GoQuote.Quote(Selector)} is not valid");
 
-    /// <summary>The value is not one of the field's type.</summary>
+    /// <summary>Records that the value cannot be converted to the field's type.</summary>
     internal void RefuseValue(string why) =>
         Refuse($"Failed to coerce value {GoQuote.Quote(Value)} for selector {GoQuote.Quote(Selector)}: {why}");
 
@@ -100,7 +103,7 @@ public sealed class FilterBinding
         return true;
     }
 
-    /// <summary>The selector as far as it was passed.</summary>
+    /// <summary>The part of the selector that has been consumed.</summary>
     private string Selector => string.Join('.', _comparison.Selector.Take(_namesPassed));
 
     private void Refuse(string fault) => Fault ??= fault;

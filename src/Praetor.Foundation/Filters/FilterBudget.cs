@@ -3,14 +3,14 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// The steps that one filter may take in one request. There are some for each record, so that a large catalog can be
-/// filtered, and none for the size of a record, which a client chooses. Not thread-safe.
+/// Limits the steps of one filter in one request. Each record adds a fixed number of steps, so that a large catalog can
+/// be filtered. A record's size adds none, because clients control it. Not thread-safe.
 /// </summary>
 /// <param name="expression">The filter's text.</param>
 /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
 internal sealed class FilterBudget(string expression, CancellationToken cancellationToken)
 {
-    // Below a second: a usual regular expression over 10 MB of text.
+    // This takes less than a second, and is enough to run a typical regular expression over 10 MB of text.
     private const long StepsMax = 50_000_000;
 
     // Ten times what a usual regular expression takes for an ID of 50 characters, or the longest filter that people

@@ -4,15 +4,15 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// A place in a filter expression, and what Consul would say is wrong with it: the faults found on the way, or else
-/// what could have continued the expression at the furthest place where anything was tried.
+/// Tracks the position in a filter expression and builds Consul's error message. The message lists the recorded errors.
+/// If there are none, it lists the tokens that were expected at the furthest position reached.
 /// </summary>
 /// <param name="text">The expression.</param>
 internal sealed class FilterCursor(string text)
 {
     private const string End = "EOF";
 
-    /// <summary>More than anyone reads; further faults are not reported. Each costs a look at the whole text.</summary>
+    /// <summary>Further errors are dropped. Each one costs a scan of the text, and no user reads this many.</summary>
     private const int FaultsMax = 100;
 
     private readonly List<string> _faults = [];
@@ -21,7 +21,7 @@ internal sealed class FilterCursor(string text)
 
     public int At { get; set; }
 
-    /// <summary>Passes the token if it stands here.</summary>
+    /// <summary>Consumes the token if it comes next.</summary>
     public bool Pass(string token)
     {
         if (string.CompareOrdinal(text, At, token, 0, token.Length) != 0)
@@ -33,7 +33,7 @@ internal sealed class FilterCursor(string text)
         return true;
     }
 
-    /// <summary>Passes one character of a class.</summary>
+    /// <summary>Consumes one character of a character class.</summary>
     /// <param name="isMember">Whether a character belongs to it.</param>
     /// <param name="name">The class as error texts show it: <c>[a-zA-Z]</c>.</param>
     public bool Pass(Func<char, bool> isMember, string name)
@@ -47,7 +47,9 @@ internal sealed class FilterCursor(string text)
         return true;
     }
 
-    /// <summary>Passes everything up to a character, and that; false if there is none.</summary>
+    /// <summary>
+    /// Consumes everything up to and including a character. Returns false if the character is missing.
+    /// </summary>
     public bool PassThrough(char last)
     {
         var end = text.IndexOf(last, At);
@@ -63,12 +65,12 @@ internal sealed class FilterCursor(string text)
     public string From(int begin) => text[begin..At];
 
     /// <summary>
-    /// Notes a fault. Reading goes on, since other readings of the same text may find more; each is reported once.
+    /// Records an error, unless it is a duplicate. Parsing continues, because other alternatives may find more errors.
     /// </summary>
-    /// <param name="rule">Where in the grammar it was found, by Consul's name.</param>
+    /// <param name="rule">Consul's name for the grammar rule.</param>
     /// <param name="what">What is wrong.</param>
     /// <param name="at">Where in the text.</param>
-    /// <returns>False, which is what a rule returns that does not fit.</returns>
+    /// <returns>Always false, so that the rule fails.</returns>
     public bool Refuse(string rule, string what, int at)
     {
         if (_faults.Count < FaultsMax)
@@ -83,8 +85,10 @@ internal sealed class FilterCursor(string text)
         return false;
     }
 
-    /// <summary>Consul's error text. An expression can have faults although it was read to its end.</summary>
-    /// <param name="isComplete">Whether it was.</param>
+    /// <summary>
+    /// Returns Consul's error message, or null. A completely parsed expression can still have errors.
+    /// </summary>
+    /// <param name="isComplete">Whether the parser reached the end of the expression.</param>
     public string? Error(bool isComplete) =>
         _faults.Count > 0 ? string.Join('\n', _faults)
         : isComplete ? null
@@ -106,7 +110,7 @@ internal sealed class FilterCursor(string text)
         return false;
     }
 
-    /// <summary>In the order of their texts, the end last.</summary>
+    /// <summary>Lists the expected tokens in sorted order, with EOF last.</summary>
     private string Expected()
     {
         string[] all = [.. _expected.Where(what => what != End), .. _expected.Where(what => what == End)];

@@ -1,10 +1,10 @@
 namespace Praetor.Foundation.Filters;
 
 /// <summary>What is wrong with a filter expression.</summary>
-/// <param name="Reason">Consul's words.</param>
-/// <param name="IsSyntax">Whether it is no expression at all; otherwise it does not fit the records.</param>
+/// <param name="Reason">Consul's error message.</param>
+/// <param name="IsSyntax">True for a syntax error, and false if the expression does not fit the record type.</param>
 public readonly record struct FilterError(string Reason, bool IsSyntax)
 {
-    /// <summary>What clients are answered.</summary>
+    /// <summary>The error message that clients receive.</summary>
     public string Message => $"Failed to create boolean expression evaluator: {Reason}";
 }

@@ -15,6 +15,6 @@ internal sealed record Negation(FilterExpression Part) : FilterExpression;
 /// <summary>Compares one field of a record with a value.</summary>
 /// <param name="Selector">The names that lead to the field.</param>
 /// <param name="Operator">How it is compared.</param>
-/// <param name="Value">With what; empty where the operator takes no value.</param>
+/// <param name="Value">The value to compare with. Empty if the operator takes none.</param>
 internal sealed record Comparison(IReadOnlyList<string> Selector, FilterOperator Operator, string Value)
     : FilterExpression;

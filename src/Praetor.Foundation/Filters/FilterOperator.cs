@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Filters;
 
-/// <summary>How a field is compared. Each operator without <c>Not</c> stands before its opposite.</summary>
+/// <summary>A comparison operator. Each positive operator must directly precede its negation.</summary>
 /// <remarks>
 /// <c>contains</c> is <see cref="In"/> with its operands swapped, and has that name in error texts too.
 /// </remarks>

@@ -4,8 +4,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// Reads a filter expression. Each method reads one rule of the grammar and returns null, or false, where the text does
-/// not fit it; the caller then goes back and tries the next rule.
+/// Parses a filter expression with backtracking. Each method parses one grammar rule, and returns null or false if the
+/// text does not match. The caller then tries the next rule.
 /// </summary>
 /// <remarks>
 /// <code>
@@ -16,9 +16,9 @@ namespace Praetor.Foundation.Filters;
 /// Selector   := name ( "." name | "[" ws? Text ws? "]" )*
 /// Value      := Selector | Number | Text
 /// </code>
-/// Consul's error texts say what could have stood at the furthest place that was tried, so the rules are tried in this
-/// order and all of them, although one look ahead would decide. It costs a constant factor: only selectors and values
-/// are read again.
+/// Consul's errors list all tokens that were expected at the furthest position. The parser therefore tries all rules in
+/// this order, even where a lookahead would decide. This costs only a constant factor, because only selectors and
+/// values are parsed again.
 /// </remarks>
 internal sealed class FilterSyntax
 {
@@ -361,7 +361,7 @@ internal sealed class FilterSyntax
         return _cursor.At > begin;
     }
 
-    /// <summary>A text in double quotes, with Go's escapes, or in backquotes, as it stands.</summary>
+    /// <summary>Parses a double-quoted string with Go's escapes, or a raw string in backquotes.</summary>
     private string? ReadText()
     {
         var begin = _cursor.At;
@@ -382,7 +382,7 @@ internal sealed class FilterSyntax
             return text;
         }
 
-        // Consul reads on after this fault.
+        // Consul continues parsing after this error.
         _cursor.Refuse("string", "invalid syntax", begin);
         return "";
     }

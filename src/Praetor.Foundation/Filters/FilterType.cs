@@ -6,13 +6,13 @@ namespace Praetor.Foundation.Filters;
 public abstract class FilterType<T>
 {
     /// <summary>Binds a comparison to values of this type.</summary>
-    /// <returns>Whether a value matches; null if the comparison is refused, and the binding says why.</returns>
+    /// <returns>The predicate, or null if the comparison is invalid. The binding then has the error.</returns>
     internal abstract Func<T, bool>? Bind(FilterBinding binding);
 
     /// <summary>Whether lists of this type can be searched for a value.</summary>
     internal virtual bool HasEquality => false;
 
-    /// <summary>Binds whether a value equals that of the comparison, for types with equality.</summary>
-    /// <returns>Null if the comparison is refused, and the binding says why.</returns>
+    /// <summary>Binds an equality test with the comparison's value, for types that support equality.</summary>
+    /// <returns>The predicate, or null if the comparison is invalid. The binding then has the error.</returns>
     internal virtual Func<T, bool>? BindEquality(FilterBinding binding) => null;
 }

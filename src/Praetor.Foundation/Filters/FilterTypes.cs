@@ -9,12 +9,10 @@ public static class FilterTypes
 
     public static FilterType<bool> Boolean { get; } = new ScalarFilterType<bool>("ParseBool", GoNumber.ParseBool);
 
-    /// <summary>A signed integer: all of Consul's have 64 bits. Durations are their nanoseconds.</summary>
+    /// <summary>A signed integer, which always has 64 bits in Consul. Durations are compared in nanoseconds.</summary>
     public static FilterType<long> Number { get; } = new ScalarFilterType<long>("ParseInt", GoNumber.ParseInteger);
 
-    /// <summary>
-    /// An integer without sign, whose type in Consul holds no more than this; larger values are refused.
-    /// </summary>
+    /// <summary>An unsigned integer with the maximum of its type in Consul. Larger values are rejected.</summary>
     public static FilterType<ulong> UpTo(ulong max) =>
         new ScalarFilterType<ulong>(
             "ParseUint",

@@ -7,14 +7,18 @@ public interface IFilterRecord<TSelf>
     static abstract FilterType<TSelf> FilterType { get; }
 }
 
-/// <summary>Has Praetor.Generators write <see cref="IFilterRecord{TSelf}"/> for a record that has codecs too.</summary>
+/// <summary>
+/// Tells Praetor.Generators to implement <see cref="IFilterRecord{TSelf}"/> for a record that also has codecs.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class FilterRecordAttribute : Attribute;
 
-/// <summary>How a property of such a record can be selected. Raft indexes cannot, without being marked.</summary>
+/// <summary>
+/// Controls whether filters can select a property. Raft indexes are excluded even without this attribute.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class FilterFieldAttribute : Attribute
 {
-    /// <summary>Whether it cannot be selected.</summary>
+    /// <summary>Hides the property from filters.</summary>
     public bool Ignore { get; set; }
 }

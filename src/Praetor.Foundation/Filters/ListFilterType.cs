@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// Lists. They can be empty or contain a value; a selector that goes on compares the elements, and matches if one of
-/// them does.
+/// Tests whether a list is empty or contains a value. A longer selector applies to the elements, and matches if any
+/// element matches.
 /// </summary>
 internal sealed class ListFilterType<T>(FilterType<T> element) : FilterType<IReadOnlyList<T>?>
 {

@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// Maps. They can be empty or contain a key; a selector that goes on names a key and compares its value.
+/// Tests whether a map is empty or contains a key. A longer selector names a key and compares its value.
 /// </summary>
 internal sealed class MapFilterType<T>(FilterType<T> value, Func<T>? missing = null)
     : FilterType<IReadOnlyDictionary<string, T>?>

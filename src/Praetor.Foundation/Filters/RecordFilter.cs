@@ -11,7 +11,7 @@ namespace Praetor.Foundation.Filters;
 public static class RecordFilter
 {
     /// <summary>
-    /// A filter is large above this many characters, or if its regular expressions are as much work to read.
+    /// A filter counts as large if its length, or the cost of parsing its regular expressions, exceeds this.
     /// </summary>
     public const int SmallMax = 1024;
 
@@ -23,7 +23,7 @@ public static class RecordFilter
         SizeLimits.Reject($"the expression is longer than {SizeLimits.Requests.FilterLength} characters");
 
     /// <summary>
-    /// Why a text is no expression, whatever records it is applied to; null if it is one, or is empty.
+    /// Checks only the length and the syntax. Returns an error message, or null for a valid or empty filter.
     /// </summary>
     public static string? FaultOfSyntax(string text) =>
         text.Length > SizeLimits.Requests.FilterLength ? RejectLength()
@@ -104,7 +104,7 @@ public static class RecordFilter
         }
     }
 
-    /// <summary>Binds parts in their order, so that the first fault is the one that Consul reports.</summary>
+    /// <summary>Binds the parts in order, so that the first error is the one that Consul reports.</summary>
     private static Func<T, bool>[]? BindAll<T>(IReadOnlyList<FilterExpression> parts, FilterBinding binding)
         where T : IFilterRecord<T>
     {
@@ -144,8 +144,8 @@ public sealed class RecordFilter<T>
     public bool IsLarge { get; internal init; }
 
     /// <summary>
-    /// Whether it has needed more work than <see cref="FilterBudget"/> allows. No record matches from then on, so what
-    /// it has selected must not be answered.
+    /// Whether the filter has used up its <see cref="FilterBudget"/>. No further record matches, so the result is
+    /// incomplete and must not be returned to the client.
     /// </summary>
     public bool IsExhausted => _budget?.Steps.IsExhausted == true;
 
@@ -153,9 +153,8 @@ public sealed class RecordFilter<T>
     public void ResetBudget() => _budget?.Reset();
 
     /// <summary>
-    /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the
-    /// client has disconnected, only after the request has given up its thread once. Without an expression it does
-    /// nothing.
+    /// Await this before applying a client's filter. The HTTP port and the server port notice a disconnect only after
+    /// the request has yielded its thread once. For an empty filter it does nothing.
     /// </summary>
     /// <remarks>
     /// Not an async method that yields: another thread can complete its task before the caller awaits it, and the
@@ -173,7 +172,7 @@ public sealed class RecordFilter<T>
     public IReadOnlyList<T> Apply(IReadOnlyList<T> records) =>
         _matches is null ? records : [.. records.Where(_matches)];
 
-    /// <summary>The same for a client's filter: it yields to the connection first.</summary>
+    /// <summary>Applies a client's filter with a fresh budget, after yielding to the connection.</summary>
     /// <returns>Null if it needs <see cref="RecordFilter.TooMuchWork"/>.</returns>
     public async ValueTask<IReadOnlyList<T>?> ApplyAsync(IReadOnlyList<T> records)
     {

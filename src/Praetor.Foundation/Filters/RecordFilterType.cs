@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Filters;
 
-/// <summary>Records, of which only fields can be compared.</summary>
+/// <summary>Selects a field of a record. A whole record cannot be compared.</summary>
 internal sealed class RecordFilterType<T>(IReadOnlyList<FilterField<T>> fields) : FilterType<T>
 {
     internal override Func<T, bool>? Bind(FilterBinding binding)

@@ -2,12 +2,12 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Filters;
 
-/// <summary>Reads a number or truth value as Go does.</summary>
+/// <summary>Parses a number or a boolean as Go does.</summary>
 internal delegate GoNumberFault ScalarReader<T>(string text, out T value);
 
-/// <summary>Numbers and truth values, which are equal or not.</summary>
-/// <param name="function">Go's function that reads them, which error texts name.</param>
-/// <param name="read">Reads them.</param>
+/// <summary>Compares numbers or booleans for equality.</summary>
+/// <param name="function">The name of Go's parsing function, for error messages.</param>
+/// <param name="read">Parses the value of a comparison.</param>
 internal sealed class ScalarFilterType<T>(string function, ScalarReader<T> read) : FilterType<T>
     where T : struct, IEquatable<T>
 {

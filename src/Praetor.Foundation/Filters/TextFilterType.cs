@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Filters;
 
-/// <summary>Texts, which are compared with regard to case.</summary>
+/// <summary>Compares strings. All comparisons are case-sensitive.</summary>
 internal sealed class TextFilterType : FilterType<string>
 {
     internal override bool HasEquality => true;

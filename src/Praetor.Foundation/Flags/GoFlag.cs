@@ -20,7 +20,7 @@ public abstract class GoFlag
     /// <summary>One or more sentences; a word in backquotes names the value in the usage text.</summary>
     public string Help { get; }
 
-    /// <summary>What the value is called in the usage text; empty for a truth value.</summary>
+    /// <summary>The placeholder for the value in the usage text. Empty for a boolean flag.</summary>
     public string Kind { get; }
 
     /// <summary>Whether the command line named this flag.</summary>
@@ -32,7 +32,7 @@ public abstract class GoFlag
     /// <summary>Whether the flag stands alone and takes a value only after <c>=</c>.</summary>
     internal bool IsBoolean => Kind.Length == 0;
 
-    /// <summary>Takes the value in <paramref name="text"/>; answers what is wrong with it, or null.</summary>
+    /// <summary>Parses and stores the value in <paramref name="text"/>. Returns an error message, or null.</summary>
     internal abstract string? Take(string text);
 }
 

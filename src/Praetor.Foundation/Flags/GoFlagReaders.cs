@@ -2,14 +2,15 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Flags;
 
-/// <summary>Which of Go's packages words the error for a value that cannot be parsed.</summary>
+/// <summary>Selects the Go package whose error messages are used for invalid values.</summary>
 public enum FlagWords
 {
-    /// <summary>Those of Go's own flag types: <c>parse error</c>, <c>value out of range</c>.</summary>
+    /// <summary>The messages of Go's own flag types: <c>parse error</c>, <c>value out of range</c>.</summary>
     Flag,
 
     /// <summary>
-    /// Those of strconv, which Consul's own flag types pass on: <c>strconv.ParseBool: parsing "x": invalid syntax</c>.
+    /// The messages of strconv, which Consul's own flag types pass on: <c>strconv.ParseBool: parsing "x": invalid
+    /// syntax</c>.
     /// </summary>
     Strconv,
 }
@@ -57,7 +58,7 @@ internal static class GoFlagReaders
         };
 
     /// <summary>
-    /// Pairs; without a separator the whole text is a name with an empty value, unless that is refused.
+    /// Parses name-value pairs. Text without a separator is a name with an empty value, unless a value is required.
     /// </summary>
     public static GoFlagReader<IReadOnlyDictionary<string, string>> Map(char separator, bool valueRequired) =>
         (string text, IReadOnlyDictionary<string, string> before, out IReadOnlyDictionary<string, string> value) =>

@@ -20,8 +20,8 @@ public enum FlagOutcome
 /// letter, since scripts depend on it: https://pkg.go.dev/flag#hdr-Command_line_flag_syntax.
 /// </summary>
 /// <remarks>
-/// <c>-flag value</c>, <c>-flag=value</c> and two dashes mean the same; a truth value takes a value only after
-/// <c>=</c>; <c>--</c> or the first argument that is no flag ends the flags.
+/// <c>-flag value</c>, <c>-flag=value</c> and two dashes mean the same; a boolean flag takes a value only after
+/// <c>=</c>; <c>--</c> or the first argument that is not a flag ends the flags.
 /// </remarks>
 public sealed class GoFlagSet
 {
@@ -33,30 +33,24 @@ public sealed class GoFlagSet
     /// <summary>What follows the flags; empty before <see cref="Parse"/>.</summary>
     public IReadOnlyList<string> Arguments { get; private set; } = [];
 
-    /// <summary>Go's error text why the line was refused; empty otherwise.</summary>
+    /// <summary>Go's error message if parsing failed, and otherwise empty.</summary>
     public string Error { get; private set; } = "";
 
-    /// <summary>Declares a text flag.</summary>
     public GoFlag<string> AddString(string name, string fallback, string help) =>
         Add(new GoFlag<string>(name, help, "string", fallback, GoFlagReaders.String));
 
-    /// <summary>Declares a truth flag.</summary>
     public GoFlag<bool> AddBool(string name, bool fallback, string help, FlagWords words = FlagWords.Flag) =>
         Add(new GoFlag<bool>(name, help, "", fallback, GoFlagReaders.Boolean(words)));
 
-    /// <summary>Declares a whole number flag.</summary>
     public GoFlag<long> AddInteger(string name, long fallback, string help, FlagWords words = FlagWords.Flag) =>
         Add(new GoFlag<long>(name, help, "int", fallback, GoFlagReaders.Integer(words)));
 
-    /// <summary>Declares a flag for a whole number that is not negative.</summary>
     public GoFlag<ulong> AddUnsigned(string name, ulong fallback, string help, FlagWords words = FlagWords.Flag) =>
         Add(new GoFlag<ulong>(name, help, "uint", fallback, GoFlagReaders.Unsigned(words)));
 
-    /// <summary>Declares a flag for a number with a fraction.</summary>
     public GoFlag<double> AddFloat(string name, double fallback, string help, FlagWords words = FlagWords.Flag) =>
         Add(new GoFlag<double>(name, help, "float", fallback, GoFlagReaders.Float(words)));
 
-    /// <summary>Declares a duration flag.</summary>
     public GoFlag<GoDuration> AddDuration(
         string name,
         GoDuration fallback,
@@ -72,7 +66,7 @@ public sealed class GoFlagSet
     /// Declares a flag that may be repeated; its value is a map of <c>name{separator}value</c> pairs.
     /// </summary>
     /// <param name="valueRequired">
-    /// Whether a text without separator is refused; it is a name with an empty value otherwise.
+    /// Whether text without a separator is an error. Otherwise it is a name with an empty value.
     /// </param>
     public GoFlag<IReadOnlyDictionary<string, string>> AddMap(
         string name,
@@ -90,9 +84,9 @@ public sealed class GoFlagSet
             )
         );
 
-    /// <summary>Declares a flag whose values go elsewhere.</summary>
+    /// <summary>Declares a flag that passes its values to a callback.</summary>
     /// <param name="kind">What the value is called in the usage text; empty for a flag that stands alone.</param>
-    /// <param name="take">Takes each value in the order of the line; answers what is wrong with it, or null.</param>
+    /// <param name="take">Receives each value in command-line order. Returns an error message, or null.</param>
     public void AddReader(string name, string kind, string help, Func<string, string?> take) =>
         Add(
             new GoFlag<string>(
@@ -109,7 +103,7 @@ public sealed class GoFlagSet
         );
 
     /// <summary>
-    /// Reads a command line, without the command's own name. A second call reads the flags behind an argument.
+    /// Parses a command line without the command's name. Call it again for flags that follow a positional argument.
     /// </summary>
     public FlagOutcome Parse(IReadOnlyList<string> line)
     {

@@ -78,7 +78,7 @@ internal sealed class HclLexer(string text)
         }
     }
 
-    /// <summary>The error at a place, in the layout of HashiCorp's reader.</summary>
+    /// <summary>Creates an error with its position, in the format of HashiCorp's parser.</summary>
     public static TreeException Error(TextPosition position, string message) => new($"At {position}: {message}");
 
     private static bool IsLetter(char character) => char.IsLetter(character) || character == '_';
@@ -166,8 +166,8 @@ internal sealed class HclLexer(string text)
     }
 
     /// <summary>
-    /// A text in quotes. What stands between <c>${</c> and its brace is taken as it is, quotes and line ends included:
-    /// HCL leaves it to others to make sense of it.
+    /// Reads a quoted string. The text from <c>${</c> to the matching brace is copied unchanged, including quotes and
+    /// line breaks, because HCL does not interpret it.
     /// </summary>
     private string QuotedText()
     {
@@ -279,8 +279,8 @@ internal sealed class HclLexer(string text)
     }
 
     /// <summary>
-    /// A text of whole lines up to one that holds only the marker. After <c>&lt;&lt;-</c> the indentation of the
-    /// marker's line is cut off every line, unless a line has less.
+    /// Reads the lines up to the line that has only the marker. With <c>&lt;&lt;-</c>, the marker's indentation is
+    /// removed from every line, unless some line is indented less.
     /// </summary>
     private string Heredoc(TextPosition position)
     {

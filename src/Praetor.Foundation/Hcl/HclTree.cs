@@ -4,15 +4,16 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Hcl;
 
 /// <summary>
-/// Reads HCL 1 into the neutral tree. As HashiCorp's reader does: every object becomes a list of objects, to which
-/// blocks of the same name add; <c>a "b" { }</c> is an object in an object; a text that begins with a brace is JSON.
+/// Parses HCL 1 into the tree that HCL and JSON share. As in HashiCorp's parser, blocks with the same name form a list
+/// of objects, even if there is only one. <c>a "b" { }</c> is a nested object. Text that starts with a brace is parsed
+/// as JSON.
 /// </summary>
 /// <remarks>
 /// Used for configuration files, service definitions and ACL rules. Syntax: https://github.com/hashicorp/hcl/tree/hcl1.
 /// </remarks>
 public static class HclTree
 {
-    /// <summary>Deepest nesting: more than anyone writes, and far from the end of the stack.</summary>
+    /// <summary>The nesting limit. Real files need much less, and it cannot overflow the stack.</summary>
     public const int DepthMax = 200;
 
     /// <summary>Reads a whole text.</summary>
@@ -169,7 +170,7 @@ public static class HclTree
                     throw HclLexer.Error(_token.Position, $"unexpected token while parsing list: {Name(_token)}");
                 }
 
-                // In a list an object stands for itself, not for a list of one.
+                // An object inside a list is not wrapped in a list of its own.
                 var item = Value(depth + 1);
                 items.Add(item is ListNode { IsBlocks: true } block ? block.Items[0] : item);
                 if (_token.Kind == HclTokenKind.Comma)
@@ -241,8 +242,8 @@ public static class HclTree
     }
 
     /// <summary>
-    /// The members of one object; objects and lists of one name become one list, any other later value replaces an
-    /// earlier one.
+    /// Collects the members of one object. Objects and lists with the same name are merged into one list. For other
+    /// values, the last one wins.
     /// </summary>
     private sealed class Members
     {
@@ -275,7 +276,7 @@ public static class HclTree
             }
         }
 
-        // In place, since a policy may have thousands of blocks of one name. Only this reader has the list yet.
+        // Appends in place, because a policy may have thousands of blocks with one name. The list is not shared yet.
         private static List<ValueNode> Joined(ListNode before, ListNode after)
         {
             var items = before.Items as List<ValueNode> ?? [.. before.Items];

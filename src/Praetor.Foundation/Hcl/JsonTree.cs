@@ -105,7 +105,7 @@ public static class JsonTree
             ? value
             : throw JsonFormatException.Mismatch("number " + Encoding.UTF8.GetString(reader.ValueSpan), "float64");
 
-    /// <summary>Lines and columns of byte offsets that only grow.</summary>
+    /// <summary>Converts byte offsets to lines and columns. The offsets must not decrease.</summary>
     private sealed class Positions(byte[] utf8)
     {
         private int _line = 1;

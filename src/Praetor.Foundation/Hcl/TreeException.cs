@@ -1,4 +1,4 @@
 namespace Praetor.Foundation.Hcl;
 
-/// <summary>Carries a syntax error out of the depths of a reader to its public method, and never further.</summary>
+/// <summary>Carries a syntax error to the parser's public method, which always catches it.</summary>
 internal sealed class TreeException(string message) : Exception(message);

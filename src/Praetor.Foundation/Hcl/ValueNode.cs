@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Praetor.Foundation.Hcl;
 
-/// <summary>Where something stands in a text; both count from one, columns in UTF-16 units.</summary>
+/// <summary>A position in a text. Lines and columns start at 1, and columns count UTF-16 code units.</summary>
 public readonly record struct TextPosition(int Line, int Column)
 {
     /// <inheritdoc/>
@@ -10,8 +10,8 @@ public readonly record struct TextPosition(int Line, int Column)
 }
 
 /// <summary>
-/// A value read from HCL or JSON, with its place in the text. One tree for both, so that one decoder reads both; the
-/// one difference left is that HCL makes a list of objects of every object.
+/// A value from HCL or JSON, with its position. Both formats use this tree, so that they can share a decoder. The only
+/// difference is that HCL wraps every object in a list.
 /// </summary>
 public abstract record ValueNode(TextPosition Position)
 {
@@ -60,7 +60,7 @@ public sealed record ObjectNode(TextPosition Position, IReadOnlyList<ObjectEntry
 public sealed record ListNode(TextPosition Position, IReadOnlyList<ValueNode> Items) : ValueNode(Position)
 {
     /// <summary>
-    /// Whether HCL made this list of the objects or blocks of one name, rather than an author in brackets.
+    /// Whether the parser built this list from blocks with the same name. False for a list in brackets.
     /// </summary>
     public bool IsBlocks { get; init; }
 
@@ -78,13 +78,11 @@ public sealed record TextNode(TextPosition Position, string Text) : ValueNode(Po
     public override string GoType => "string";
 }
 
-/// <summary>A number of HCL or JSON, which differ in whether it can be whole.</summary>
+/// <summary>A number. HCL distinguishes integers from floating-point numbers, and JSON does not.</summary>
 /// <param name="Value">
 /// The number; whole numbers beyond 2^53 lose digits here and keep them in <paramref name="Whole"/>.
 /// </param>
-/// <param name="Whole">
-/// The number as HCL reads one without a fraction; null in JSON, where every number is a fraction.
-/// </param>
+/// <param name="Whole">The value of an HCL integer. Null for other numbers, including all JSON numbers.</param>
 public sealed record NumberNode(TextPosition Position, double Value, long? Whole) : ValueNode(Position)
 {
     /// <inheritdoc/>

@@ -16,7 +16,7 @@ public static class UuidText
             .All(static it => it.Index is 8 or 13 or 18 or 23 ? it.Item == '-' : char.IsAsciiHexDigit(it.Item));
 
     /// <summary>
-    /// Consul's text for a look-up by something that is no ID; null if it is one. Dashes may be anywhere.
+    /// Returns Consul's error for a lookup with a malformed UUID, or null. The dashes may be at any position.
     /// </summary>
     /// <param name="id">What was sent.</param>
     /// <param name="kind">What is looked up: <c>acl policy</c>.</param>
@@ -52,7 +52,7 @@ public static class UuidText
     private static bool IsForeign(Rune letter) =>
         letter.Value != '-' && !(letter.IsAscii && char.IsAsciiHexDigit((char)letter.Value));
 
-    /// <summary>The UUID that belongs to a text: the first half of its SHA-256.</summary>
+    /// <summary>Derives a UUID from the first half of the text's SHA-256 hash.</summary>
     public static string Derive(string text) =>
         new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 16), bigEndian: true).ToString();
 }

@@ -8,12 +8,12 @@ namespace Praetor.Foundation.Interpolation;
 /// <c>$${</c> stands for <c>${</c> itself.
 /// </summary>
 /// <remarks>
-/// The language is HashiCorp's (HIL, https://github.com/hashicorp/hil#syntax) with texts, whole numbers and truth
-/// values; it also has fractions, lists and maps, for which templates of queries have no use.
+/// The language is HashiCorp's (HIL, https://github.com/hashicorp/hil#syntax) with strings, integers and booleans. HIL
+/// also has floats, lists and maps, which query templates do not need.
 /// </remarks>
 public static class InterpolatedText
 {
-    /// <summary>The text with the values in it, or why there is none.</summary>
+    /// <summary>Replaces the expressions with their values, or reports an error.</summary>
     public static bool TryRender(
         string text,
         InterpolationScope scope,
@@ -38,11 +38,12 @@ public static class InterpolatedText
     }
 }
 
-/// <summary>What expressions may name.</summary>
+/// <summary>The variables and functions that expressions may use.</summary>
 /// <param name="Variables">The value of each variable.</param>
-/// <param name="Functions">Functions of one whole number.</param>
+/// <param name="Functions">Functions that take one integer.</param>
 /// <param name="Budget">
-/// For a client's text: each operand spends its length and a constant, and the text is refused when nothing is left.
+/// Limits the work for a client's text. Each operand costs its length plus a constant. Rendering fails when the budget
+/// is exhausted.
 /// </param>
 public sealed record InterpolationScope(
     IReadOnlyDictionary<string, string> Variables,
@@ -51,7 +52,7 @@ public sealed record InterpolationScope(
 );
 
 /// <summary>Why a text cannot be rendered.</summary>
-/// <param name="IsSyntax">Whether no scope would make a difference.</param>
+/// <param name="IsSyntax">Whether the error occurs with every scope.</param>
 /// <param name="Text">What is wrong, with its place as line and column.</param>
 public sealed record InterpolationFault(bool IsSyntax, string Text)
 {
@@ -59,5 +60,5 @@ public sealed record InterpolationFault(bool IsSyntax, string Text)
     public static InterpolationFault Fraction { get; } = new(IsSyntax: true, "decimal fractions are not supported");
 }
 
-/// <summary>A text is not in the language. It does not leave this folder.</summary>
+/// <summary>Reports a syntax error. <c>InterpolatedText</c> always catches it.</summary>
 internal sealed class InterpolationSyntaxException(string message) : Exception(message);

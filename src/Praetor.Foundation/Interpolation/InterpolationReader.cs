@@ -4,20 +4,19 @@ using System.Text;
 namespace Praetor.Foundation.Interpolation;
 
 /// <summary>
-/// Reads a text and evaluates its expressions on the way. What is wrong with a value is noted, and reading goes on,
-/// since an error of syntax further on is reported in its place.
+/// Parses a text and evaluates its expressions in one pass. Parsing continues after an evaluation error, because a
+/// later syntax error takes precedence.
 /// </summary>
 internal sealed class InterpolationReader(string text, InterpolationScope scope)
 {
-    /// <summary>People nest two or three; each level takes a part of the thread's stack.</summary>
+    /// <summary>Protects the stack. Real templates nest two or three levels deep.</summary>
     private const int DepthMax = 64;
 
-    /// <summary>Looking for the operator behind an operand takes as long as reading so many characters.</summary>
+    /// <summary>The cost of looking for an operator after an operand, in characters read.</summary>
     private const int OperandSteps = 16;
 
     /// <summary>
-    /// Operators that stand between two values, those that bind least first. An operator stands before those that begin
-    /// it.
+    /// The binary operators, from the lowest precedence to the highest. An operator is listed before its own prefix.
     /// </summary>
     private static readonly string[][] Operators =
     [
@@ -32,7 +31,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
     private int _at;
     private int _depth;
 
-    /// <summary>The first value that there is not; null if there are all.</summary>
+    /// <summary>The first evaluation error, or null.</summary>
     public InterpolationFault? Fault { get; private set; }
 
     /// <summary>Whether the text has a decimal fraction. The result is then meaningless.</summary>
@@ -131,7 +130,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
         var (first, second) = (NumberOf(left), NumberOf(right));
         if (sign is "/" or "%" && second is 0 or -1)
         {
-            // The least number has no opposite: dividing it by -1 is an error in .NET and wraps around in Go.
+            // Dividing long.MinValue by -1 throws in .NET, but wraps around in Go.
             return second == 0 ? Refuse(at, "divide by zero", 0L)
                 : sign == "/" ? unchecked(-first)
                 : 0L;

@@ -1,11 +1,11 @@
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// Counts what each client has open, such as the connections of an address, so that one client cannot take all. From
-/// any thread.
+/// Counts what each client has open, such as the connections of an address, so that one client cannot use all of them.
+/// Thread-safe.
 /// </summary>
-/// <typeparam name="TClient">What tells clients apart.</typeparam>
-/// <param name="totalMax">For all clients together.</param>
+/// <typeparam name="TClient">The key that identifies a client.</typeparam>
+/// <param name="totalMax">The limit for all clients together.</param>
 public sealed class ClientCounts<TClient>(int totalMax = int.MaxValue)
     where TClient : notnull
 {
@@ -15,8 +15,8 @@ public sealed class ClientCounts<TClient>(int totalMax = int.MaxValue)
     private int _total;
 
     /// <summary>
-    /// Counts one more, unless the total or the client's limit is reached; a limit of 0 is none. A caller that entered
-    /// must <see cref="Leave"/>.
+    /// Increments the client's count, unless the total or the client's limit is reached. A client limit of 0 means
+    /// unlimited. After a success, the caller must call <see cref="Leave"/>.
     /// </summary>
     public bool TryEnter(TClient client, int countMax)
     {

@@ -8,14 +8,14 @@ public readonly record struct DecodedSize(long Values, long Records)
     // An element of a list or map: a reference and a small object.
     private const int ValueBytes = 32;
 
-    // A record gets all its fields, and is encoded with them for the leader or the log, also if it was sent as one
-    // byte.
+    // Even a record that was sent as one byte gets all of its fields, and is encoded with them for the leader or the
+    // log.
     private const int RecordBytes = 1024;
 
-    // An ordinary registration has so many, most of them lists that are null. It must stay outside of the budgets.
+    // An ordinary registration has this many records, mostly null lists. It must not be charged to a budget.
     private const int RecordsFree = 64;
 
-    // Records do not nest deeper. A body that does gets the error of its decoder, and not that of a full budget.
+    // Real records do not nest deeper. A body that does should get a decoding error, not a memory error.
     private const int RecordsPerElementMax = 8;
 
     /// <summary>The memory that the decoded values take, without their texts.</summary>
@@ -28,7 +28,8 @@ public readonly record struct DecodedSize(long Values, long Records)
     public long OfReply(long length) => (sizeof(char) * length) + (Values / 2 * ValueBytes);
 
     /// <summary>
-    /// Punctuation within strings counts too. Configuration entries also take an empty list for a record.
+    /// Counts punctuation, even inside strings. Lists count as records, because config entries accept an empty list in
+    /// place of a record.
     /// </summary>
     public static DecodedSize OfJson(ReadOnlySpan<byte> json) =>
         new(

@@ -3,25 +3,26 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// Keeps encodings beside their records for as long as those are referenced, up to a sum: the encodings of all records
-/// can be many times as large as the state. From any thread.
+/// Caches the encoding of each record while the record is referenced. The total size is limited, because the encodings
+/// of all records can be many times larger than the state. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Nothing tells when a record is collected. So all encodings are dropped when the sum has been added, and those in use
-/// are made again.
+/// The cache is not notified when a record is garbage collected. It therefore drops all encodings when the added bytes
+/// exceed the limit, and the records that are still in use are encoded again.
 /// </remarks>
-/// <param name="bytesMax">The sum.</param>
+/// <param name="bytesMax">The limit for the total size.</param>
 public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
     where TRecord : class
     where TEncoding : class
 {
-    // So many kinds of record divide the share. In a container of 1 GiB, one part holds the JSON of 7,500 instances.
+    // The number of record kinds that share the memory. In a container of 1 GiB, one part holds the JSON of 7,500
+    // instances.
     private const int KindCount = 5;
 
     private readonly ConditionalWeakTable<TRecord, object> _kept = [];
     private long _added;
 
-    /// <summary>With a share of the memory of the machine or container.</summary>
+    /// <summary>Derives the size limit from the heap limit.</summary>
     public KeptEncodings()
         : this(MemoryShares.OfCaches.Encodings.Bytes / KindCount) { }
 
@@ -38,7 +39,7 @@ public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
         _kept.TryAdd(record, encoding);
     }
 
-    /// <summary>The kept encoding, or a new one, which is then kept.</summary>
+    /// <summary>Returns the cached encoding, or creates and caches it.</summary>
     public TEncoding Of(TRecord record, Func<TRecord, TEncoding> encode, Func<TEncoding, int> bytesOf)
     {
         if (Find(record) is not { } encoding)

@@ -11,14 +11,14 @@ public sealed class StepBudget(long steps, CancellationToken cancellationToken)
 {
     private long _left = steps;
 
-    /// <summary>For work that only its steps end.</summary>
+    /// <summary>Creates a budget that cannot be cancelled.</summary>
     public StepBudget(long steps)
         : this(steps, CancellationToken.None) { }
 
-    /// <summary>Whether steps were refused. The results of the work mean nothing then.</summary>
+    /// <summary>Whether the budget was exceeded. The results of the work are then invalid.</summary>
     public bool IsExhausted => _left < 0;
 
-    /// <summary>Counts steps; false if they are more than are left, and for all steps after that.</summary>
+    /// <summary>Charges steps. Returns false if they exceed the budget, and for every later call.</summary>
     /// <exception cref="OperationCanceledException">The token is cancelled.</exception>
     public bool TrySpend(long count)
     {
@@ -29,6 +29,6 @@ public sealed class StepBudget(long steps, CancellationToken cancellationToken)
     /// <summary>Allows further steps, unless the budget is exhausted.</summary>
     internal void Add(long count) => _left += IsExhausted ? 0 : count;
 
-    /// <summary>Begins again with so many steps.</summary>
+    /// <summary>Sets the number of remaining steps.</summary>
     internal void Reset(long count) => _left = count;
 }

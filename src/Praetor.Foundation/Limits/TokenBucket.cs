@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>Limits how many events happen in a second, and how many at once. From any thread.</summary>
-/// <param name="perSecond">The lasting rate; less than 0 or infinite for no limit.</param>
+/// <summary>A rate limiter that allows bursts. Thread-safe.</summary>
+/// <param name="perSecond">The sustained rate. A negative or infinite rate disables the limit.</param>
 /// <param name="burst">How many events may happen at once after a pause.</param>
 /// <param name="time">The clock.</param>
 public sealed class TokenBucket(double perSecond, int burst, TimeProvider time)
@@ -13,12 +13,15 @@ public sealed class TokenBucket(double perSecond, int burst, TimeProvider time)
     private double _tokens = burst;
     private long _filled = time.GetTimestamp();
 
-    /// <summary>Whether the event may happen now; it then counts.</summary>
+    /// <summary>Takes a token if one is available now.</summary>
     public bool TryTake() => TryReserve(TimeSpan.Zero) is not null;
 
-    /// <summary>How long the event must wait; it then counts. Null if that is longer than the given time.</summary>
+    /// <summary>
+    /// Reserves tokens and returns how long the caller must wait. Returns null, and reserves nothing, if the wait would
+    /// be too long.
+    /// </summary>
     /// <param name="waitMax">The longest wait that the caller accepts.</param>
-    /// <param name="count">As how many events it counts; may be more than the burst.</param>
+    /// <param name="count">The number of tokens, which may exceed the burst.</param>
     public TimeSpan? TryReserve(TimeSpan waitMax, int count = 1)
     {
         if (!_isLimited)

@@ -8,7 +8,7 @@ public static class LogLevels
     /// <summary>The names as error texts list them.</summary>
     public const string Names = "TRACE DEBUG INFO WARN ERR ERROR";
 
-    /// <summary>The level of a name, in any case; null if there is none.</summary>
+    /// <summary>Returns the level with this name, ignoring case, or null.</summary>
     public static LogLevel? Find(string name) =>
         name.ToUpperInvariant() switch
         {

@@ -2,9 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Foundation.Logging;
 
-/// <summary>
-/// The clients that read the agent's log while it runs. Each has a level of its own. From any thread.
-/// </summary>
+/// <summary>The clients that read the agent's log while it runs. Each has a level of its own. Thread-safe.</summary>
 public sealed class LogSubscribers
 {
     // Guards changes of _all.
@@ -12,10 +10,10 @@ public sealed class LogSubscribers
     private volatile LogSubscription[] _all = [];
     private bool _isClosed;
 
-    /// <summary>The lowest level that any of them wants; none if there are none.</summary>
+    /// <summary>The lowest level of any subscriber, or <c>None</c> if there are no subscribers.</summary>
     public LogLevel LevelMin { get; private set; } = LogLevel.None;
 
-    /// <summary>A client begins to read.</summary>
+    /// <summary>Adds a subscriber. After <c>Close</c>, the returned subscription is already complete.</summary>
     public LogSubscription Add(LogLevel levelMin, bool asJson)
     {
         var subscription = new LogSubscription(levelMin, asJson, Remove);
@@ -33,9 +31,9 @@ public sealed class LogSubscribers
         return subscription;
     }
 
-    /// <summary>Gives an entry to those that want it.</summary>
+    /// <summary>Sends a log entry to the subscribers whose level includes it.</summary>
     /// <param name="level">The entry's level.</param>
-    /// <param name="format">Writes it as JSON or as a line.</param>
+    /// <param name="format">Formats the entry: as JSON if the argument is true, and otherwise as text.</param>
     public void Offer(LogLevel level, Func<bool, string> format)
     {
         foreach (var subscription in _all)
@@ -49,7 +47,7 @@ public sealed class LogSubscribers
         }
     }
 
-    /// <summary>Ends all of them: the agent stops.</summary>
+    /// <summary>Completes all subscriptions when the agent stops.</summary>
     public void Close()
     {
         lock (_gate)

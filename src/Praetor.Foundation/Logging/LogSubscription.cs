@@ -37,7 +37,7 @@ public sealed class LogSubscription(LogLevel levelMin, bool asJson, Action<LogSu
         }
     }
 
-    /// <summary>No more lines come.</summary>
+    /// <summary>Signals that no more lines will be added.</summary>
     public void Complete() => _lines.Writer.TryComplete();
 
     public void Dispose() => end(this);

@@ -1,11 +1,11 @@
 namespace Praetor.Foundation.Logging;
 
 /// <summary>
-/// Limits how often one kind of event is logged: the first of an interval are logged, with the number of events
-/// that were not logged in between. From any thread.
+/// Limits how often one kind of event is logged. It allows the first events of each interval, and counts the suppressed
+/// ones. Thread-safe.
 /// </summary>
 /// <param name="time">The clock.</param>
-/// <param name="interval">Begins with a logged event.</param>
+/// <param name="interval">The length of an interval, which starts with a logged event.</param>
 /// <param name="burst">How many events of an interval are logged.</param>
 public sealed class RateLimitedLog(TimeProvider time, TimeSpan interval, int burst = 1)
 {

@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Logging;
 
-/// <summary>The facilities of syslog: by them its rules tell programs apart.</summary>
+/// <summary>The syslog facilities, which syslog's rules use to distinguish programs.</summary>
 public static class SyslogFacility
 {
     private const int FirstLocal = 16;
@@ -23,7 +23,7 @@ public static class SyslogFacility
     ];
 
     /// <summary>
-    /// The number of a facility by its name, in any case: <c>DAEMON</c>, <c>LOCAL0</c>; null if there is none.
+    /// Returns the number of a facility such as <c>DAEMON</c> or <c>LOCAL0</c>, ignoring case, or null.
     /// </summary>
     public static int? NumberOf(string name)
     {

@@ -64,7 +64,7 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {
-            // We asked for it.
+            // This is a normal shutdown.
         }
         catch (Exception failure)
         {
@@ -74,7 +74,7 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
             }
             finally
             {
-                // Also if logging fails, as it may without memory.
+                // This must run even if logging fails, for example when memory has run out.
                 onFailure(name, failure);
             }
         }

@@ -11,7 +11,7 @@ public sealed record Backoff(TimeSpan First, TimeSpan Max)
     /// <summary>The factor from one pause to the next.</summary>
     public double Growth { get; init; } = 2;
 
-    /// <summary>After this many failures the next attempt still follows at once.</summary>
+    /// <summary>The number of failures that are retried without a pause.</summary>
     public int ImmediateRetries { get; init; }
 
     /// <summary>
@@ -25,7 +25,8 @@ public sealed record Backoff(TimeSpan First, TimeSpan Max)
             );
 
     /// <summary>
-    /// The pause less up to a third, for attempts that many agents or requests make after the same fault.
+    /// Returns the pause, randomly shortened by up to a third. Use it when many agents or requests retry after the same
+    /// failure.
     /// </summary>
     public TimeSpan After(int failures, Jitter jitter) => jitter.TakeFrom(After(failures));
 }

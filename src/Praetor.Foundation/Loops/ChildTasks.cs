@@ -4,18 +4,19 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Foundation.Loops;
 
 /// <summary>
-/// Tasks that others begin at any time and one loop owns: it runs them until they end or the loop stops. An unexpected
-/// exception in one of them is logged and ends only that task: each works for a request, and no client may end the
-/// process. A task must clean up in a <c>finally</c>, so that the next request begins another.
+/// Lets one loop own tasks that other code starts at any time. The tasks run until they finish or the loop stops. An
+/// unexpected exception is logged and fails only its task, because each task serves a request and a client must not be
+/// able to crash the process. A task must clean up in a <c>finally</c> block, so that the next request starts a new
+/// task.
 /// </summary>
 public sealed partial class ChildTasks(ILogger logger)
 {
-    // Holds what was begun since the loop last looked.
+    // The tasks that the loop has not started yet.
     private readonly Channel<Func<CancellationToken, Task>> _begun = Channel.CreateUnbounded<
         Func<CancellationToken, Task>
     >();
 
-    /// <summary>Has the loop run a task. Does not wait. The caller limits how many there are.</summary>
+    /// <summary>Queues a task for the loop without waiting. The caller must limit the number of tasks.</summary>
     public void Begin(Func<CancellationToken, Task> run) => _begun.Writer.TryWrite(run);
 
     /// <summary>Runs the tasks until stopping.</summary>

@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Loops;
 
 /// <summary>
-/// Where loops with a deadline run. In production each has a thread of its own, so that a starved thread pool cannot
-/// stop it; in a simulation all share the world's one thread.
+/// Runs loops that have deadlines. In production each loop has a dedicated thread, so that a starved thread pool cannot
+/// delay it. In a simulation all loops share one thread.
 /// </summary>
 public interface ILoopThreads
 {
@@ -11,9 +11,7 @@ public interface ILoopThreads
     /// the loop does; its continuations never run on the loop's thread.
     /// </summary>
     /// <param name="name">The thread's name, for people with a debugger.</param>
-    /// <param name="work">
-    /// The loop; it may block its thread, where it owns one, in calls to the disk or a socket.
-    /// </param>
+    /// <param name="work">The loop. If it has a dedicated thread, it may block in disk or socket calls.</param>
     /// <param name="stopping">Handed to the loop.</param>
     Task RunAsync(string name, Func<CancellationToken, Task> work, CancellationToken stopping);
 

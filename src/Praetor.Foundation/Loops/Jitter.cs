@@ -1,22 +1,22 @@
 namespace Praetor.Foundation.Loops;
 
-/// <summary>Varies pauses, so that callers which failed together do not try again together. From any thread.</summary>
+/// <summary>Varies pauses, so that callers which failed together do not try again together. Thread-safe.</summary>
 /// <param name="random">Used by this object alone.</param>
 public sealed class Jitter(Random random)
 {
     // Guards random.
     private readonly Lock _gate = new();
 
-    /// <summary>The pause, and up to half as much again.</summary>
+    /// <summary>Lengthens the pause randomly by up to a half.</summary>
     public TimeSpan AddTo(TimeSpan pause) => pause * (1 + (NextShare() / 2));
 
-    /// <summary>The pause, less up to a third.</summary>
+    /// <summary>Shortens the pause randomly by up to a third.</summary>
     public TimeSpan TakeFrom(TimeSpan pause) => pause * (1 - (NextShare() / 3));
 
-    /// <summary>Any time between zero and the given one.</summary>
+    /// <summary>Returns a random duration between zero and the maximum.</summary>
     public TimeSpan Within(TimeSpan max) => max * NextShare();
 
-    /// <summary>Any number from 0 to 1.</summary>
+    /// <summary>Returns a random number between 0 and 1.</summary>
     public double NextShare()
     {
         lock (_gate)

@@ -21,10 +21,10 @@ public sealed class ResettableTimeout : IDisposable
     /// <summary>Cancelled when the time is up, or when the caller stops.</summary>
     public CancellationToken Token => _ended.Token;
 
-    /// <summary>Whether the time is up. It stays so.</summary>
+    /// <summary>Whether the timeout has expired. A restart does not reset this.</summary>
     public bool IsOver => _late.IsCancellationRequested;
 
-    /// <summary>The time begins again, and may be another one.</summary>
+    /// <summary>Restarts the timer with the given timeout.</summary>
 #pragma warning disable RS0030 // The source was created with a TimeProvider, whose timer this sets.
     public void Restart(TimeSpan timeout) => _late.CancelAfter(timeout);
 #pragma warning restore RS0030

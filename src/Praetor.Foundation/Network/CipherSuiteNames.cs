@@ -9,7 +9,7 @@ namespace Praetor.Foundation.Network;
 /// </summary>
 public static class CipherSuiteNames
 {
-    /// <summary>From the standard name, which configuration entries have.</summary>
+    /// <summary>Converts the standard name, which config entries use, to OpenSSL's name.</summary>
     public static string OpenSslNameOf(string suite) =>
         new StringBuilder(suite)
             .Replace("TLS_RSA_WITH_", "")
@@ -21,7 +21,9 @@ public static class CipherSuiteNames
             .Replace('_', '-')
             .ToString();
 
-    /// <summary>The suite of such a name; null if there is none with a key exchange by RSA or ECDHE.</summary>
+    /// <summary>
+    /// Finds a suite by its OpenSSL name. Returns null if no suite with RSA or ECDHE key exchange has that name.
+    /// </summary>
     public static TlsCipherSuite? SuiteOf(string openSslName) =>
         Enum.GetNames<TlsCipherSuite>()
             .FirstOrDefault(it => it.Split('_') is [_, "RSA" or "ECDHE", ..] && OpenSslNameOf(it) == openSslName)

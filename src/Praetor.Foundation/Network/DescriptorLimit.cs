@@ -5,11 +5,11 @@ namespace Praetor.Foundation.Network;
 
 /// <summary>
 /// Refuses connections before the process runs out of file descriptors, which the Raft log, snapshots and checks need
-/// too. From any thread.
+/// too. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The system gives each new connection the lowest free descriptor. One with a high number therefore means that all
-/// below are in use; and where none above a bound is kept, those above it stay free for files.
+/// The operating system gives each new connection the lowest free descriptor, so a high number means that all lower
+/// ones are in use. Closing the connections above a threshold keeps the remaining descriptors free for files.
 /// </remarks>
 /// <param name="openFilesMax">
 /// How many descriptors the process may have; null where the system has no such limit.
@@ -18,7 +18,7 @@ namespace Praetor.Foundation.Network;
 /// <param name="logger">Receives a line when connections are refused.</param>
 public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time, ILogger<DescriptorLimit> logger)
 {
-    // A quarter of the usual 1,024; a server with more needs no more than this for files and the processes of checks.
+    // A quarter of the descriptors is reserved, up to this number. It is enough for files and check processes.
     private const int ReservedMax = 512;
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
 

@@ -17,8 +17,8 @@ public sealed class FirstRequestReader(PipeReader input, bool encodesTarget) : P
 
     private bool _isInspected;
 
-    // Whether the last read gave the rewritten head. Kestrel consumes or refuses a whole head at once, so it is given
-    // only once.
+    // Whether the last read returned the rewritten head. Kestrel consumes or rejects a whole head at once, so the head
+    // is returned only once.
     private bool _isRewritten;
 
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Praetor.Foundation.Network;
 
-/// <summary>Addresses with ports as text.</summary>
+/// <summary>Formats and parses <c>host:port</c> strings.</summary>
 public static class HostPort
 {
-    /// <summary>Both, with brackets around an IPv6 address.</summary>
+    /// <summary>Joins a host and a port, with brackets around an IPv6 address.</summary>
     public static string Join(string host, int port) =>
         (host.Contains(':', StringComparison.Ordinal) ? $"[{host}]:" : $"{host}:")
         + port.ToString(CultureInfo.InvariantCulture);

@@ -7,12 +7,12 @@ namespace Praetor.Foundation.Network;
 /// </summary>
 public interface IHostNetwork
 {
-    /// <summary>The machine's own name, as the system gives it.</summary>
+    /// <summary>The host name that the operating system reports.</summary>
     string HostName { get; }
 
     /// <summary>Every address of every interface, in the operating system's order.</summary>
     /// <exception cref="System.Net.NetworkInformation.NetworkInformationException">
-    /// The system refuses to list them.
+    /// The operating system failed to list the interfaces.
     /// </exception>
     IReadOnlyList<InterfaceAddress> Addresses();
 }
@@ -21,10 +21,10 @@ public interface IHostNetwork
 /// <param name="Interface">Name of the interface, for example <c>eth0</c>.</param>
 /// <param name="Index">Number of the interface.</param>
 /// <param name="Address">The address.</param>
-/// <param name="PrefixLength">Bits of the network in it.</param>
+/// <param name="PrefixLength">The length of the network prefix, in bits.</param>
 /// <param name="IsUp">Whether the interface is up.</param>
 /// <param name="IsLoopback">Whether the interface is a loopback.</param>
-/// <param name="HasDefaultRoute">Whether the machine's default route goes through the interface.</param>
+/// <param name="HasDefaultRoute">Whether the host's default route goes through the interface.</param>
 public sealed record InterfaceAddress(
     string Interface,
     int Index,

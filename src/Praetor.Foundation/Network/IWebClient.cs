@@ -4,25 +4,24 @@ namespace Praetor.Foundation.Network;
 public interface IWebClient
 {
     /// <summary>
-    /// Sends a request once and reads the whole answer, whatever its status. The time and the size of the answer are
-    /// limited. A redirect is followed only for a GET without headers, so credentials reach no other place than the one
-    /// named.
+    /// Sends a request once and reads the whole response, whatever its status. The duration and the response size are
+    /// limited. Redirects are followed only for a GET without headers, so credentials reach only the given URL.
     /// </summary>
-    /// <exception cref="IOException">There is no answer within the limits.</exception>
+    /// <exception cref="IOException">No response arrived within the limits.</exception>
     Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken);
 }
 
 /// <summary>A request, with the rules for its TLS connection.</summary>
 public sealed record WebCall(Uri Url)
 {
-    /// <summary>Null for a POST if there is a body, and otherwise a GET.</summary>
+    /// <summary>If null, the method is POST for a request with a body, and otherwise GET.</summary>
     public string? Method { get; init; }
 
     public IReadOnlyList<(string Name, string Value)> Headers { get; init; } = [];
 
     public string? Body { get; init; }
 
-    /// <summary>The only certificate authorities to trust, as PEM; empty for those of the machine.</summary>
+    /// <summary>The only CA certificates to trust, in PEM. If empty, the host's trust store is used.</summary>
     public string CACertificates { get; init; } = "";
 
     /// <summary>Whether the server's certificate is not verified, where the operator has asked for that.</summary>
@@ -33,7 +32,7 @@ public sealed record WebCall(Uri Url)
     /// </summary>
     public string ServerName { get; init; } = "";
 
-    /// <summary>What is shown to a server that asks for a certificate, in PEM; null for nothing.</summary>
+    /// <summary>The client certificate and its key in PEM, or null.</summary>
     public (string Chain, string Key)? Certificate { get; init; }
 }
 

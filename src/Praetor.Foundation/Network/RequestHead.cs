@@ -4,7 +4,7 @@ using System.Text;
 namespace Praetor.Foundation.Network;
 
 /// <summary>
-/// Rewrites the head (request line and headers) of two kinds of requests that Go's server accepts and Kestrel refuses:
+/// Rewrites the head (request line and headers) of two kinds of requests that Go's server accepts and Kestrel rejects:
 /// a write in HTTP/1.0 without a length, which nginx sends by default when its client sent no body, and a target that
 /// is not ASCII, which curl sends as it was typed.
 /// </summary>
@@ -53,7 +53,7 @@ internal static class RequestHead
         return [.. Encoding.ASCII.GetBytes(text.ToString()), .. head[line.Length..]];
     }
 
-    /// <summary>With its line end; empty if there is none.</summary>
+    /// <summary>Returns the first line with its line break, or an empty span if the line is incomplete.</summary>
     private static ReadOnlySpan<byte> FirstLine(ReadOnlySpan<byte> bytes) => bytes[..(bytes.IndexOf((byte)'\n') + 1)];
 
     private static bool IsOldWrite(ReadOnlySpan<byte> line) =>

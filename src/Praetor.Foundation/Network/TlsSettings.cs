@@ -3,7 +3,7 @@ using System.Security.Authentication;
 
 namespace Praetor.Foundation.Network;
 
-/// <summary>TLS of an agent, by what it secures.</summary>
+/// <summary>An agent's TLS settings for each protocol.</summary>
 public sealed record TlsSettings
 {
     /// <summary>Connections to the server port, in both directions.</summary>
@@ -15,13 +15,13 @@ public sealed record TlsSettings
     public TlsProtocolSettings Grpc { get; init; } = new();
 }
 
-/// <summary>Files and rules for the TLS connections of one protocol. Empty paths stand for none.</summary>
+/// <summary>The TLS files and options for one protocol. An empty path means "not set".</summary>
 public sealed record TlsProtocolSettings
 {
-    /// <summary>A PEM file of authorities that peers' certificates must be signed by.</summary>
+    /// <summary>A PEM file with the CA certificates for verifying the remote side.</summary>
     public string CAFile { get; init; } = "";
 
-    /// <summary>A folder of such files; has no effect beside a file.</summary>
+    /// <summary>A directory of CA files. It is ignored if <c>CAFile</c> is set.</summary>
     public string CADirectory { get; init; } = "";
 
     /// <summary>The PEM file of the agent's certificate, with the intermediate certificates after it.</summary>
@@ -30,11 +30,11 @@ public sealed record TlsProtocolSettings
     /// <summary>The PEM file of the certificate's key.</summary>
     public string KeyFile { get; init; } = "";
 
-    /// <summary>The versions that are spoken.</summary>
+    /// <summary>The enabled TLS versions.</summary>
     public SslProtocols Versions { get; init; } = SslProtocols.Tls12 | SslProtocols.Tls13;
 
 #pragma warning disable SYSLIB0039, CA5397 // They are only named.
-    /// <summary>The lowest of them, as the digit after <c>1.</c>.</summary>
+    /// <summary>The lowest enabled version, as the digit after <c>1.</c>.</summary>
     public char MinorVersionMin
     {
         get
@@ -60,7 +60,7 @@ public sealed record TlsProtocolSettings
 #pragma warning restore SYSLIB0039, CA5397
 
     /// <summary>
-    /// The suites that are used up to TLS 1.2; empty for the library's choice. Those of TLS 1.3 cannot be chosen.
+    /// The cipher suites for TLS 1.2 and earlier. If empty, the library chooses. TLS 1.3 suites cannot be configured.
     /// </summary>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; init; } = [];
 
@@ -72,18 +72,16 @@ public sealed record TlsProtocolSettings
     /// </summary>
     public bool VerifiesOutgoing { get; init; }
 
-    /// <summary>Whether servers must have a certificate for the name of all servers of their datacenter.</summary>
+    /// <summary>Whether a server's certificate must have the name that all servers of its datacenter share.</summary>
     public bool VerifiesServerName { get; init; }
 
-    /// <summary>When a client agent shows the certificate that it has from the servers.</summary>
+    /// <summary>When a client agent presents the certificate that the servers have issued to it.</summary>
     public AutoCertificateUse AutoCertificate { get; init; }
 
     /// <summary>Whether peers' certificates can be verified.</summary>
     public bool HasCACertificates => CAFile.Length > 0 || CADirectory.Length > 0;
 
-    /// <summary>
-    /// Whether a file has a certificate to show. A server accepts no connection with TLS without one.
-    /// </summary>
+    /// <summary>Whether a certificate file is configured. Without one, a server accepts no TLS connections.</summary>
     public bool HasCertificate => CertificateFile.Length > 0;
 }
 
@@ -92,9 +90,9 @@ public enum AutoCertificateUse
 {
     Never,
 
-    /// <summary>Only if no file has a certificate.</summary>
+    /// <summary>Use it only if no certificate file is configured.</summary>
     WithoutFile,
 
-    /// <summary>Instead of that of a file, once there is one.</summary>
+    /// <summary>Use it instead of the certificate file as soon as it has been issued.</summary>
     Always,
 }

@@ -1,10 +1,10 @@
 namespace Praetor.Foundation.Network;
 
-/// <summary>A stream could not be opened, or broke. The environment's doing: the other side is one of many.</summary>
+/// <summary>
+/// A stream could not be opened, or has failed. This is an expected failure that concerns only one remote node.
+/// </summary>
 public sealed class TransportException(string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>
-    /// Whether the network answered a dial that nothing listens at the port, or that there is no such host.
-    /// </summary>
+    /// <summary>Whether the dial failed because nothing listens on the port or the host does not exist.</summary>
     public bool IsAddressVacant { get; init; }
 }

@@ -5,9 +5,8 @@ namespace Praetor.Foundation.Processes;
 /// <summary>A command that an operator gave, run by a shell or directly.</summary>
 public static class ShellCommand
 {
-    /// <summary>How to start it.</summary>
     /// <param name="command">The command and its arguments; not empty.</param>
-    /// <param name="usesShell">Whether a shell runs them, joined to one line.</param>
+    /// <param name="usesShell">Whether to join the arguments into one line and run it in a shell.</param>
     public static ProcessStartInfo StartInfo(IReadOnlyList<string> command, bool usesShell)
     {
         if (!usesShell)

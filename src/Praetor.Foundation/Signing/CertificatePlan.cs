@@ -1,18 +1,18 @@
 namespace Praetor.Foundation.Signing;
 
-/// <summary>Everything that a new certificate is to say about its subject.</summary>
+/// <summary>The contents of a certificate that is to be issued.</summary>
 public sealed record CertificatePlan(CertificateRole Role, SubjectKey Key, SubjectNames Names, CertificateTerms Terms);
 
 /// <summary>The place of a certificate in a chain, which decides its constraints and key usages.</summary>
 public enum CertificateRole
 {
-    /// <summary>An authority without a limit on the length of chains.</summary>
+    /// <summary>A CA without a path length constraint.</summary>
     Root,
 
-    /// <summary>An authority that may sign only leaves.</summary>
+    /// <summary>A CA that may sign only leaf certificates.</summary>
     Intermediate,
 
-    /// <summary>A client and server of TLS.</summary>
+    /// <summary>A certificate for TLS clients and servers.</summary>
     Leaf,
 }
 
@@ -38,11 +38,11 @@ public sealed record SubjectNames
 
     public IReadOnlyList<string> Dns { get; init; } = [];
 
-    /// <summary>IP addresses in their usual text.</summary>
+    /// <summary>The IP addresses in their standard notation.</summary>
     public IReadOnlyList<string> Addresses { get; init; } = [];
 
     public IReadOnlyList<string> Uris { get; init; } = [];
 
-    /// <summary>They are read so that a request can be refused, and never written.</summary>
+    /// <summary>Parsed only so that a signing request with them can be rejected. They are never written.</summary>
     public IReadOnlyList<string> Emails { get; init; } = [];
 }

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Praetor.Foundation.Signing;
 
 /// <summary>
-/// Makes and reads keys, signing requests and certificates, all as PEM text. It decides nothing: its callers choose
-/// names, numbers and times. A seam, because keys and signatures need entropy and milliseconds. From any thread.
+/// Creates and parses keys, signing requests and certificates in PEM. The caller chooses all names, serial numbers and
+/// times. This is a seam because keys and signatures need entropy and take milliseconds. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Every method throws <see cref="CryptographicException"/> for input that it cannot use. The message never quotes a
@@ -20,7 +20,7 @@ public interface ICertificateIssuer
     /// <summary>The public half of a private key.</summary>
     SubjectKey PublicKeyOf(string privateKey);
 
-    /// <summary>A request to sign the public half of a key for these names.</summary>
+    /// <summary>Creates a certificate signing request for the key and the names.</summary>
     string NewRequest(string privateKey, SubjectNames names);
 
     /// <summary>
@@ -29,22 +29,26 @@ public interface ICertificateIssuer
     /// </summary>
     SigningRequest RequestOf(string request);
 
-    /// <summary>What the first certificate of a text says.</summary>
+    /// <summary>Parses the first certificate in the PEM text.</summary>
     CertificateDetails DetailsOf(string certificate);
 
-    /// <summary>A new certificate with exactly what the plan says.</summary>
+    /// <summary>Issues a certificate with exactly the contents of the plan.</summary>
     string Sign(CertificatePlan plan, Signer signer);
 
-    /// <summary>A certificate with the name, key and extensions of a root, issued by another authority.</summary>
+    /// <summary>
+    /// Issues a certificate with the name, key and extensions of a root certificate, signed by another CA.
+    /// </summary>
     string CrossSign(string root, CertificateTerms terms, Signer signer);
 
-    /// <summary>Why a certificate is not valid under a root at this time; null if it is.</summary>
+    /// <summary>
+    /// Verifies a certificate against a root certificate. Returns an error message, or null if it is valid.
+    /// </summary>
     string? FaultOfChain(string certificate, string root, DateTimeOffset now);
 }
 
-/// <summary>An authority that signs certificates.</summary>
+/// <summary>A CA that signs certificates.</summary>
 /// <param name="PrivateKey">Its key in PEM.</param>
-/// <param name="Certificate">Its certificate in PEM; null while a root signs itself.</param>
+/// <param name="Certificate">Its certificate in PEM. Null when creating a self-signed root certificate.</param>
 public sealed record Signer(string PrivateKey, string? Certificate)
 {
     /// <summary>Only the type's name: the generated text would show the key.</summary>

@@ -9,8 +9,8 @@ public static class FileModes
     public const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>
-    /// Sets the mode, less the umask, for a file that these options create. On Windows a file gets the rights of its
-    /// folder.
+    /// Sets the mode, less the umask, for a file that these options create. On Windows a file inherits the permissions
+    /// of its directory.
     /// </summary>
     public static FileStreamOptions WithMode(this FileStreamOptions options, UnixFileMode mode)
     {

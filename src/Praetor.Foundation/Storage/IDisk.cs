@@ -1,21 +1,20 @@
 namespace Praetor.Foundation.Storage;
 
 /// <summary>
-/// The file system under one root folder, as far as a durable log and its snapshots need it. Real in Platform,
-/// simulated in the test kit; both pass the same contract suite.
+/// The file operations that a durable log and its snapshots need, under one root directory. Platform has the real
+/// implementation and the test kit has a simulated one. Both pass the same contract tests.
 /// </summary>
 /// <remarks>
-/// <para>Paths are relative to the root, with '/' between names; the root itself is the empty string.</para>
+/// <para>Paths are relative to the root and use '/' as the separator. The root is the empty string.</para>
 /// <para>
-/// Durability must be requested. What a file holds survives a crash once <see cref="IDiskFile.SyncAsync"/> has
-/// completed after it was written. That a name exists, has moved or is gone survives a crash once
-/// <see cref="SyncDirectory"/> has returned for its folder; without it, after a crash, folder changes are kept in the
-/// order they were made up to some point and lost from there.
+/// Durability must be requested. Written data survives a crash once a later <see cref="IDiskFile.SyncAsync"/> has
+/// completed. A creation, rename or deletion survives a crash once <see cref="SyncDirectory"/> has returned for its
+/// directory. Without that call, a crash keeps the directory changes in order up to some point, and loses the rest.
 /// </para>
 /// <para>
-/// All failures of the environment are <see cref="StorageException"/>s that say what was done to which file. Calls may
-/// block; a component with a deadline makes them from a thread of its own. One <see cref="IDisk"/> may be used from
-/// several threads, one <see cref="IDiskFile"/> by one writer beside any number of readers.
+/// Every I/O failure is a <see cref="StorageException"/> that names the operation and the file. Calls may block, so a
+/// component with a deadline makes them from a dedicated thread. An <see cref="IDisk"/> is thread-safe. An
+/// <see cref="IDiskFile"/> allows one writer and any number of concurrent readers.
 /// </para>
 /// </remarks>
 public interface IDisk
@@ -23,28 +22,27 @@ public interface IDisk
     /// <summary>Where the root is, for error texts and logs.</summary>
     string Description { get; }
 
-    /// <summary>
-    /// Makes a folder and those above it, open to the owner only (0700). Existing folders are left alone.
-    /// </summary>
+    /// <summary>Creates a directory and its parents with mode 0700. Existing directories are not changed.</summary>
     void CreateDirectory(string path);
 
-    /// <summary>Whether there is a file (not a folder) of that name.</summary>
+    /// <summary>Whether the file exists. Returns false for a directory.</summary>
     bool FileExists(string path);
 
     /// <summary>
-    /// The names (not paths) in a folder, files and folders alike, in ordinal order; empty if it is not there.
+    /// Lists the names of the files and subdirectories in ordinal order. Returns an empty list if the directory is
+    /// missing.
     /// </summary>
     IReadOnlyList<string> List(string path);
 
     /// <summary>
-    /// Opens a file to append to and to read from, and makes it (0600) where it does not exist. Its name is durable
-    /// only after <see cref="SyncDirectory"/>.
+    /// Opens a file for appending and reading, and creates it with mode 0600 if needed. A new name is durable only
+    /// after <see cref="SyncDirectory"/>.
     /// </summary>
     IDiskFile OpenAppend(string path);
 
     /// <summary>Opens an existing file to read from.</summary>
     /// <exception cref="StorageException">
-    /// Among others: there is no such file (<see cref="StorageException.IsMissing"/>).
+    /// The file cannot be opened, for example because it does not exist (<see cref="StorageException.IsMissing"/>).
     /// </exception>
     IDiskFile OpenRead(string path);
 
@@ -53,26 +51,26 @@ public interface IDisk
     /// </summary>
     void Delete(string path);
 
-    /// <summary>Removes a folder with all that is in it. A missing folder is not an error.</summary>
+    /// <summary>Removes a directory recursively. A missing directory is not an error.</summary>
     void DeleteDirectory(string path);
 
     /// <summary>
-    /// Gives a file or folder another name, in one step that a crash cannot halve; an existing target file is replaced.
+    /// Renames a file or directory atomically, even if the host crashes. An existing target file is replaced.
     /// </summary>
     /// <remarks>
-    /// Close the target, and the files of a folder, first: Windows refuses otherwise
+    /// Close the target and the directory's files first. Otherwise the rename fails on Windows
     /// (<see cref="StorageException.IsInUse"/>).
     /// </remarks>
     void Rename(string source, string destination);
 
-    /// <summary>Makes the creations, renames and removals in a folder durable.</summary>
+    /// <summary>Makes the creations, renames and removals in a directory durable.</summary>
     void SyncDirectory(string path);
 
     /// <summary>
     /// Takes a lock file that no other process (and no other caller in this one) can take until it is disposed; the
     /// operating system releases it when the process ends, in whatever way.
     /// </summary>
-    /// <exception cref="StorageException">Another holds it.</exception>
+    /// <exception cref="StorageException">The file is already locked.</exception>
     IDisposable Lock(string path);
 }
 
@@ -82,12 +80,12 @@ public interface IDiskFile : IDisposable
     /// <summary>The path it was opened by.</summary>
     string Path { get; }
 
-    /// <summary>Its length in bytes, with what was appended and not synced.</summary>
+    /// <summary>The length in bytes, including appended data that is not synced yet.</summary>
     long Length { get; }
 
     /// <summary>
-    /// Adds bytes at the end. Readers see them at once; a crash may keep none, a part, or all of what was not synced,
-    /// and where only a part is kept, any byte of it may be missing.
+    /// Appends bytes, which readers see immediately. A crash may lose any of the unsynced bytes, not only the last
+    /// ones.
     /// </summary>
     /// <exception cref="StorageException">
     /// The disk is full, or broken. Some of the bytes may be in the file then.
@@ -95,9 +93,9 @@ public interface IDiskFile : IDisposable
     void Append(ReadOnlySpan<byte> bytes);
 
     /// <summary>
-    /// Writes zeros behind the end, up to a length, as far as there is space. Later appends replace them, so their
-    /// syncs need not change the file's size or allocate blocks. <see cref="Length"/> stays; when the file is opened
-    /// again, the remaining zeros may count as its content.
+    /// Preallocates the file with zeros up to a length, as far as space allows. Appends overwrite the zeros, so their
+    /// syncs need not change the file size or allocate blocks. <see cref="Length"/> does not change, but the remaining
+    /// zeros may count as content after the file is reopened.
     /// </summary>
     /// <exception cref="StorageException">The disk is broken.</exception>
     void Reserve(long length);
@@ -106,7 +104,8 @@ public interface IDiskFile : IDisposable
     int ReadAt(long offset, Span<byte> buffer);
 
     /// <summary>
-    /// Cuts the file to a length not above its own. Durable with the next sync, undone or done after a crash before it.
+    /// Shortens the file. The length must not exceed the current length. A crash before the next sync may undo the
+    /// change.
     /// </summary>
     void Truncate(long length);
 
@@ -121,7 +120,7 @@ public interface IDiskFile : IDisposable
     /// caller; the simulated one may take virtual time.
     /// </summary>
     /// <exception cref="StorageException">
-    /// It failed. The operating system may have dropped the bytes and forgotten that it did: never retry, stop the
+    /// The sync failed. The operating system may have dropped the data and cleared the error. Do not retry. Stop the
     /// process.
     /// </exception>
     ValueTask SyncAsync();

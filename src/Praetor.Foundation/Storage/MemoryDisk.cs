@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Storage;
 
 /// <summary>
-/// A disk without a memory: what a process keeps in it ends with the process. For agents in development mode; it passes
-/// the same contract suite as the real one, except that nothing survives.
+/// An in-memory disk for agents in development mode. It passes the same contract tests as the real disk, but its
+/// contents are lost when the process exits.
 /// </summary>
 public sealed class MemoryDisk : IDisk
 {
@@ -116,7 +116,7 @@ public sealed class MemoryDisk : IDisk
 
     public void SyncDirectory(string path)
     {
-        // There is nothing that could be lost by itself.
+        // Memory needs no sync.
     }
 
     public IDisposable Lock(string path)
@@ -234,7 +234,7 @@ public sealed class MemoryDisk : IDisk
 
         public void Dispose()
         {
-            // The bytes stay: the name holds them.
+            // The contents remain until the file is deleted.
         }
     }
 }

@@ -1,13 +1,11 @@
 namespace Praetor.Foundation.Storage;
 
-/// <summary>
-/// The environment failed while something was read, written or found corrupt on disk; the message says what and where.
-/// </summary>
-/// <param name="message">What was being done to which file, as a person must read it.</param>
-/// <param name="inner">What the environment said; null where we found the fault ourselves.</param>
+/// <summary>Reports a failed disk operation or corrupt data on disk.</summary>
+/// <param name="message">Names the operation and the file for the operator.</param>
+/// <param name="inner">The system's exception, or null if Praetor's own check found the error.</param>
 public sealed class StorageException(string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>The file or folder was not there.</summary>
+    /// <summary>The file or directory does not exist.</summary>
     public bool IsMissing { get; init; }
 
     /// <summary>
@@ -15,9 +13,9 @@ public sealed class StorageException(string message, Exception? inner = null) : 
     /// </summary>
     public bool IsFull { get; init; }
 
-    /// <summary>Windows refused the change as it does while a file is open. Nothing has changed.</summary>
+    /// <summary>Windows denied the change with the error that it uses for an open file. Nothing has changed.</summary>
     public bool IsInUse { get; init; }
 
-    /// <summary>What is on disk is not what was written: a person must decide what to do.</summary>
+    /// <summary>The data on disk differs from what was written. An operator must intervene.</summary>
     public bool IsCorrupt { get; init; }
 }

@@ -3,10 +3,10 @@ using System.Globalization;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// A length of time in nanoseconds with Go's textual form, as it stands in configuration, JSON bodies and messages.
+/// A length of time in nanoseconds with Go's textual form, as used in configuration, JSON bodies and messages.
 /// </summary>
 /// <remarks>
-/// A <see cref="TimeSpan"/> counts in 100 ns and would not give back what was put in. Grammar and limits:
+/// A <see cref="TimeSpan"/> has a resolution of 100 ns and would lose precision. Grammar and limits:
 /// https://pkg.go.dev/time#ParseDuration.
 /// </remarks>
 public readonly record struct GoDuration(long Nanoseconds) : IComparable<GoDuration>
@@ -17,23 +17,21 @@ public readonly record struct GoDuration(long Nanoseconds) : IComparable<GoDurat
     private const long Minute = 60 * Second;
     private const long Hour = 60 * Minute;
 
-    /// <summary>No time at all; also what an absent duration decodes to.</summary>
+    /// <summary>A missing duration decodes to this value.</summary>
     public static readonly GoDuration Zero;
 
-    /// <summary>The given number of seconds.</summary>
     public static GoDuration FromSeconds(long seconds) => new(seconds * Second);
 
-    /// <summary>The given number of milliseconds.</summary>
     public static GoDuration FromMilliseconds(long milliseconds) => new(milliseconds * Millisecond);
 
-    /// <summary>The given span; never loses anything.</summary>
+    /// <summary>Converts without loss of precision. Throws on overflow.</summary>
     public static GoDuration From(TimeSpan span) => new(checked(span.Ticks * TimeSpan.NanosecondsPerTick));
 
-    /// <summary>The nearest span towards zero: a span counts in 100 ns.</summary>
+    /// <summary>Rounds towards zero to a multiple of 100 ns.</summary>
     public TimeSpan ToTimeSpan() => new(Nanoseconds / TimeSpan.NanosecondsPerTick);
 
     /// <summary>
-    /// The span for a timer: at most 49 days, since the timers of .NET refuse more than 2^32 milliseconds.
+    /// Converts to a timeout of at most 49 days, because .NET timers reject more than 2^32 milliseconds.
     /// </summary>
     public TimeSpan ToTimeout() => new(Math.Min(ToTimeSpan().Ticks, 49 * TimeSpan.TicksPerDay));
 
@@ -83,7 +81,7 @@ public readonly record struct GoDuration(long Nanoseconds) : IComparable<GoDurat
     /// <summary>Parses a duration as Go's <c>time.ParseDuration</c> does.</summary>
     /// <param name="text">For example <c>1h30m</c>, <c>-1.5s</c> or <c>0</c>.</param>
     /// <param name="duration">What was read.</param>
-    /// <param name="error">Go's error text, as clients of Consul see them.</param>
+    /// <param name="error">Go's error message, as Consul's clients see it.</param>
     public static bool TryParse(string text, out GoDuration duration, out string error)
     {
         duration = default;

@@ -6,9 +6,9 @@ namespace Praetor.Foundation.Text;
 public static class GoHeader
 {
     /// <summary>
-    /// The values as one that holds the further lines; empty for none. For <c>TryAddWithoutValidation</c> and HTTP/1.1
-    /// only, where the client writes a value as it is. Line breaks within a value become spaces, so that a value cannot
-    /// add a line of its own.
+    /// Joins the values into one value that embeds the additional header lines. Returns an empty list if there are no
+    /// values. Use it only with <c>TryAddWithoutValidation</c> and HTTP/1.1, where the client writes a value unchanged.
+    /// Line breaks inside a value become spaces, to prevent header injection.
     /// </summary>
     /// <param name="name">The header's name.</param>
     /// <param name="values">Of <c>Host</c> and <c>User-Agent</c> only the first is sent.</param>

@@ -8,7 +8,7 @@ public static class GoLiteral
     private const string Letters = "abfnrtv\\\"";
     private const string Meanings = "\a\b\f\n\r\t\v\\\"";
 
-    /// <summary>What a literal stands for, or null if it is not valid.</summary>
+    /// <summary>Returns the value of a literal, or null if the literal is invalid.</summary>
     /// <param name="literal">The literal with its quotes, which are double quotes or backquotes.</param>
     public static string? Read(string literal) =>
         ReadBytes(literal) is { } bytes ? Encoding.UTF8.GetString(bytes) : null;

@@ -3,19 +3,19 @@ using System.Globalization;
 
 namespace Praetor.Foundation.Text;
 
-/// <summary>What can be wrong with a text that should be a number or a truth value.</summary>
+/// <summary>The errors from parsing a number or a boolean.</summary>
 public enum GoNumberFault
 {
     None,
 
-    /// <summary>It is no such value: Go's <c>invalid syntax</c>.</summary>
+    /// <summary>Corresponds to Go's <c>invalid syntax</c>.</summary>
     Syntax,
 
-    /// <summary>It is one, but does not fit: Go's <c>value out of range</c>.</summary>
+    /// <summary>Corresponds to Go's <c>value out of range</c>.</summary>
     Range,
 }
 
-/// <summary>Reads numbers and truth values as Go's strconv package does: https://pkg.go.dev/strconv.</summary>
+/// <summary>Reads numbers and booleans as Go's strconv package does: https://pkg.go.dev/strconv.</summary>
 public static class GoNumber
 {
     private static readonly SearchValues<char> FloatCharacters = SearchValues.Create("0123456789.eE+-");
@@ -80,7 +80,7 @@ public static class GoNumber
             return GoNumberFault.None;
         }
 
-        // The words above are all that may be spelled with letters; .NET knows others, such as its infinity sign.
+        // Go accepts only the special values above. .NET would accept others, such as its infinity sign.
         if (
             name.IsEmpty
             || name.ContainsAnyExcept(FloatCharacters)

@@ -4,23 +4,22 @@ using System.Text;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Go's double-quoted string form (<c>%q</c>), which stands in many of Consul's error texts:
+/// Go's double-quoted string form (<c>%q</c>), which appears in many of Consul's error texts:
 /// https://pkg.go.dev/strconv#Quote.
 /// </summary>
 public static class GoQuote
 {
-    // Far more than a person reads. A caller chooses most texts that errors quote, and an escape has up to ten
-    // characters.
+    // Far more than a person reads. Clients control most quoted texts, and one escape has up to ten characters.
     private const int ShownLengthMax = 4096;
 
     /// <summary>
-    /// For errors and log lines: the text in double quotes, with what cannot be printed escaped. A long one is cut, and
-    /// three dots follow the quotes. Use <see cref="QuoteWhole"/> for what a program will read.
+    /// Quotes a text for an error or a log line, and escapes unprintable characters. A long text is truncated, and
+    /// three dots follow the closing quote. Use <see cref="QuoteWhole"/> for output that a program parses.
     /// </summary>
     public static string Quote(string text) => Quote(text, '"', isAscii: false, ShownLengthMax);
 
     /// <summary>
-    /// The same for a key. Bytes that are no UTF-8 become U+FFFD, and those that are not shown are not decoded.
+    /// Quotes a key for an error or a log line. Invalid UTF-8 becomes U+FFFD. Truncated bytes are not decoded.
     /// </summary>
     public static string Quote(ReadOnlySpan<byte> key)
     {

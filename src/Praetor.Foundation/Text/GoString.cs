@@ -5,8 +5,8 @@ using System.Text.Unicode;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Go's strings, which are any bytes, in .NET's strings. UTF-8 is decoded, and each other byte becomes a lone surrogate
-/// from U+DC80 to U+DCFF, as in Python's PEP 383. So a binary value passes through a template unchanged.
+/// Represents Go strings, which may hold any bytes, as .NET strings. UTF-8 is decoded, and each other byte becomes a
+/// lone surrogate from U+DC80 to U+DCFF, as in Python's PEP 383. So a binary value passes through a template unchanged.
 /// </summary>
 public static class GoString
 {

@@ -5,12 +5,11 @@ namespace Praetor.Foundation.Text;
 /// <summary>Several errors as one text, in the layout of HashiCorp's multierror that Consul's users know.</summary>
 public static class MultiError
 {
-    // More than a person reads. An error may quote what others quote too, so all of them could be far longer than the
-    // input.
+    // More than a person reads. Many errors can quote the same input, so together they could be far longer than it.
     private const int LengthMax = 16 * 1024;
 
     /// <summary>
-    /// The first errors, up to the one with which they reach 16,384 characters. Later ones are not computed.
+    /// Takes errors until their total length reaches 16,384 characters. Later errors are not computed.
     /// </summary>
     public static IReadOnlyList<string> First(IEnumerable<string> errors)
     {

@@ -4,12 +4,12 @@ using System.Text;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// The one way in which names are compared without regard to case: of nodes, services, checks, tags, peers, queries and
-/// the IDs of records. It is Go's <c>strings.ToLower</c> in Consul 1.16, by which Consul's state store finds records.
+/// The only case-insensitive comparison for the names of nodes, services, checks, tags, peers and queries, and for
+/// record IDs. It matches Go's <c>strings.ToLower</c> in Consul 1.16, which Consul's state store uses to find records.
 /// </summary>
 /// <remarks>
-/// <c>OrdinalIgnoreCase</c> compares upper case, and so takes the Kelvin sign (U+212A) and <c>k</c> for different.
-/// Rights that compared so would protect another record than the one that the state changes.
+/// <c>OrdinalIgnoreCase</c> compares in upper case, so it treats the Kelvin sign (U+212A) and <c>k</c> as different. An
+/// ACL check that used it could authorize a different record than the state store changes.
 /// </remarks>
 public static class NameCase
 {
@@ -20,7 +20,7 @@ public static class NameCase
     public static string Lower(string name) =>
         Ascii.IsValid(name) ? name.ToLowerInvariant() : string.Create(name.Length, name, WriteLower);
 
-    /// <summary>Whether two names are spellings of one. Does not allocate.</summary>
+    /// <summary>Whether two names are equal, ignoring case. Does not allocate.</summary>
     public static bool Same(string? left, string? right)
     {
         if (left == right || left is null || right is null || left.Length != right.Length)
@@ -61,8 +61,8 @@ public static class NameCase
         {
             // .NET leaves the capital I with a dot as it is.
             0x130 => new Rune('i'),
-            // Capitals that are newer than Unicode 13, which Consul 1.16 has. All servers of a group must find the same
-            // record.
+            // Capitals that are newer than Unicode 13, which Consul 1.16 has. All servers of a cluster must find the
+            // same record.
             0x1c89 or 0x2c2f or 0xa7c0 or (>= 0xa7cb and <= 0xa7dc) => rune,
             (>= 0x10570 and <= 0x10595) or (>= 0x10d50 and <= 0x10d65) => rune,
             _ => Rune.ToLowerInvariant(rune),

@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Bounds PEM from a caller. The framework searches the rest of the text again for each block that has no end.
+/// Limits the blocks in a client's PEM text, because .NET rescans the rest of the text for each unterminated block.
 /// </summary>
 public static class PemText
 {

@@ -1,11 +1,11 @@
 namespace Praetor.Foundation.Text;
 
-/// <summary>Reads what stands for one of many characters: <c>[a-z]</c>, <c>\pL</c>, <c>\d</c>.</summary>
+/// <summary>Parses character classes such as <c>[a-z]</c>, <c>\pL</c> and <c>\d</c>.</summary>
 internal static class Re2Class
 {
     /// <summary>
-    /// How many ranges a class collects before they are merged, or twice as many as it has then: so memory grows with
-    /// what is meant, not with what is written. All letters are some 700.
+    /// Ranges are merged when their count exceeds both this number and twice the count after the last merge. Memory
+    /// therefore grows with the resulting set, not with the expression. All letters take about 700 ranges.
     /// </summary>
     private const int LooseMin = 4096;
 
@@ -18,7 +18,7 @@ internal static class Re2Class
         var negated = cursor.Pass("^");
         var (ranges, looseMax) = (new List<(int First, int Last)>(), LooseMin);
 
-        // A bracket that comes first is a member.
+        // A closing bracket in the first position is a literal.
         for (var first = true; cursor.Fault is null && (first || cursor.Next != ']'); first = false)
         {
             if (cursor.AtEnd)
@@ -41,7 +41,7 @@ internal static class Re2Class
         return negated ? set.Complement() : set;
     }
 
-    /// <summary>The set that is escaped here; null if a character is.</summary>
+    /// <summary>Parses an escaped class such as <c>\d</c>. Returns null if no such class comes next.</summary>
     public static RuneSet? ReadEscaped(Re2Cursor cursor, bool fold)
     {
         if (cursor.Next != '\\')
@@ -71,7 +71,7 @@ internal static class Re2Class
             return ReadEscaped(cursor, fold);
         }
 
-        // Without its end it is a bracket and a colon.
+        // Without a closing ":]", the bracket and the colon are literals.
         var from = cursor.At;
         var end = cursor.Text.IndexOf(":]", from + 2, StringComparison.Ordinal);
         if (end < 0)
@@ -156,7 +156,7 @@ internal static class Re2Class
         return cursor.Next == '\\' ? cursor.TakeEscaped() : cursor.Take();
     }
 
-    // All cases of what is meant, before all but that is taken.
+    // Case folding must come before negation.
     private static RuneSet Members(Re2Cursor cursor, RuneSet set, bool negated, bool fold)
     {
         cursor.Spend(set.Ranges.Count + (fold ? RuneClasses.WorkToFold(set) : 0));

@@ -1,12 +1,14 @@
 namespace Praetor.Foundation.Text;
 
-/// <summary>A counted repetition: <c>{2}</c>, <c>{2,}</c>, <c>{2,3}</c>; and where it ends.</summary>
+/// <summary>A counted repetition such as <c>{2}</c>, <c>{2,}</c> or <c>{2,3}</c>, with its end position.</summary>
 internal readonly record struct Re2Count(int Min, int? Max, int End)
 {
-    /// <summary>More than any count that is allowed, and far from what a number can hold.</summary>
+    /// <summary>Counts saturate at this value to avoid overflow. It exceeds every valid count.</summary>
     private const int CountMax = 100_000;
 
-    /// <summary>The count that begins there; what is not of its form is a brace that stands for itself.</summary>
+    /// <summary>
+    /// Parses the count at <c>from</c>. Returns null if it is malformed, and the brace is then a literal.
+    /// </summary>
     public static Re2Count? TryRead(string text, int from)
     {
         var at = from + 1;
@@ -34,7 +36,7 @@ internal readonly record struct Re2Count(int Min, int? Max, int End)
             value = Math.Min((value * 10) + text[at] - '0', CountMax);
         }
 
-        // A number that begins with 0 is none.
+        // Leading zeros are not allowed.
         if (at == begin || (text[begin] == '0' && at > begin + 1))
         {
             at = begin;

@@ -3,14 +3,13 @@ using System.Text;
 
 namespace Praetor.Foundation.Text;
 
-/// <summary>
-/// A place in an expression of RE2's, and the first fault found on the way there, with Go's error text.
-/// </summary>
+/// <summary>Tracks the position in an RE2 expression, and keeps the first error with Go's message.</summary>
 internal sealed class Re2Cursor(string text)
 {
     /// <summary>
-    /// What reading an expression may cost, in ranges of characters and steps that are made or copied: some
-    /// milliseconds, and a megabyte. All letters in both cases cost 4,000. Go has such a limit too, a far higher one.
+    /// Limits the cost of parsing, counted in character ranges and instructions that are created or copied. The limit
+    /// equals a few milliseconds and one megabyte. The class of all letters costs 4,000 with case folding. Go's limit
+    /// is much higher.
     /// </summary>
     public const int WorkMax = 100_000;
 
@@ -26,14 +25,14 @@ internal sealed class Re2Cursor(string text)
 
     public bool AtEnd => At >= text.Length;
 
-    /// <summary>The character here, one that no text contains at the end.</summary>
+    /// <summary>The next character, or U+FFFF at the end of the text.</summary>
     public char Next => Peek(0);
 
     public string? Fault { get; private set; }
 
     public char Peek(int ahead) => At + ahead < text.Length ? text[At + ahead] : '\uffff';
 
-    /// <summary>Whether that is what stands here; if so it is passed.</summary>
+    /// <summary>Consumes the token if it comes next.</summary>
     public bool Pass(string token)
     {
         var stands = string.CompareOrdinal(text, At, token, 0, token.Length) == 0;
@@ -41,9 +40,7 @@ internal sealed class Re2Cursor(string text)
         return stands;
     }
 
-    /// <summary>
-    /// The character here, which is passed. Half of one stands for what cannot be decoded, as in any JSON.
-    /// </summary>
+    /// <summary>Consumes one code point. A lone surrogate becomes U+FFFD, as in JSON.</summary>
     public int Take()
     {
         var rune = Rune.TryGetRuneAt(text, At, out var whole) ? whole : Rune.ReplacementChar;
@@ -51,13 +48,13 @@ internal sealed class Re2Cursor(string text)
         return rune.Value;
     }
 
-    /// <summary>What is wrong with the text from there to here.</summary>
+    /// <summary>Records an error that quotes the text between <c>from</c> and the current position.</summary>
     public void Fail(string what, int from) => Refuse(what, text[from..At]);
 
-    /// <summary>What is wrong, and with what.</summary>
+    /// <summary>Records an error that quotes <c>with</c>, unless there is an earlier error.</summary>
     public void Refuse(string what, string with) => Fault ??= $"{what}: `{with}`";
 
-    /// <summary>Counts work, and refuses the expression above <see cref="WorkMax"/>.</summary>
+    /// <summary>Counts work, and rejects the expression above <see cref="WorkMax"/>.</summary>
     public void Spend(int work)
     {
         Work += work;
@@ -67,7 +64,7 @@ internal sealed class Re2Cursor(string text)
         }
     }
 
-    /// <summary>The character that is escaped here.</summary>
+    /// <summary>Consumes an escape sequence and returns its code point.</summary>
     public int TakeEscaped()
     {
         var from = At++;
@@ -139,7 +136,7 @@ internal sealed class Re2Cursor(string text)
         return value;
     }
 
-    // What is no digit takes away more than all the others can add.
+    // An invalid digit returns a value so negative that the whole number becomes negative.
     private int TakeDigit() =>
         !AtEnd && Take() is < 0x80 and var letter && char.IsAsciiHexDigit((char)letter)
             ? int.Parse([(char)letter], NumberStyles.HexNumber, CultureInfo.InvariantCulture)

@@ -1,12 +1,12 @@
 namespace Praetor.Foundation.Text;
 
-/// <summary>What a repetition repeats: where it is written, and how much it stands for.</summary>
+/// <summary>The operand of a repetition, with its position in the program and its expanded size.</summary>
 internal readonly record struct Re2Part(int From, int Size, int Times, int Depth, bool IsRepeated);
 
-/// <summary>A group as far as it is read: all but its last part is summed up.</summary>
-/// <param name="begin">Where it is written.</param>
-/// <param name="from">Where its first choice is written: behind the mark, if it has one.</param>
-/// <param name="group">Its number; null if it has none.</param>
+/// <summary>A group that is being parsed. Its totals include every part except the last.</summary>
+/// <param name="begin">The group's position in the program.</param>
+/// <param name="from">The position of the first alternative, after the capture mark if there is one.</param>
+/// <param name="group">The capture number, or null for a non-capturing group.</param>
 internal sealed class Re2Level(int begin, int from, int? group)
 {
     public Re2Modes Modes { get; set; }
@@ -15,10 +15,10 @@ internal sealed class Re2Level(int begin, int from, int? group)
 
     public int? Group => group;
 
-    /// <summary>Where the choice begins that is being read.</summary>
+    /// <summary>The start of the current alternative.</summary>
     public int From { get; private set; } = from;
 
-    /// <summary>Where the earlier choices end.</summary>
+    /// <summary>The positions of the jumps that end the earlier alternatives.</summary>
     public List<int> Jumps { get; } = [];
 
     public Re2Part? Part { get; set; }

@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Text;
 
-/// <summary>What holds until the end of a group.</summary>
+/// <summary>The flags that apply until the end of a group.</summary>
 [Flags]
 internal enum Re2Modes
 {
@@ -14,12 +14,14 @@ internal enum Re2Modes
 }
 
 /// <summary>
-/// Reads what begins with <c>(?</c>: the begin of a group that has a name or none, or modes for the rest of the group.
+/// Parses the syntax that starts with <c>(?</c>: a named group, a non-capturing group, or flags for the rest of the
+/// current group.
 /// </summary>
 internal static class Re2Prefix
 {
     /// <summary>
-    /// The modes from here on, and whether a group begins, in which they hold; one with a name has a number too.
+    /// Returns the new flags, whether they apply to a group that opens here, and that group's name. A named group also
+    /// gets a number.
     /// </summary>
     public static (Re2Modes Modes, bool Opens, string? Name) Read(Re2Cursor cursor, Re2Modes modes)
     {
@@ -33,13 +35,13 @@ internal static class Re2Prefix
         return (modes, opens, Name: null);
     }
 
-    /// <summary>How long the sign is that a name follows; null if none does.</summary>
+    /// <summary>Returns the length of the prefix before a group name, or null if no name follows.</summary>
     private static int? LengthOfNamed(Re2Cursor cursor)
     {
         var left = cursor.Text.Length - cursor.At;
         return cursor.Peek(2) switch
         {
-            // Looking behind begins like a name.
+            // A lookbehind starts like a named group.
             '<' when left > 3 && cursor.Peek(3) is not ('=' or '!') => 3,
             'P' when left > 4 && cursor.Peek(3) == '<' => 4,
             _ => null,

@@ -2,13 +2,13 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Text;
 
-/// <summary>What a step of a <see cref="Re2Program"/> does.</summary>
+/// <summary>The opcode of an instruction in a <see cref="Re2Program"/>.</summary>
 internal enum Re2Step
 {
     /// <summary>Takes one character of the set.</summary>
     Take,
 
-    /// <summary>Goes on at either of two places; a match by way of the first is preferred.</summary>
+    /// <summary>Continues at two instructions. A match through the first is preferred.</summary>
     Split,
 
     /// <summary>Continues at another instruction without reading a character.</summary>
@@ -26,8 +26,8 @@ internal enum Re2Step
 }
 
 /// <summary>
-/// A step; where it leads is said relative to itself, so that a part of a program can be moved and copied. It leads to
-/// the next one if nothing else is said. A mark has a number: 2n where group n begins, and 2n + 1 where it ends.
+/// One instruction. Its targets are relative, so that parts of a program can be moved and copied. The default target is
+/// the next instruction. Mark 2n is the start of group n, and mark 2n + 1 is its end.
 /// </summary>
 internal readonly record struct Re2Instruction(
     Re2Step Step,
@@ -38,18 +38,18 @@ internal readonly record struct Re2Instruction(
 );
 
 /// <summary>
-/// An expression as a program that is run over a text in all ways at once: at every character each step is taken once
-/// at most. So the time is the length of the text times that of the program, whatever they are.
+/// A compiled expression that follows all alternatives at once. Each instruction runs at most once per character, so
+/// the time is bounded by the text length times the program length.
 /// </summary>
 /// <remarks>
-/// The idea is Thompson's, in the form of https://swtch.com/~rsc/regexp/regexp2.html. <see cref="IsMatch"/> only asks
-/// whether there is a match, so its ways need no order and no memory; <see cref="Re2Search"/> has both.
+/// This is Thompson's algorithm, as described in https://swtch.com/~rsc/regexp/regexp2.html. <see cref="IsMatch"/> only
+/// tests for a match, so its threads need no priorities or captures. <see cref="Re2Search"/> has both.
 /// </remarks>
-/// <param name="instructions">The steps.</param>
+/// <param name="instructions">The compiled expression.</param>
 /// <param name="groups">The name of each group of the expression, empty if it has none.</param>
 internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, IReadOnlyList<string> groups)
 {
-    /// <summary>What stands before a text and after it: no character.</summary>
+    /// <summary>The pseudo-character before the start and after the end of a text.</summary>
     internal const int Nothing = -1;
 
     // Clearing the marks of so many instructions takes as long as one step.
@@ -61,7 +61,9 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, IRe
 
     public IReadOnlyList<string> GroupNames => groups;
 
-    /// <summary>What it cost to read, see <see cref="Re2Cursor.WorkMax"/>. Its memory is in proportion.</summary>
+    /// <summary>
+    /// The cost of parsing (see <see cref="Re2Cursor.WorkMax"/>). The memory use is proportional to it.
+    /// </summary>
     public int Work { get; init; }
 
     /// <summary>Whether the expression is found anywhere in the text; false if the budget ends before that.</summary>
@@ -73,7 +75,7 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, IRe
         {
             var after = cursor.AtEnd ? Nothing : cursor.Take();
 
-            // 1. A match may begin here, and what has begun goes as far as it can without a character.
+            // 1. Start a new thread here, and advance all threads as far as possible without consuming a character.
             here.Reach(0);
             var isFound = Follow(here, before, after);
             if (!budget.TrySpend(1 + here.Count + (Size / ClearedPerStep)))
@@ -86,7 +88,7 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, IRe
                 return isFound;
             }
 
-            // 2. Who waits for this character takes it.
+            // 2. Advance the threads that accept this character.
             foreach (var place in here.Waiting)
             {
                 if (_instructions[place].Set?.Contains(after) == true)
@@ -103,7 +105,7 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, IRe
 
     public Re2Search NewSearch() => new(_instructions, groups.Count);
 
-    /// <summary>Takes all steps that take no character; whether one of the ways has come to the end.</summary>
+    /// <summary>Runs all instructions that consume no character. Returns whether a thread has matched.</summary>
     private bool Follow(Ways ways, int before, int after)
     {
         while (ways.TryTake(out var place))
@@ -144,16 +146,16 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, IRe
     private static bool IsWord(int rune) =>
         rune is '_' or (>= '0' and <= '9') or (>= 'A' and <= 'Z') or (>= 'a' and <= 'z');
 
-    /// <summary>The places that have been reached at one point of the text, each once.</summary>
+    /// <summary>The set of instructions that have been reached at one position of the text.</summary>
     private sealed class Ways(int length)
     {
         private readonly bool[] _reached = new bool[length + 1];
         private readonly Stack<int> _open = new();
 
-        /// <summary>The places that wait for a character.</summary>
+        /// <summary>The instructions that wait for a character.</summary>
         public List<int> Waiting { get; } = [];
 
-        /// <summary>How many places have been reached.</summary>
+        /// <summary>How many instructions have been reached.</summary>
         public int Count { get; private set; }
 
         public void Reach(int place)

@@ -3,13 +3,13 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Finds the first match in a text and what its groups stand for. Of several matches that begin at the same place it
-/// prefers the one that a search with backtracking would find first, as Go does.
+/// Finds the first match and its capture groups. Among matches with the same start, it prefers the one that a
+/// backtracking search would find first, as Go does.
 /// </summary>
 /// <remarks>
-/// The ways through the program are kept in the order of preference, and each place is reached once at every character:
-/// by the preferred way. https://swtch.com/~rsc/regexp/regexp2.html calls this Pike's implementation. A way's marks are
-/// a list that ends in the newest, so that noting one costs the same however many groups there are.
+/// This is Pike's implementation in https://swtch.com/~rsc/regexp/regexp2.html. Threads (<c>Way</c>) are ordered by
+/// priority, and at each character only the first thread reaches an instruction. A thread's marks form a linked list,
+/// so adding a mark takes constant time.
 /// </remarks>
 internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
 {
@@ -19,7 +19,8 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
     private List<Way> _arrived = [];
 
     /// <summary>
-    /// Where the first match from a position on stands, and its groups; null if there is none, or the budget ends.
+    /// Returns the ranges of the first match at or after <c>start</c>, and of its groups. Returns null if there is no
+    /// match or the budget runs out.
     /// </summary>
     public Range?[]? Find(string text, int start, StepBudget budget)
     {
@@ -42,7 +43,7 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
             {
                 if (Follow(way, at, before, after) is { } ended)
                 {
-                    // The ways behind this one are less preferred, those before it may still end in a match.
+                    // Drop the threads with lower priority. Threads with higher priority may still match.
                     match = ended;
                     break;
                 }
@@ -66,7 +67,7 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
     private bool Takes(int place, int rune) => instructions[place].Set?.Contains(rune) == true;
 
     /// <summary>
-    /// Takes all steps that take no character; the way that came to the end of the program, if one did.
+    /// Runs all instructions that consume no character. Returns the thread that has matched, or null.
     /// </summary>
     private Way? Follow(Way begin, int at, int before, int after)
     {
@@ -96,7 +97,7 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
             }
             else if (Re2Program.Holds(step, before, after))
             {
-                // The preferred one is taken first.
+                // Push the preferred target last, so that it runs first.
                 _open.Push(way with { Place = way.Place + other });
                 _open.Push(way with { Place = way.Place + next });
             }
@@ -110,7 +111,7 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
         var positions = new int?[2 * (groups + 1)];
         for (; marks is not null; marks = marks.Earlier)
         {
-            // A group that is repeated stands for its last repetition.
+            // A repeated group captures its last repetition.
             positions[marks.Number] ??= marks.At;
         }
 

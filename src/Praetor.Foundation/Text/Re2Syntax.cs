@@ -1,26 +1,24 @@
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Reads an expression in RE2's syntax (https://github.com/google/re2/wiki/Syntax), and says with Go's error text what
-/// is wrong with it.
+/// Compiles an expression in RE2 syntax (https://github.com/google/re2/wiki/Syntax). Errors have Go's messages.
 /// </summary>
 /// <remarks>
-/// It makes a program of its own. .NET's engine without backtracking was tried before, with the expression turned into
-/// .NET's syntax, and cannot do it: it knows the boundaries of words in Unicode only and characters of 16 bits only,
-/// spelling those out makes it take hundreds of milliseconds to read <c>\pL</c>, and brings its own bound several times
-/// nearer.
+/// Translating the expression for .NET's non-backtracking engine does not work. That engine has only Unicode word
+/// boundaries and 16-bit characters. Emulating Go's rules makes it take hundreds of milliseconds to compile <c>\pL</c>,
+/// and makes it reach its size limit several times sooner.
 /// </remarks>
 internal sealed class Re2Syntax
 {
-    /// <summary>Go's bound for one repetition, and for those inside each other taken together.</summary>
+    /// <summary>Go's limit for a repetition count, and for the product of nested counts.</summary>
     private const int RepeatsMax = 1000;
 
-    /// <summary>Go's bound for parts inside each other, the innermost one included.</summary>
+    /// <summary>Go's nesting limit, which includes the innermost part.</summary>
     private const int DepthMax = 1000;
 
     /// <summary>
-    /// Parts of an expression with its repetitions written out. Go allows some millions; people write dozens, and
-    /// running ten thousand over a name takes milliseconds.
+    /// Limits the parts of an expression after its repetitions are expanded. Go allows millions, but real expressions
+    /// have dozens. Running 10,000 over a name takes milliseconds.
     /// </summary>
     private const int SizeMax = 10_000;
 
@@ -36,12 +34,12 @@ internal sealed class Re2Syntax
     // The group we are in, or the whole expression.
     private Re2Level _level = new(0, 0, null);
 
-    // Where a repetition begins that ends just here.
+    // The start of the previous token if it was a repetition operator.
     private int? _repeatedFrom;
 
     private Re2Syntax(string text) => _cursor = new Re2Cursor(text);
 
-    /// <summary>The expression; or what is wrong with it.</summary>
+    /// <summary>Returns the compiled program or an error message.</summary>
     public static (Re2Program? Program, string? Fault) Read(string text)
     {
         var syntax = new Re2Syntax(text);
@@ -258,7 +256,7 @@ internal sealed class Re2Syntax
         }
     }
 
-    /// <summary>Whether a repetition is here.</summary>
+    /// <summary>Parses a repetition operator. Returns false if none comes next.</summary>
     private bool ReadRepetition()
     {
         var from = _cursor.At;
@@ -317,12 +315,12 @@ internal sealed class Re2Syntax
             return;
         }
 
-        // To repeat what is repeated, as in a*(?i)*, takes instructions that no part of its own stands for.
+        // Repeating a repetition, as in a*(?i)*, adds instructions that no part accounts for.
         var size = (part.Size + (part.IsRepeated ? 1 : 0)) * times;
         _repeatedFrom = from;
         SetPart(new Re2Part(part.From, size, part.Times * times, part.Depth + 1, IsRepeated: true));
 
-        // Only what is not too large is written.
+        // Expand the repetition only if it passed the size checks.
         if (_cursor.Fault is null)
         {
             _writer.Repeat(part.From, least, most, isLazy);

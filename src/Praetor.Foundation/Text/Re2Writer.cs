@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Writes a <see cref="Re2Program"/> in the order in which an expression is read. What is repeated or chosen between is
-/// the end of what is written so far, from a given place.
+/// Emits a <see cref="Re2Program"/> while the expression is parsed. Repetition and alternation apply to the
+/// instructions between a given position and the current end.
 /// </summary>
 internal sealed class Re2Writer
 {
@@ -17,7 +17,8 @@ internal sealed class Re2Writer
     public void Mark(int number) => _written.Add(new(Re2Step.Mark, Mark: number));
 
     /// <summary>
-    /// Makes what is written from there one choice of several; where the jump is that leads behind all of them.
+    /// Turns the instructions starting at <c>from</c> into an alternative. Returns the position of its final jump,
+    /// which <c>EndChoices</c> fills in.
     /// </summary>
     public int EndChoice(int from)
     {
@@ -27,7 +28,7 @@ internal sealed class Re2Writer
         return Length - 1;
     }
 
-    /// <summary>Leads the choices behind the last of them.</summary>
+    /// <summary>Points the jumps to the position after the last alternative.</summary>
     public void EndChoices(IEnumerable<int> jumps)
     {
         foreach (var jump in jumps)
@@ -37,7 +38,8 @@ internal sealed class Re2Writer
     }
 
     /// <summary>
-    /// Repeats what is written from there; without end if there is no most. A lazy repetition prefers to end.
+    /// Repeats the instructions starting at <c>from</c>. A null maximum means unbounded. A lazy repetition prefers to
+    /// stop.
     /// </summary>
     public void Repeat(int from, int min, int? max, bool isLazy)
     {

@@ -4,12 +4,11 @@ using System.Text;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// The sets of characters that have a name in RE2's syntax: https://github.com/google/re2/wiki/Syntax; and which
-/// letters are the same but for their case.
+/// Provides case folding and the named character classes of RE2: https://github.com/google/re2/wiki/Syntax.
 /// </summary>
 internal static class RuneClasses
 {
-    /// <summary>Where the last letter that has a case lies, with room for those to come.</summary>
+    /// <summary>An upper bound for the code points of cased letters, with room for future Unicode versions.</summary>
     private const int CasedMax = 0x1ffff;
 
     private static readonly Dictionary<string, RuneSet> Posix = new(StringComparer.Ordinal)
@@ -37,10 +36,10 @@ internal static class RuneClasses
 
     private static readonly Lazy<Dictionary<int, int[]>> Cases = new(ReadCases);
 
-    /// <summary>The set that stands as <c>[:name:]</c>; null if there is none.</summary>
+    /// <summary>Returns the class <c>[:name:]</c>, or null if it is unknown.</summary>
     public static RuneSet? OfPosix(string name) => Posix.GetValueOrDefault(name);
 
-    /// <summary>The set that stands as <c>\d</c>, <c>\s</c> or <c>\w</c>; null if there is none.</summary>
+    /// <summary>Returns the class <c>\d</c>, <c>\s</c> or <c>\w</c>, or null for another letter.</summary>
     public static RuneSet? OfPerl(char letter) =>
         letter switch
         {
@@ -50,15 +49,13 @@ internal static class RuneClasses
             _ => null,
         };
 
-    /// <summary>
-    /// The set that stands as <c>\p{name}</c>: a category, or a group of them; null if there is none.
-    /// </summary>
+    /// <summary>Returns the Unicode category or category group <c>\p{name}</c>, or null if it is unknown.</summary>
     public static RuneSet? OfUnicode(string name) => Categories.Value.GetValueOrDefault(name);
 
     /// <summary>The set with every letter in all its cases.</summary>
     public static RuneSet Folded(RuneSet set)
     {
-        // Asked is whichever is fewer: the members of the set, or the letters that have a case.
+        // Iterate over the smaller collection: the members of the set, or all cased letters.
         var cases = Cases.Value;
         var others =
             WorkToFold(set) == cases.Count
@@ -100,7 +97,7 @@ internal static class RuneClasses
         return ranges.ToDictionary(static it => it.Key, static it => RuneSet.Of(it.Value), StringComparer.Ordinal);
     }
 
-    /// <summary>What has no meaning assigned is in no category of Go's.</summary>
+    /// <summary>Returns null for unassigned code points, which have no category in Go.</summary>
     private static string? NameOf(UnicodeCategory category) =>
         category switch
         {
@@ -136,7 +133,7 @@ internal static class RuneClasses
             _ => null,
         };
 
-    /// <summary>Of each letter that has one, all its cases.</summary>
+    /// <summary>Maps each cased letter to all of its case variants.</summary>
     private static Dictionary<int, int[]> ReadCases() =>
         Enumerable
             .Range(0, CasedMax + 1)
@@ -147,11 +144,11 @@ internal static class RuneClasses
             .SelectMany(static same => same.Select(rune => (Rune: rune, Same: same)))
             .ToDictionary(static it => it.Rune, static it => it.Same);
 
-    // By way of the upper case, so that the two small sigmas meet.
+    // Converts to upper case first, so that both lower-case sigmas give the same result.
     private static int LowerOf(int rune) =>
         rune switch
         {
-            // .NET keeps these out of ASCII, Go does not: the long s, and the sign for Kelvin.
+            // Go folds the long s and the Kelvin sign to ASCII letters, but .NET does not.
             0x17f => 's',
             0x212a => 'k',
             _ => Rune.ToLowerInvariant(Rune.ToUpperInvariant(new Rune(rune))).Value,

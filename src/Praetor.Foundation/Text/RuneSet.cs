@@ -9,7 +9,7 @@ internal sealed class RuneSet
 
     public IReadOnlyList<(int First, int Last)> Ranges { get; }
 
-    /// <summary>The set of everything within any of some ranges, in whatever order they come.</summary>
+    /// <summary>Returns the union of the ranges, which may be in any order.</summary>
     public static RuneSet Of(IEnumerable<(int First, int Last)> ranges)
     {
         var merged = new List<(int First, int Last)>();

@@ -6,10 +6,7 @@ namespace Praetor.Foundation.Text;
 /// <summary>Compares what a caller presents with a secret.</summary>
 public static class SecretText
 {
-    /// <summary>
-    /// Takes a time that does not depend on how many characters are right. Nothing matches a secret that is absent or
-    /// empty.
-    /// </summary>
+    /// <summary>Compares in constant time. A null or empty secret never matches.</summary>
     public static bool Matches(string presented, string? expected) =>
         expected is { Length: > 0 }
         && CryptographicOperations.FixedTimeEquals(

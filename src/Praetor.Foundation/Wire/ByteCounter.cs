@@ -2,9 +2,7 @@ using System.Buffers;
 
 namespace Praetor.Foundation.Wire;
 
-/// <summary>
-/// An output that counts what is written and keeps nothing: for the length that a value has when it is encoded.
-/// </summary>
+/// <summary>A writer that only counts bytes. It measures the encoded length of a value.</summary>
 public sealed class ByteCounter : IBufferWriter<byte>
 {
     private byte[] _scratch = new byte[128];
@@ -12,7 +10,7 @@ public sealed class ByteCounter : IBufferWriter<byte>
     /// <summary>How many bytes were written so far.</summary>
     public long Count { get; private set; }
 
-    /// <summary>In how many pieces, which is about the number of values.</summary>
+    /// <summary>The number of writes, which approximates the number of values.</summary>
     public long Pieces { get; private set; }
 
     /// <inheritdoc/>

@@ -61,7 +61,7 @@ public static class ContentEquality
     public static bool Bytes(byte[]? left, byte[]? right) =>
         left is null || right is null ? left is null && right is null : left.AsSpan().SequenceEqual(right);
 
-    /// <summary>Whether two trees without a declared type hold the same.</summary>
+    /// <summary>Whether two untyped trees have equal contents.</summary>
     public static bool Dynamic(object? left, object? right) =>
         (left, right) switch
         {

@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Wire;
 
-/// <summary>The name of a property in Consul's msgpack and JSON, where C# has it otherwise.</summary>
+/// <summary>Sets a property's name in msgpack and JSON if it differs from the C# name.</summary>
 /// <param name="name">For example <c>TLSSkipVerify</c>.</param>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class FieldNameAttribute(string name) : Attribute

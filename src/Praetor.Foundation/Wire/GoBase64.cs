@@ -10,7 +10,7 @@ namespace Praetor.Foundation.Wire;
 public static class GoBase64
 {
     /// <summary>Decodes base64 as Go's JSON does for a byte slice.</summary>
-    /// <exception cref="JsonFormatException">The text is no base64.</exception>
+    /// <exception cref="JsonFormatException">The text is not valid base64.</exception>
     public static byte[] Decode(ReadOnlySpan<byte> text)
     {
         var decoded = new byte[Base64.GetMaxDecodedFromUtf8Length(text.Length)];
@@ -26,7 +26,7 @@ public static class GoBase64
     }
 
     /// <summary>
-    /// Finds the first error, or accepts what only .NET refuses: unused bits in the last character that are not zero.
+    /// Finds the first error, or accepts what only .NET rejects: unused bits in the last character that are not zero.
     /// </summary>
     private static byte[] DecodeSlowly(ReadOnlySpan<byte> text)
     {

@@ -3,10 +3,10 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Checks JSON's grammar before anything is decoded, as Go does, and reports errors in Go's words, which users of
-/// Consul see; .NET's reader has others. Bodies and configuration files both go through it.
+/// Validates JSON syntax before decoding, as Go does. It reports Go's error messages instead of .NET's, because
+/// Consul's users see them. Request bodies and configuration files both use it.
 /// </summary>
-/// <remarks>Grammar: RFC 8259. Words: https://pkg.go.dev/encoding/json#SyntaxError.</remarks>
+/// <remarks>Grammar: RFC 8259. Messages: https://pkg.go.dev/encoding/json#SyntaxError.</remarks>
 public ref struct GoJsonGrammar
 {
     /// <summary>
@@ -141,7 +141,7 @@ public ref struct GoJsonGrammar
         _depth--;
     }
 
-    /// <summary>A text after its opening quote.</summary>
+    /// <summary>Scans a string whose opening quote has been consumed.</summary>
     private void Text()
     {
         while (true)

@@ -12,7 +12,7 @@ namespace Praetor.Foundation.Wire;
 /// <param name="OffsetMinutes">The zone's offset; <see cref="Utc"/> for UTC.</param>
 public readonly record struct GoTime(long Seconds, int Nanoseconds, short OffsetMinutes) : IComparable<GoTime>
 {
-    /// <summary>The offset that says UTC, as against a zone that happens to have no offset.</summary>
+    /// <summary>The offset that marks UTC, as opposed to a zone whose offset is zero.</summary>
     public const short Utc = -1;
 
     /// <summary>How many bytes a time takes.</summary>
@@ -26,7 +26,7 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
     /// <summary>Whether this is the zero time, whatever its zone.</summary>
     public bool IsZero => Seconds == 0 && Nanoseconds == 0;
 
-    /// <summary>The moment, in UTC.</summary>
+    /// <summary>Converts the time and sets its zone to UTC.</summary>
     public static GoTime From(DateTimeOffset moment)
     {
         var ticks = moment.UtcTicks;
@@ -34,9 +34,7 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
         return new GoTime(ticks / TimeSpan.TicksPerSecond, (int)nanoseconds, Utc);
     }
 
-    /// <summary>
-    /// The moment in UTC, down to 100 ns; the nearest one where .NET's years 1 to 9999 do not hold it.
-    /// </summary>
+    /// <summary>Converts to UTC with a precision of 100 ns. Times outside of the years 1 to 9999 are clamped.</summary>
     public DateTimeOffset ToDateTimeOffset()
     {
         if (Seconds < 0)
@@ -62,7 +60,7 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
         BinaryPrimitives.WriteInt16BigEndian(destination[13..], OffsetMinutes);
     }
 
-    /// <summary>Reads the 15 bytes; false if they are no time.</summary>
+    /// <summary>Decodes the 15 bytes. Returns false if they are not a valid time.</summary>
     public static bool TryRead(ReadOnlySpan<byte> source, out GoTime time)
     {
         time = Zero;
@@ -83,13 +81,13 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
     }
 
     /// <summary>
-    /// RFC 3339 with as many decimals as there are, as Go's JSON has it: <c>2026-12-17T08:03:14.10261292Z</c>.
+    /// Formats as RFC 3339 without trailing zeros, as Go's JSON does: <c>2026-12-17T08:03:14.10261292Z</c>.
     /// </summary>
     public override string ToString()
     {
         var isUtc = OffsetMinutes == Utc;
         var offset = TimeSpan.FromMinutes(isUtc ? 0 : OffsetMinutes);
-        // A peer may send a time at either end of what can be written, with any offset.
+        // Another node may send the minimum or maximum time with any offset.
         var ticks = (this with { Nanoseconds = 0 }).ToDateTimeOffset().UtcTicks + offset.Ticks;
         var local = new DateTime(Math.Clamp(ticks, DateTime.MinValue.Ticks, DateTime.MaxValue.Ticks));
         var decimals = Nanoseconds.ToString("D9", CultureInfo.InvariantCulture).TrimEnd('0');
@@ -102,7 +100,7 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
             );
     }
 
-    /// <summary>Reads what <see cref="ToString"/> writes; false if it is no time.</summary>
+    /// <summary>Parses the format of <see cref="ToString"/>. Returns false if the text is not a valid time.</summary>
     public static bool TryParse(string text, out GoTime time)
     {
         time = Zero;

@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Estimates the bytes that values take in the managed heap of a 64-bit process. Quotas count by it, through the
+/// Estimates the bytes that values take in the managed heap of a 64-bit process. Quotas use these estimates through the
 /// <c>HeapBytes</c> of records.
 /// </summary>
 public static class HeapSize
@@ -11,7 +11,7 @@ public static class HeapSize
     // The header of an array or string, with its length.
     private const long ArrayBytes = 3 * WordBytes;
 
-    /// <summary>Without what its fields refer to.</summary>
+    /// <summary>Excludes the objects that the fields refer to.</summary>
     public static long OfObject(int fields) => (2 + fields) * WordBytes;
 
     public static long OfBytes(long length) => length == 0 ? 0 : ArrayBytes + length;
@@ -29,7 +29,7 @@ public static class HeapSize
         return bytes;
     }
 
-    /// <summary>As a <see cref="WireMap{T}"/>.</summary>
+    /// <summary>Assumes that the map is stored as a <see cref="WireMap{T}"/>.</summary>
     public static long OfMap<T>(IReadOnlyDictionary<string, T>? map, Func<T, long> sizeOf)
     {
         if (map is not { Count: > 0 })
@@ -46,7 +46,7 @@ public static class HeapSize
         return bytes;
     }
 
-    /// <summary>Of a tree without a declared type.</summary>
+    /// <summary>Estimates the size of an untyped tree.</summary>
     public static long OfDynamic(object? value) =>
         value switch
         {

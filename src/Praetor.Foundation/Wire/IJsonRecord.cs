@@ -18,8 +18,10 @@ public interface IJsonRecord<TSelf>
     /// Reads the object at the reader's current token; leaves the reader on its last token. As in Go, the object is
     /// read into a record that exists: members that the object does not have keep their values.
     /// </summary>
-    /// <param name="reader">Stands on the value's first token.</param>
-    /// <param name="defaults">What to read into; it is not changed. Null for an empty record.</param>
-    /// <exception cref="JsonFormatException">The value is no such record, with Go's error text.</exception>
+    /// <param name="reader">Positioned on the value's first token.</param>
+    /// <param name="defaults">
+    /// Supplies the values of missing members, and is not changed. Null means an empty record.
+    /// </param>
+    /// <exception cref="JsonFormatException">The value is not a valid record. The message matches Go's.</exception>
     static abstract TSelf ReadJson(ref Utf8JsonReader reader, TSelf? defaults = default);
 }

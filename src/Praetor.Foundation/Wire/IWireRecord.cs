@@ -15,17 +15,17 @@ public interface IWireRecord<TSelf>
     /// Reads a map, in any order of keys: unknown keys are skipped, missing ones are left at the record's defaults, and
     /// a nil is the default record.
     /// </summary>
-    /// <exception cref="WireFormatException">The bytes are no such record.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid record of this type.</exception>
     static abstract TSelf ReadMsgPack(ref MsgPackReader reader);
 }
 
-/// <summary>A record that can be compared by what it says.</summary>
+/// <summary>A record that can be compared by its contents.</summary>
 /// <typeparam name="TSelf">The record itself.</typeparam>
 public interface IContentRecord<TSelf>
 {
     /// <summary>
-    /// Whether both say the same: lists and maps by their elements, and without the Raft indexes (<c>CreateIndex</c>,
-    /// <c>ModifyIndex</c>). A write that changes nothing in this sense must not move an index.
+    /// Compares the contents, including the elements of lists and maps, but ignores <c>CreateIndex</c> and
+    /// <c>ModifyIndex</c>. A write that leaves the contents equal must not advance an index.
     /// </summary>
     bool SameContent(TSelf? other);
 }

@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// JSON from a client that is not what was asked for. The message is exactly that of Go's decoder, because
-/// clients of Consul see it: <c>json: unknown field "X"</c>, <c>unexpected EOF</c>.
+/// A client's JSON is malformed or does not match the expected type. The message is exactly that of Go's decoder,
+/// because clients of Consul see it: <c>json: unknown field "X"</c>, <c>unexpected EOF</c>.
 /// </summary>
 public sealed class JsonFormatException : Exception
 {
@@ -24,8 +24,8 @@ public sealed class JsonFormatException : Exception
         _wanted = wanted;
     }
 
-    /// <summary>A value of one kind stands where another is wanted.</summary>
-    /// <param name="found">What stands there: <c>string</c>, <c>number 1.5</c>, <c>array</c>.</param>
+    /// <summary>Creates the error for a value of the wrong type.</summary>
+    /// <param name="found">The actual value: <c>string</c>, <c>number 1.5</c>, <c>array</c>.</param>
     /// <param name="wanted">Go's name of the type wanted: <c>int</c>, <c>[]string</c>.</param>
     public static JsonFormatException Mismatch(string found, string wanted) => new(found, wanted);
 
@@ -40,13 +40,13 @@ public sealed class JsonFormatException : Exception
         : $"json: cannot unmarshal {_found} into Go struct field {_owner}.{_path} of type {_wanted}";
 
     /// <summary>
-    /// Adds where a mismatch was found, from the inside out: Go names the innermost object's type and the path of
-    /// members from the outermost one. An object that decodes itself (<paramref name="isClosed"/>) starts a path of
-    /// its own, which an object around it, if there is one, replaces by its own.
+    /// Adds the location of a type mismatch. Call it from the innermost object outwards. Go reports the innermost
+    /// object's type, and the member path from the outermost object. An object with a custom decoder
+    /// (<paramref name="isClosed"/>) has its own path, which an enclosing object replaces.
     /// </summary>
     /// <param name="owner">Go's name of the object's type; empty for one without a name.</param>
     /// <param name="field">The member, as declared.</param>
-    /// <param name="isClosed">Whether the object decodes itself in Consul.</param>
+    /// <param name="isClosed">Whether the type has a custom decoder in Consul.</param>
     public void Within(string owner, string field, bool isClosed)
     {
         if (_found is null)

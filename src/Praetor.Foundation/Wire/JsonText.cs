@@ -5,21 +5,21 @@ namespace Praetor.Foundation.Wire;
 
 /// <summary>
 /// Text in JSON as Go reads it: bytes that are not UTF-8, and escapes of half a surrogate pair, become U+FFFD. .NET's
-/// reader refuses both.
+/// reader rejects both.
 /// </summary>
 public static class JsonText
 {
-    /// <summary>The text or name that the reader stands on.</summary>
+    /// <summary>Returns the reader's current string or property name.</summary>
     public static string Read(ref Utf8JsonReader reader) =>
         reader.ValueSpan.IsEmpty ? "" : Encoding.UTF8.GetString(Utf8(ref reader));
 
-    /// <summary>Its bytes with the escapes undone.</summary>
+    /// <summary>Returns the unescaped bytes of the current token.</summary>
     public static ReadOnlySpan<byte> Utf8(ref Utf8JsonReader reader) =>
         reader.ValueIsEscaped ? Unescape(reader.ValueSpan) : reader.ValueSpan;
 
     private static ReadOnlySpan<byte> Unescape(ReadOnlySpan<byte> escaped)
     {
-        // No escape is shorter than what it stands for.
+        // Unescaping never makes the text longer.
         var plain = new byte[escaped.Length];
         var length = 0;
         while (!escaped.IsEmpty)

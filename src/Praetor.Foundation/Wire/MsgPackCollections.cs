@@ -4,7 +4,10 @@ public delegate void MsgPackWrite<in T>(ref MsgPackWriter writer, T value);
 
 public delegate T MsgPackRead<out T>(ref MsgPackReader reader);
 
-/// <summary>Lists and maps as the generated codecs read and write them: null is Go's nil, which is not empty.</summary>
+/// <summary>
+/// Reads and writes lists and maps for the generated codecs. Null corresponds to Go's nil, and differs from an empty
+/// collection.
+/// </summary>
 public static class MsgPackCollections
 {
     /// <summary>Reads an array or nil.</summary>

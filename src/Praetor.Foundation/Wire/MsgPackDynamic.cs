@@ -8,7 +8,7 @@ namespace Praetor.Foundation.Wire;
 /// </summary>
 public static class MsgPackDynamic
 {
-    /// <summary>Reads any value; bytes become text, as Consul's own decoder has it.</summary>
+    /// <summary>Reads any value. Bytes become a string, as in Consul's decoder.</summary>
     public static object? Read(ref MsgPackReader reader)
     {
         switch (reader.NextKind)
@@ -32,7 +32,7 @@ public static class MsgPackDynamic
     }
 
     /// <summary>Appends a tree of maps, lists and scalars whose types are known only at run time.</summary>
-    /// <exception cref="InvariantException">The tree holds a type that has no form.</exception>
+    /// <exception cref="InvariantException">The tree contains a type that cannot be encoded.</exception>
     public static void Write(ref MsgPackWriter writer, object? value)
     {
         switch (value)

@@ -5,9 +5,8 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Finds where a msgpack value ends whose last bytes have perhaps not arrived: streams of msgpack values have no
-/// frames. It continues where it stopped, so that a peer that sends one byte at a time costs no more than one that
-/// sends all at once.
+/// Finds the end of a msgpack value that may still be arriving, because msgpack streams have no framing. Each call
+/// resumes where the previous call stopped, so a sender cannot add work by sending one byte at a time.
 /// </summary>
 public struct MsgPackExtent()
 {
@@ -21,25 +20,25 @@ public struct MsgPackExtent()
 
     private long _at;
 
-    // Counted, not recursive; each value takes at least a byte, so the values still to come bound the length from
-    // below.
+    // The number of pending values, which replaces recursion. Each takes at least one byte, which gives a lower bound
+    // for the length.
     private long _left = 1;
     private long _values;
     private long _records;
 
-    /// <summary>Of the parts seen so far.</summary>
+    /// <summary>The estimated decoded size of the bytes scanned so far.</summary>
     public readonly DecodedSize Decoded => new(_values, _records);
 
     /// <summary>
-    /// The value's length if it is all there; otherwise more than is there: at least what the parts seen so far need.
-    /// More than <paramref name="bytesMax"/> if the value is longer than that: the caller refuses it and must not ask
+    /// Returns the value's length if the value is complete. Otherwise returns a lower bound that exceeds the available
+    /// bytes. If the result exceeds <paramref name="bytesMax"/>, the caller must reject the value and must not call
     /// again.
     /// </summary>
     /// <param name="bytes">
-    /// The value's first bytes, those of the last call among them; perhaps also what follows the value.
+    /// All bytes from the start of the value, including those of earlier calls. They may extend past the value.
     /// </param>
     /// <param name="bytesMax">The longest value that the caller accepts.</param>
-    /// <exception cref="WireFormatException">The bytes are no msgpack value.</exception>
+    /// <exception cref="WireFormatException">The bytes are not valid msgpack.</exception>
     public long Measure(ReadOnlySpan<byte> bytes, int bytesMax)
     {
         while (_left > 0 && _at + _left <= bytesMax)
@@ -52,7 +51,7 @@ public struct MsgPackExtent()
             var code = bytes[(int)_at];
             if (code is >= 0xa0 and <= 0xbf)
             {
-                // Short texts, among them all keys, are three of four values.
+                // Three quarters of all values are short strings, including all keys.
                 _at += 1 + (code & 0x1f);
                 _left--;
                 _values++;

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// How long the msgpack value at the beginning of a buffer is. Records of a snapshot follow each other without lengths,
-/// and a stream ends anywhere in the middle of one.
+/// Measures the msgpack value at the start of a buffer. Snapshot records have no length prefix, and a read can stop in
+/// the middle of a record.
 /// </summary>
 public static class MsgPackLength
 {
@@ -12,8 +12,8 @@ public static class MsgPackLength
     public static int? Measure(ReadOnlySpan<byte> bytes)
     {
         var position = 0L;
-        // Counts values instead of nesting calls, so that no depth of nesting matters. Each value takes a byte at
-        // least: a count from the wire cannot keep this busy for longer than the buffer is long.
+        // Counting values instead of recursing makes any nesting depth safe. Each value takes at least one byte, so the
+        // buffer's length bounds the work, whatever counts the input declares.
         var outstanding = 1L;
         while (outstanding > 0)
         {
@@ -43,7 +43,7 @@ public static class MsgPackLength
         return position <= bytes.Length ? (int)position : null;
     }
 
-    /// <summary>The bytes of any other value without what it contains, and how many values it contains.</summary>
+    /// <summary>Measures a value without its children, and counts the children.</summary>
     private static bool TryStep(ReadOnlySpan<byte> bytes, out long length, out long children)
     {
         var code = bytes[0];

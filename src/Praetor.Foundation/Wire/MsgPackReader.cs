@@ -11,7 +11,7 @@ namespace Praetor.Foundation.Wire;
 /// </summary>
 /// <remarks>
 /// Nothing is allocated for a length that the remaining bytes cannot hold: every element takes at least one byte.
-/// Nesting deeper than <see cref="DepthMax"/> is refused, before the stack could run out.
+/// Nesting deeper than <see cref="DepthMax"/> is rejected, before the stack could run out.
 /// </remarks>
 public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPackReader.StoredDepthMax)
 {
@@ -22,9 +22,9 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     public const int RequestDepthMax = 64;
 
     /// <summary>
-    /// How deep log entries, snapshots and replies may nest, which a leader of Consul may have written: 1,000 levels of
-    /// free configuration, and the records around it. The codecs recurse, and the costliest, that of gRPC, takes almost
-    /// 1 MiB of stack for this many levels in an optimized build. Threads have 1.5 MiB on Windows and with musl.
+    /// The nesting limit for log entries, snapshots and replies, which a Consul leader may have written. It allows
+    /// 1,000 levels of free-form configuration plus the enclosing records. The codecs recurse, and gRPC's needs the
+    /// most stack: almost 1 MiB at this depth in an optimized build. Threads have 1.5 MiB on Windows and with musl.
     /// </summary>
     public const int StoredDepthMax = 1024;
 
@@ -37,9 +37,9 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     public int DepthMax { get; } = depthMax;
 
     /// <summary>
-    /// By how many more bytes the texts may grow when they are encoded again, since U+FFFD takes three bytes for one
-    /// that is no UTF-8. A text that would exceed it gets question marks instead. Null for no limit, which costs no
-    /// counting.
+    /// How many more bytes the strings may grow by when they are encoded again. An invalid UTF-8 byte becomes U+FFFD,
+    /// which takes three bytes. A string that would exceed the limit gets question marks instead. Null disables the
+    /// limit and the counting.
     /// </summary>
     public int? GrowthLeft { get; set; }
 
@@ -151,7 +151,6 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
         return value >= 0 ? (ulong)value : throw new WireFormatException(start, "a negative integer");
     }
 
-    /// <summary>Reads an integer of 32 bits.</summary>
     public int ReadInt32()
     {
         var start = Position;
@@ -179,7 +178,7 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     /// <summary>Reads a duration of nanoseconds.</summary>
     public GoDuration ReadDuration() => new(ReadInt64());
 
-    /// <summary>Reads a floating point number, or an integer where one stands for it.</summary>
+    /// <summary>Reads a floating-point number. An integer is accepted too.</summary>
     public double ReadDouble()
     {
         switch (Peek())
@@ -209,7 +208,7 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
         return GoTime.TryRead(ReadRaw(), out var time) ? time : throw new WireFormatException(start, "no time");
     }
 
-    /// <summary>Reads text; bytes that are no UTF-8 become U+FFFD, within <see cref="GrowthLeft"/>.</summary>
+    /// <summary>Reads a string. Invalid UTF-8 becomes U+FFFD, subject to <see cref="GrowthLeft"/>.</summary>
     public string ReadString() => GrowthLeft is null ? TextPool.Get(ReadRaw()) : ReadCountedString();
 
     private string ReadCountedString()
@@ -229,7 +228,7 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     /// <summary>Reads bytes; null for a nil.</summary>
     public byte[]? ReadBytes() => TryReadNil() ? null : ReadRaw().ToArray();
 
-    /// <summary>Reads bytes or text without copying; nothing for a nil.</summary>
+    /// <summary>Reads bytes or a string without copying. Returns an empty span for nil.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<byte> ReadRaw()
     {
@@ -304,7 +303,7 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     /// <summary>Skips one value of any type.</summary>
     public void Skip()
     {
-        // Counted, not recursive: a skipped value may nest as deep as it likes.
+        // The loop counts values instead of recursing, so a skipped value may have any depth.
         for (long left = 1; left > 0; left--)
         {
             switch (NextKind)

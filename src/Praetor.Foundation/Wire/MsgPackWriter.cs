@@ -11,8 +11,8 @@ namespace Praetor.Foundation.Wire;
 /// once; there is nothing to flush.
 /// </summary>
 /// <remarks>
-/// Format: https://github.com/msgpack/msgpack/blob/master/spec-old.md; of the newer one, spec.md beside it, only what
-/// says so.
+/// The format is https://github.com/msgpack/msgpack/blob/master/spec-old.md. Only the <c>WriteNew</c> methods use the
+/// newer spec.md.
 /// </remarks>
 public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
 {
@@ -104,7 +104,7 @@ public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
     /// <summary>Appends text as UTF-8.</summary>
     public void WriteString(string value)
     {
-        // Most texts of most records.
+        // Most strings in most records are empty.
         if (value.Length == 0)
         {
             Byte(0xa0);
@@ -119,14 +119,14 @@ public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
     }
 
     /// <summary>
-    /// Appends text as the newer specification has it, which keeps it apart from bytes: user events are so.
+    /// Appends a string in the newer format, which distinguishes strings from bytes. User events use this format.
     /// </summary>
     public void WriteNewText(string value)
     {
         var length = Encoding.UTF8.GetByteCount(value);
         if (length is <= FixRawMax or > byte.MaxValue)
         {
-            // The families are the same there.
+            // Both formats are identical for these lengths.
             WriteString(value);
             return;
         }
@@ -136,7 +136,7 @@ public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
         output.Advance(length);
     }
 
-    /// <summary>Appends bytes as the newer specification has it.</summary>
+    /// <summary>Appends bytes as the bin type of the newer format.</summary>
     public void WriteNewBytes(ReadOnlySpan<byte> value)
     {
         switch (value.Length)

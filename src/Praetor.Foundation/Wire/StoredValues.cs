@@ -1,9 +1,8 @@
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Checks a client's record before it is stored, so that it is accepted or refused alike whether it came as JSON or on
-/// the server port, and can be answered in both forms. JSON may nest deeper than msgpack, and msgpack has numbers that
-/// JSON lacks.
+/// Validates a client's record before it is stored, so that JSON and RPC accept the same records and both can return
+/// them. JSON may nest deeper than msgpack, and msgpack has numbers that JSON lacks.
 /// </summary>
 public static class StoredValues
 {
@@ -26,9 +25,9 @@ public static class StoredValues
     }
 
     /// <summary>
-    /// Counts what costs as much as a record in a value that <see cref="FaultOf(ReadOnlySpan{byte})"/> accepts: each
-    /// map, and each single value in an array or in a map that has more keys than any record. Nil in such a place
-    /// decodes to a record.
+    /// Counts the elements that cost as much as a record, in a value that <see cref="FaultOf(ReadOnlySpan{byte})"/>
+    /// accepts. These are all maps, the scalars in arrays, and the scalar values of maps with more keys than any record
+    /// has. A nil in such a position decodes to a record.
     /// </summary>
     public static int RecordsIn(ReadOnlySpan<byte> encoded)
     {

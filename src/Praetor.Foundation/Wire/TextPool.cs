@@ -3,25 +3,25 @@ using System.Text;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Gives back the same string for the same short text, most of the time. The catalog repeats the same texts
-/// (names of nodes and services, states, tags, keys of metadata), and ten thousand instances keep them in memory.
+/// Interns short strings on a best-effort basis. The catalog repeats node names, service names, statuses, tags and
+/// metadata keys, and thousands of instances would each keep a copy.
 /// </summary>
 /// <remarks>
-/// A table per thread, so without locks; a text replaces another in its slot, so it is bounded. Secrets are UUIDs and
-/// longer than what is pooled.
+/// Each thread has its own table, so no lock is needed. A new string replaces the old one in its slot, which bounds the
+/// size. Secrets are UUIDs, which are too long to be pooled.
 /// </remarks>
 public static class TextPool
 {
-    /// <summary>A power of two; 1,024 texts cover those of a large catalog, in 8 KB of references a thread.</summary>
+    /// <summary>Must be a power of two. This is enough for a large catalog, and takes 8 KB per thread.</summary>
     private const int Slots = 1024;
 
-    /// <summary>Longer texts are rarely said twice.</summary>
+    /// <summary>Longer strings rarely repeat.</summary>
     private const int LengthMax = 32;
 
     [ThreadStatic]
     private static string?[]? Pooled;
 
-    /// <summary>The text that the UTF-8 says; bytes that are none become U+FFFD.</summary>
+    /// <summary>Decodes UTF-8. Invalid bytes become U+FFFD.</summary>
     public static string Get(ReadOnlySpan<byte> utf8)
     {
         if (utf8.IsEmpty)

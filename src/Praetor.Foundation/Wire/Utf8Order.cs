@@ -6,7 +6,6 @@ namespace Praetor.Foundation.Wire;
 /// </summary>
 public static class Utf8Order
 {
-    /// <summary>The order as a comparer.</summary>
     public static readonly IComparer<string> Comparer = Comparer<string>.Create(Compare);
 
     /// <summary>Negative if <paramref name="left"/> comes first.</summary>
@@ -21,6 +20,6 @@ public static class Utf8Order
         return Rank(left[common]) - Rank(right[common]);
     }
 
-    // Surrogates stand for what comes after all of the basic plane.
+    // Surrogates encode code points above the Basic Multilingual Plane, so they sort last.
     private static int Rank(char c) => char.IsSurrogate(c) ? c + 0x10000 : c;
 }

@@ -1,17 +1,15 @@
 namespace Praetor.Foundation.Wire;
 
-/// <summary>Has Praetor.Generators write <see cref="IWireRecord{TSelf}"/> for a partial record.</summary>
+/// <summary>Tells Praetor.Generators to implement <see cref="IWireRecord{TSelf}"/> for a partial record.</summary>
 /// <remarks>Fields of base records are flattened into the map, as Go does with embedded structs.</remarks>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class WireRecordAttribute : Attribute;
 
-/// <summary>Has Praetor.Generators write <see cref="IJsonRecord{TSelf}"/> for a partial record.</summary>
+/// <summary>Tells Praetor.Generators to implement <see cref="IJsonRecord{TSelf}"/> for a partial record.</summary>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class JsonRecordAttribute : Attribute
 {
-    /// <summary>
-    /// Go's name of the type, with package, as it stands in error texts; otherwise <c>structs.NAME</c>.
-    /// </summary>
+    /// <summary>The qualified Go type name for error messages. The default is <c>structs.NAME</c>.</summary>
     public string? GoType { get; set; }
 
     /// <summary>
@@ -19,14 +17,14 @@ public sealed class JsonRecordAttribute : Attribute
     /// </summary>
     public bool DecodesItself { get; set; }
 
-    /// <summary>Whether members that the record does not have are skipped instead of refused.</summary>
+    /// <summary>Whether unknown members are skipped instead of rejected.</summary>
     public bool IgnoresUnknown { get; set; }
 
     /// <summary>Names of members that are skipped, because old clients still send them.</summary>
     public string[]? Ignores { get; set; }
 }
 
-/// <summary>How a property stands in msgpack, where that is not simply its name and value.</summary>
+/// <summary>Customizes the msgpack encoding of a property.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class WireFieldAttribute : Attribute
 {
@@ -42,7 +40,7 @@ public sealed class WireFieldAttribute : Attribute
     public bool Ignore { get; set; }
 }
 
-/// <summary>How a property stands in JSON, where that is not simply its name and value.</summary>
+/// <summary>Customizes the JSON encoding of a property.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class JsonFieldAttribute : Attribute
 {
@@ -59,12 +57,12 @@ public sealed class JsonFieldAttribute : Attribute
     public bool Ignore { get; set; }
 
     /// <summary>
-    /// Whether the members of the property's record stand among the containing record's own, as Go's embedded structs
-    /// do.
+    /// Whether the members of the property's record are flattened into the containing object, like an embedded struct
+    /// in Go.
     /// </summary>
     public bool Inline { get; set; }
 
-    /// <summary>The properties of an inlined record that are no members of the containing one.</summary>
+    /// <summary>The properties to omit when the record is inlined.</summary>
     public string[]? Except { get; set; }
 
     /// <summary>Further names that are understood only where the property's record is inlined.</summary>
@@ -80,7 +78,7 @@ public sealed class JsonFieldAttribute : Attribute
 /// <summary>The forms a duration takes in Consul's JSON.</summary>
 public enum DurationForm
 {
-    /// <summary>A number of nanoseconds, both ways.</summary>
+    /// <summary>Written and read as a number of nanoseconds.</summary>
     Number,
 
     /// <summary>Written as Go text, read as text or nanoseconds.</summary>

@@ -1,9 +1,8 @@
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Bytes that came from a disk or a peer are not the message they should be. The code that reads from the connection or
-/// the file catches it:
-/// a connection is closed, a file is refused by name.
+/// A message from the disk or the network is malformed. The reading code catches this exception, and closes the
+/// connection or reports the file's name.
 /// </summary>
 /// <param name="offset">Where, in bytes from the start of the message.</param>
 /// <param name="problem">What is wrong there, as a phrase.</param>

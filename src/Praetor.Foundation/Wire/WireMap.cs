@@ -7,7 +7,7 @@ namespace Praetor.Foundation.Wire;
 /// An immutable map with text keys in byte order: two arrays and a binary search. It is what the codecs read maps
 /// into, so that every process enumerates and writes them alike.
 /// </summary>
-/// <typeparam name="T">What the keys lead to.</typeparam>
+/// <typeparam name="T">The type of the values.</typeparam>
 [SuppressMessage("Naming", "CA1710", Justification = "The short name stands in every record.")]
 public sealed class WireMap<T> : IReadOnlyDictionary<string, T>
 {
@@ -62,7 +62,7 @@ public sealed class WireMap<T> : IReadOnlyDictionary<string, T>
 
 public static class WireMap
 {
-    /// <summary>A map of the given pairs; of pairs with the same key the last one counts, as in Go.</summary>
+    /// <summary>Creates a map. For duplicate keys the last pair wins, as in Go.</summary>
     public static WireMap<T> From<T>(IEnumerable<KeyValuePair<string, T>> pairs)
     {
         if (pairs is WireMap<T> already)
@@ -76,9 +76,11 @@ public static class WireMap
             : FromArrays([.. array.Select(p => p.Key)], [.. array.Select(p => p.Value)]);
     }
 
-    /// <summary>Takes over keys and values, in any order, that must not be written to any more.</summary>
+    /// <summary>
+    /// Takes ownership of the arrays, which may be unsorted. The caller must not change them afterwards.
+    /// </summary>
     /// <param name="keys">The keys.</param>
-    /// <param name="values">What the key at the same place leads to.</param>
+    /// <param name="values">The value for the key at the same index.</param>
     public static WireMap<T> FromArrays<T>(string[] keys, T[] values)
     {
         Invariant.Check(keys.Length == values.Length, "every key has a value");

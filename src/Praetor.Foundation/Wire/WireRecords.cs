@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace Praetor.Foundation.Wire;
 
-/// <summary>Whole messages to bytes and back.</summary>
+/// <summary>Encodes and decodes whole msgpack messages.</summary>
 public static class WireRecords
 {
     public static byte[] Encode<T>(T record)
@@ -32,7 +32,7 @@ public static class WireRecords
     }
 
     /// <summary>Reads a record that takes up all of the bytes.</summary>
-    /// <exception cref="WireFormatException">The bytes are no such record, or something follows it.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid record, or have trailing data.</exception>
     public static T Decode<T>(ReadOnlySpan<byte> bytes)
         where T : IWireRecord<T>
     {
