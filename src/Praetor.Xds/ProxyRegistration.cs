@@ -39,7 +39,7 @@ internal sealed class ProxyRegistration(NodeService service)
     public static string IdentityOf(NodeService service) =>
         service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service;
 
-    /// <summary>A service without a locality has that of its node.</summary>
+    /// <summary>A service without a locality inherits its node's locality.</summary>
     public static NodeService Located(NodeService service, Locality? ofNode) =>
         service.Locality is null && ofNode is { Region.Length: > 0 } ? service with { Locality = ofNode } : service;
 

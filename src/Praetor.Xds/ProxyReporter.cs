@@ -15,7 +15,8 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
     // The first notes are the rejections and the cause of a wait. The agent's own list has all.
     private const int NotesMax = 3;
 
-    // Of all agents together. Traffic changes all the time, so in a large datacenter each agent sends it less often.
+    // The total rate for all agents. Traffic changes constantly, so each agent reports it less often in a large
+    // datacenter.
     private const double TrafficReportsPerSecond = 200;
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);

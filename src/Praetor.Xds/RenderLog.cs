@@ -9,7 +9,7 @@ namespace Praetor.Xds;
 /// </summary>
 internal sealed partial class RenderLog(TimeProvider time, ILogger logger)
 {
-    // At the limit all are forgotten, and the rate bounds the lines that are repeated.
+    // At the limit, all causes are forgotten. The rate limit then bounds the repeated lines.
     private const int CausesMax = 4096;
 
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);

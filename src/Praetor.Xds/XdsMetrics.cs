@@ -2,15 +2,17 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Xds;
 
-/// <summary>Consul's metrics of xDS. From any thread.</summary>
+/// <summary>The xDS metrics that Consul defines. Thread-safe.</summary>
 internal sealed class XdsMetrics
 {
     private readonly Counter<long> _drained;
     private readonly Histogram<double> _start;
 
-    /// <param name="meter">Its factory owns it.</param>
-    /// <param name="streams">Counts the open streams, or only those without a token.</param>
-    /// <param name="limit">How many streams of proxies of the catalog the server takes.</param>
+    /// <param name="meter">The meter, which its factory disposes.</param>
+    /// <param name="streams">
+    /// Counts the open streams. If the argument is true, it counts only streams without a token.
+    /// </param>
+    /// <param name="limit">Returns the server's limit for streams of catalog proxies.</param>
     public XdsMetrics(Meter meter, Func<bool, int> streams, Func<int> limit)
     {
         meter.CreateObservableGauge("xds.server.streams", () => streams(false), "{stream}", "Open xDS streams");

@@ -25,7 +25,7 @@ public sealed record XdsSeams
     /// </summary>
     public required Func<int>? CountProxies { get; init; }
 
-    /// <summary>Whether the kernel has IPv6; Envoy refuses such addresses otherwise.</summary>
+    /// <summary>Whether the kernel supports IPv6. Otherwise Envoy rejects IPv6 addresses.</summary>
     public required bool HasIPv6 { get; init; }
 
     public required TimeProvider Time { get; init; }
@@ -37,8 +37,8 @@ public sealed record XdsSeams
 }
 
 /// <summary>
-/// Configures proxies over xDS: those of this agent, and in a server those of the catalog. Until the first stream it
-/// runs no query and loads none of Envoy's messages. From any thread.
+/// Configures this agent's proxies over xDS. A server also configures the proxies in the catalog. No query runs and no
+/// Envoy message type is loaded before the first stream opens. Thread-safe.
 /// </summary>
 public sealed class XdsServer
 {
@@ -72,7 +72,7 @@ public sealed class XdsServer
             : null;
     }
 
-    /// <summary>For the gRPC ports.</summary>
+    /// <summary>The service to register on the gRPC ports.</summary>
     public IGrpcService Service => new DiscoveryService(this);
 
     internal TimeProvider Time { get; }
@@ -113,7 +113,9 @@ public sealed class XdsServer
         }
     }
 
-    /// <summary>Sets how many updates a second all proxies together get from now on; 0 or less is no limit.</summary>
+    /// <summary>
+    /// Limits the updates per second for all proxies together. A value of 0 or less disables the limit.
+    /// </summary>
     public void LimitUpdates(double perSecond) =>
         _updates = perSecond > 0 ? new TokenBucket(perSecond, burst: 1, Time) : null;
 
@@ -123,8 +125,8 @@ public sealed class XdsServer
     public void DropCaches() => Kept.Clear();
 
     /// <summary>
-    /// A row for each stream, and for each proxy of this agent that has none; by node and ID. The caller applies the
-    /// rights.
+    /// Returns a row for each stream and for each local proxy without a stream, sorted by node and ID. The caller must
+    /// filter the rows by ACL permissions.
     /// </summary>
     public IReadOnlyList<ProxyStatus> Proxies()
     {
@@ -184,7 +186,7 @@ public sealed class XdsServer
 
     internal void StatusChanged() => Interlocked.Increment(ref _statusChanges);
 
-    /// <summary>Waits for the turn of an update, if their rate is limited.</summary>
+    /// <summary>Waits until the rate limit allows an update.</summary>
     internal Task PaceAsync(CancellationToken cancellationToken) =>
         _updates?.TryReserve(TimeSpan.FromDays(1)) is { Ticks: > 0 } wait
             ? Task.Delay(wait, Time, cancellationToken)

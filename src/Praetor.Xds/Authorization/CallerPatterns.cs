@@ -12,20 +12,20 @@ using HeaderMode = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.Htt
 namespace Praetor.Xds.Authorization;
 
 /// <summary>
-/// Recognizes the source of an intention: by its certificate, or by the header in which one of our mesh gateways names
-/// it.
+/// Matches the source of an intention, either by its certificate or by the header that a local mesh gateway sets.
 /// </summary>
-/// <param name="trustDomain">Our own.</param>
-/// <param name="peers">Those whose services may call.</param>
+/// <param name="trustDomain">The trust domain of this cluster.</param>
+/// <param name="peers">The peers whose services may connect.</param>
 internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
 {
     public const string HeaderName = "x-forwarded-client-cert";
 
-    // The fields before the first URI, which alone the gateway has verified. A peer signs its own leaves, and can write
-    // ";URI=" and the identity of another into their subject, their DNS names, a further URI or the end of the first.
+    // Matches the fields before the first URI, which is the only URI that the gateway has verified. A peer signs its
+    // own leaf certificates. It can put ";URI=" and a forged identity into the subject, a DNS name, another URI or the
+    // end of the first URI.
     private const string BeforeUri = """(?:(?:By|Hash)=[^;,"]*;|(?:Cert|Chain|Subject)="(?:[^"\\]|\\.)*";)+""";
 
-    // Only cluster_id can give it a second dot.
+    // The trust domain can have a second dot only if cluster_id contains one.
     private readonly string _ownDomain = TrustedPeers.HasOneDot(trustDomain)
         ? trustDomain
         : Matchers.Quoted(trustDomain);
@@ -33,8 +33,8 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     public bool HasPeers => peers.All.Count > 0;
 
     /// <summary>
-    /// Lets the header reach the intentions of a listener that would drop it, if peers may call. The routes drop it
-    /// instead.
+    /// If peers may connect and the listener would drop the header, keeps the header so that intentions can match it.
+    /// The routes then remove it.
     /// </summary>
     public static void KeepHeader(HttpConnectionManager manager, RouteConfiguration? routes, TrustedPeers callers)
     {
@@ -49,8 +49,8 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     }
 
     /// <summary>
-    /// The trust domain and partition of a source, as a pattern; null if it is of a peer that is not trusted here, and
-    /// so cannot call.
+    /// Returns a pattern for the source's trust domain and partition. Returns null for an untrusted peer, which cannot
+    /// connect.
     /// </summary>
     /// <remarks>
     /// The dot of a trust domain is not escaped, as in Consul; <see cref="TrustedPeers.IsUsable"/> makes that safe.
@@ -75,19 +75,22 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
         return $"{peer.TrustDomain}/ap/{Matchers.Quoted(peer.Partition)}";
     }
 
-    /// <summary>The source has opened the connection itself.</summary>
+    /// <summary>Matches a source that connects directly.</summary>
     public Principal ByCertificate(Intention intention) => Authenticated($"^{IdOf(intention)}$");
 
-    /// <summary>One of our mesh gateways has opened the connection. Only then is the header to be believed.</summary>
+    /// <summary>
+    /// Matches connections from this cluster's mesh gateways. The header can be trusted only on these connections.
+    /// </summary>
     public Principal MeshGateway() => Authenticated($"^spiffe://{_ownDomain}/gateway/mesh/dc/[^/]+$");
 
     /// <summary>
-    /// For each peer whose trust domain is not that of this peer: the certificate has a name in its domain.
+    /// Returns a principal for the trust domain of each other peer. It matches a certificate with any name in that
+    /// domain.
     /// </summary>
     /// <remarks>
-    /// Envoy verifies a leaf with the roots of its first URI, but matches a principal with any of its URIs and DNS
-    /// names. A peer signs its own leaves, and can add another's identity there. So a rule that allows must exclude
-    /// these.
+    /// Envoy verifies a leaf certificate with the root certificates for its first URI, but matches principals against
+    /// all of its URIs and DNS names. A peer signs its own certificates and can add a forged identity. An allow rule
+    /// must therefore exclude these principals.
     /// </remarks>
     /// <param name="peer">Empty for this cluster.</param>
     public IEnumerable<Principal> SignedByOthersThan(string peer) =>
@@ -99,11 +102,11 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
                 Authenticated = new() { PrincipalName = new() { Prefix = $"spiffe://{domain}/" } },
             });
 
-    /// <summary>The first element of the header names the source.</summary>
-    /// <param name="intention">Has the source.</param>
+    /// <summary>Matches the source in the first element of the header.</summary>
+    /// <param name="intention">The intention whose source is matched.</param>
     /// <param name="restricts">
-    /// Whether a match takes rights away. Consul's pattern fails for a leaf with DNS names, which follow the URI, and
-    /// any service can get such a leaf.
+    /// Whether a match restricts access. Consul's pattern misses a certificate with DNS names, which follow the URI,
+    /// and any service can get such a certificate.
     /// </param>
     public Principal ByHeader(Intention intention, bool restricts) =>
         new()
@@ -123,7 +126,9 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     private string IdOf(Intention intention) =>
         $"spiffe://{OriginOf(intention)}/ns/default/dc/[^/]+/svc/{PatternOf(intention.SourceName)}";
 
-    /// <summary>The name as certificates have it, where a slash or a blank is escaped.</summary>
+    /// <summary>
+    /// Returns a pattern for the service name as it appears in certificates, where slashes and spaces are escaped.
+    /// </summary>
     private static string PatternOf(string service) =>
         service == ServiceIntentions.Wildcard
             ? "[^/]+"

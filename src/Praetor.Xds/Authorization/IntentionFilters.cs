@@ -16,7 +16,8 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>
-    /// The policies have a bound of their own, at which they deny. Failing here would leave the old ones in force.
+    /// The policies have their own size limit, and deny access when they reach it. A failure here would leave the old
+    /// policies in force.
     /// </summary>
     public override long BytesMax => ProxyBytesMax;
 
@@ -38,7 +39,7 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
 }
 
 /// <summary>
-/// The HTTP filters that enforce them on requests: one that verifies JSON web tokens if any is required, and RBAC.
+/// The HTTP filters that enforce a service's intentions on requests: JWT authentication if it is required, and RBAC.
 /// </summary>
 internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Derived<IReadOnlyList<HttpFilter>>
 {

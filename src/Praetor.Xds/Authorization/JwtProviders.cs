@@ -24,7 +24,8 @@ namespace Praetor.Xds.Authorization;
 internal sealed record KnownProviders(IReadOnlyDictionary<string, Authn.JwtProvider> ByName, ResourceSet Clusters);
 
 /// <summary>
-/// Translates all <c>jwt-provider</c> entries. One that Envoy would refuse is left out, and what requires it is denied.
+/// Translates all <c>jwt-provider</c> config entries. A provider that Envoy would reject is omitted, and requests that
+/// require it are denied.
 /// </summary>
 internal sealed record JwtProviders : Derived<KnownProviders>
 {
@@ -34,10 +35,10 @@ internal sealed record JwtProviders : Derived<KnownProviders>
 
     public override bool IsCommon => true;
 
-    /// <summary>Where the filter leaves the claims of a verified token for RBAC.</summary>
+    /// <summary>Returns the metadata key under which the filter stores a verified token's claims for RBAC.</summary>
     public static string PayloadKeyOf(string provider) => $"jwt_payload_{provider}";
 
-    /// <summary>The names of the providers that intentions require, as they are first met.</summary>
+    /// <summary>Returns the names of the providers that the intentions require, in order of first use.</summary>
     public static List<string> NamedBy(IReadOnlyList<Intention> intentions) =>
         [
             .. intentions
@@ -62,7 +63,9 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         IEnumerable<(string Name, Authn.JwtProvider Provider)> providers
     ) => providers.ToDictionary(static it => it.Name, static it => it.Provider.Issuer, StringComparer.Ordinal);
 
-    /// <summary>The filter that verifies the tokens of these providers. It refuses no request: RBAC decides.</summary>
+    /// <summary>
+    /// The filter that verifies the tokens of these providers. It rejects no request, because the RBAC filter decides.
+    /// </summary>
     public static HttpFilter FilterOf(IReadOnlyList<(string Name, Authn.JwtProvider Provider)> providers)
     {
         var each = providers

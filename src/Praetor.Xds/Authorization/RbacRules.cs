@@ -22,7 +22,7 @@ namespace Praetor.Xds.Authorization;
 /// <item>A source whose intention cannot be expressed is denied, with a note.</item>
 /// </list>
 /// </remarks>
-/// <param name="context">For the default and for notes.</param>
+/// <param name="context">Provides the default action and collects notes.</param>
 /// <param name="subject">Names the intentions in notes.</param>
 /// <param name="issuers">
 /// The issuer of each usable JWT provider by name; null for a listener that does not see requests.
@@ -40,7 +40,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     private readonly RenderBudget _budget = new(BytesMax);
     private readonly bool _allowsByDefault = context.AgentSettings.AllowsByDefault;
 
-    /// <param name="intentions">In the order in which they decide.</param>
+    /// <param name="intentions">The intentions in order of precedence.</param>
     /// <param name="callers">Recognizes their sources.</param>
     public RBAC Of(IReadOnlyList<Intention> intentions, CallerPatterns callers)
     {
@@ -69,9 +69,9 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// The intentions that can decide, each with the earlier ones whose sources it excludes. A wildcard covers the
-    /// services of one cluster, and no intention of that cluster decides after it. Peers with one trust domain are one
-    /// cluster here, because their certificates are alike.
+    /// Returns the intentions that can take effect, each with the earlier intentions whose sources it must exclude. A
+    /// wildcard covers all services of one cluster, so later intentions for that cluster have no effect. Peers that
+    /// share a trust domain count as one cluster, because their certificates look the same.
     /// </summary>
     private static IEnumerable<(Intention Intention, Intention[] Excluded)> Deciding(
         IReadOnlyList<Intention> intentions,
@@ -102,9 +102,9 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// The requests of peers come from our mesh gateway, which has ended their TLS. A caller can choose its way,
-    /// though: a peer's service can have the gateway pass its connection on, and a local one can call the gateway. So a
-    /// rule that denies covers both ways.
+    /// Requests from peers normally come through the local mesh gateway, which terminates their TLS. However, a peer's
+    /// service can make the gateway pass its connection through, and a local service can call the gateway. A deny rule
+    /// therefore covers both paths.
     /// </summary>
     private Principal CallerOf(Intention intention, Intention[] excluded, CallerPatterns callers)
     {
@@ -127,7 +127,8 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         var forwarded = All([callers.MeshGateway(), header, .. Unforged(peer: "")]);
         return _allowsByDefault ? Some([forwarded, direct]) : forwarded;
 
-        // Under default allow a peer gains nothing by another's identity: any identity that no rule names passes.
+        // Under default allow, a forged identity gains a peer nothing, because any identity that no rule names is
+        // allowed.
         IEnumerable<Principal> Unforged(string peer) =>
             _allowsByDefault ? [] : callers.SignedByOthersThan(peer).Select(Not);
     }
@@ -146,8 +147,8 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// The callers for whom all traffic differs from the default, and the policy for single requests; either may be
-    /// null.
+    /// Returns the principal whose traffic all differs from the default action, and the policy for individual requests.
+    /// Either may be null.
     /// </summary>
     private (Principal? Whole, Policy? Partial) Translate(Intention intention, Principal caller)
     {
@@ -192,7 +193,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
 
     private (Principal?, Policy?) Denied(Principal caller) => (_allowsByDefault ? caller : null, null);
 
-    /// <summary>The requests that do not get the default.</summary>
+    /// <summary>Matches the requests that do not get the default action.</summary>
     private List<Permission> PermissionsOf(IReadOnlyList<PermissionRule> rules)
     {
         var (exceptions, earlier, earlierBytes) = (new List<Permission>(), new List<Permission>(), 0L);
@@ -235,7 +236,8 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// What holds if the request has a verified token of one of the providers; null if none is required.
+    /// Returns the condition that a request has a verified token from one of the providers, or null if no token is
+    /// required.
     /// </summary>
     private T? RequirementOf<T>(
         JwtRequirement? jwt,

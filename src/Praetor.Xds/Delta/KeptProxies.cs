@@ -8,14 +8,14 @@ namespace Praetor.Xds.Delta;
 /// </summary>
 internal sealed class KeptProxies(TimeProvider time)
 {
-    // Longer than the restart of a container, also with the pauses of a crash loop.
+    // Longer than a container restart, even with crash loop backoff.
     private static readonly TimeSpan KeepTime = TimeSpan.FromMinutes(10);
 
     // Guards the field below.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, (NodeLease Lease, ITimer Timer)> _kept = new(StringComparer.Ordinal);
 
-    /// <summary>Takes the lease, instead of an earlier one of the proxy.</summary>
+    /// <summary>Takes ownership of the lease, and releases any earlier lease for the proxy.</summary>
     public void Keep(string id, NodeLease lease)
     {
         var timer = time.CreateTimer(_ => Replace(id, null, lease), null, KeepTime, Timeout.InfiniteTimeSpan);

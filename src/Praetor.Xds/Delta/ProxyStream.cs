@@ -9,11 +9,11 @@ namespace Praetor.Xds.Delta;
 
 /// <summary>
 /// The driver of one xDS stream. Each round it 1. takes a request, if there is one; 2. lets the
-/// <see cref="ServedProxy"/> check the rights and bring the resources up to date; 3. sends what the
+/// <see cref="ServedProxy"/> check the permissions and bring the resources up to date; 3. sends what the
 /// <see cref="DeltaSession"/> says is due; 4. publishes the status.
 /// </summary>
 /// <param name="server">What all streams share.</param>
-/// <param name="secret">The token of the call.</param>
+/// <param name="secret">The secret of the stream's ACL token.</param>
 internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 {
     // The memory for the resource names of a stream that has not named its proxy yet. Envoy may send one request before
@@ -41,7 +41,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     private bool _hasSent;
     private volatile ProxyStatus? _status;
 
-    /// <summary>For the list of proxies; null until the proxy has named itself. From any thread.</summary>
+    /// <summary>
+    /// The entry for the list of proxies, or null until the proxy has identified itself. Thread-safe.
+    /// </summary>
     public ProxyStatus? Status => _status;
 
     public bool IsAnonymous => secret.Length == 0;
@@ -105,7 +107,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 
     private void Wake() => _wakes.Writer.TryWrite(true);
 
-    /// <summary>One request at a time: its bytes stay in the port's budget until it is handled.</summary>
+    /// <summary>
+    /// Reads one request at a time, because its bytes count against the port's budget until it is handled.
+    /// </summary>
     private Task<bool> ReadAsync(IAsyncStreamReader<DeltaRequest> requests, CancellationToken ended)
     {
         var next = requests.MoveNext(ended);
@@ -131,7 +135,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             return;
         }
 
-        // A token that can be no proxy's gets nothing, so nothing is kept for it.
+        // A token that cannot serve any proxy gets no resources, so its subscriptions are not stored.
         if (ServedProxy.MayServeAny(token.Permissions))
         {
             _session.Receive(request);
@@ -161,7 +165,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _session.Offer(resources, isPartial);
             if (_session.Next() is { } first)
             {
-                // The round does not end while the proxy takes nothing.
+                // Publish before sending, because the send blocks while the proxy does not read.
                 Publish(proxy, ProxyStatus.Updating, proxy.Notes);
                 await SendAsync(proxy, first, responses, aborted);
                 if (!_hasSent)
@@ -202,7 +206,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 await proxy.CheckPermissionsAsync(aborted);
                 response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
 
-                // The port times only the replies in its budget, and these are outside of it.
+                // The port applies a timeout only to replies in its memory budget, and xDS responses are not in it.
                 if (responses.WriteAsync(response, _deadline.Token) is { IsCompletedSuccessfully: false } write)
                 {
                     await _deadline.WatchAsync(write, CallLimits.TakingTimeMax(response.CalculateSize()));
@@ -237,7 +241,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _timer?.Dispose();
             _waitsSince = isWaiting ? server.Time.GetTimestamp() : null;
 
-            // It repeats, because a token that does not exist yet wakes no stream when it is made.
+            // The timer repeats, because creating a missing token does not wake the stream.
             _timer = isWaiting ? server.Time.CreateTimer(_ => Wake(), null, QuietWaitMax * 1.1, QuietWaitMax) : null;
         }
 

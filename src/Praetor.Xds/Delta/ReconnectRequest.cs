@@ -9,7 +9,7 @@ namespace Praetor.Xds.Delta;
 /// </summary>
 internal static class ReconnectRequest
 {
-    /// <summary>In bytes; also for every other request.</summary>
+    /// <summary>The size limit in bytes, which also applies to all other requests.</summary>
     public const int LengthMax = 8 * 1024 * 1024;
 
     /// <summary>
@@ -17,12 +17,14 @@ internal static class ReconnectRequest
     /// </summary>
     public const int KeptLengthMax = LengthMax / 2;
 
-    /// <summary>What a name adds: it is in the subscriptions, and with a hash in the initial versions.</summary>
+    /// <summary>
+    /// Estimates the bytes that a name adds. It appears in the subscriptions, and with a hash in the initial versions.
+    /// </summary>
     public static long LengthOf(string name) => (2L * Encoding.UTF8.GetByteCount(name)) + 80;
 
     /// <summary>
-    /// The least that a resource takes of its proxy's size limit, so that the names of one configuration fill at most
-    /// two thirds of a request.
+    /// The minimum charge of a resource against its proxy's size limit, so that the names of one configuration fill at
+    /// most two thirds of a request.
     /// </summary>
     public static long ChargeFor(string name) => 24 * LengthOf(name);
 }

@@ -9,8 +9,8 @@ namespace Praetor.Xds.Delta;
 /// </summary>
 internal static class RequestFields
 {
-    // A resource that a proxy has takes four, so this is enough for the 28,000 that it can have of a type, beside a
-    // node of 100 KiB.
+    // Each resource that a proxy has takes four fields. This is enough for the maximum of 28,000 resources of one type,
+    // plus a node of 100 KiB.
     private const int CountMax = 160 * 1024;
     private const int FieldLengthMin = 2;
 
@@ -19,7 +19,7 @@ internal static class RequestFields
         request.Length <= CountMax * FieldLengthMin || CountIn(request.ToArray(), isInner: false) <= CountMax;
 
     /// <summary>
-    /// It stops beyond the limit. The node has several levels, and counts as if it had only the shortest fields.
+    /// Stops counting above the limit. The node is deeply nested, so its fields are estimated from its length.
     /// </summary>
     private static long CountIn(byte[] message, bool isInner)
     {

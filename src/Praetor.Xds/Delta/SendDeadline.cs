@@ -8,10 +8,12 @@ internal sealed class SendDeadline(TimeProvider time) : IDisposable
 {
     private readonly CancellationTokenSource _over = new(Timeout.InfiniteTimeSpan, time);
 
-    /// <summary>For all sends of the stream, so that one which completes at once sets no timer.</summary>
+    /// <summary>
+    /// All sends of the stream share this token, so a send that completes immediately needs no timer.
+    /// </summary>
     public CancellationToken Token => _over.Token;
 
-    /// <summary>Awaits work that was begun with <see cref="Token"/>, and cancels it after the time.</summary>
+    /// <summary>Awaits work that uses <see cref="Token"/>, and cancels it after the timeout.</summary>
     public async Task WatchAsync(Task work, TimeSpan timeMax)
     {
         _over.CancelAfter(timeMax);

@@ -12,23 +12,23 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// The proxy that a stream has named: its registration, whether the stream may have it, and its resources. For the
-/// stream's loop alone.
+/// Tracks the registration and the resources of a stream's proxy, and authorizes the stream. Only the stream's loop may
+/// use it.
 /// </summary>
 /// <remarks>
-/// The stream's token needs <c>service:write</c> on the proxy's identity. As in Consul, the resources of a proxy of
-/// this agent are made with the token of its registration, and those of a proxy of the catalog with the stream's. A
-/// change in the rights of either ends the stream.
+/// The stream's token needs <c>service:write</c> on the proxy's identity. As in Consul, a local proxy's resources are
+/// rendered with the token of its registration, and a catalog proxy's resources with the stream's token. The stream
+/// closes if the permissions of either token change.
 /// </remarks>
 internal sealed class ServedProxy : IDisposable
 {
-    // Names are kept before any right is known. Four times what DNS allows.
+    // Names are stored before the stream is authorized. This is four times the DNS limit.
     private const int NameLengthMax = 1024;
 
     private static readonly (uint, uint) OldestEnvoy = (1, 23);
 
-    // A change usually takes milliseconds. A gateway that reconnects may need thousands of leaves first, and would
-    // close the services that are late.
+    // A change usually takes milliseconds. The first wait is longer, because a reconnecting gateway may need thousands
+    // of leaf certificates, and would stop serving the services that are late.
     private static readonly TimeSpan ChangeWaitMax = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan FirstWaitMax = TimeSpan.FromMinutes(2);
 
@@ -53,7 +53,7 @@ internal sealed class ServedProxy : IDisposable
     private GatewayCertificate? _certificate;
     private (IssuedCert Leaf, string SigningKeyId) _acknowledged = (IssuedCert.Empty, "");
 
-    /// <exception cref="RpcException">The node is not served.</exception>
+    /// <exception cref="RpcException">A name is too long, Envoy is too old, or permission is denied.</exception>
     public ServedProxy(XdsServer server, ProxyNode node, TokenLease caller, Action wake)
     {
         (_server, _caller, _wake, Id) = (server, caller, wake, node.Id);
@@ -86,16 +86,16 @@ internal sealed class ServedProxy : IDisposable
         _registrations = server.Graph.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Permissions, wake);
     }
 
-    /// <summary>The ID of its service.</summary>
+    /// <summary>The proxy's service ID.</summary>
     public string Id { get; }
 
-    /// <summary>Whether it calls itself Praetor's own proxy, which can report its traffic.</summary>
+    /// <summary>Whether the proxy identifies itself as the built-in proxy, which can report its traffic.</summary>
     public bool IsBuiltIn => _build == "praetor";
 
     /// <summary>Why it waits, or what is wrong with its resources, as of the last update.</summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];
 
-    /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
+    /// <summary>Whether the proxy was still waiting for its configuration at the last update.</summary>
     public bool IsWaiting { get; private set; }
 
     /// <inheritdoc cref="ProxyTraffic.ListenError"/>
@@ -104,9 +104,9 @@ internal sealed class ServedProxy : IDisposable
     public static bool MayServeAny(Authorizer permissions) =>
         permissions.AllowsAny(AclResource.Service, AclAccess.Write);
 
-    /// <summary>What the proxy should have now; null while it waits.</summary>
+    /// <summary>Returns the proxy's current resources, or null while they are not ready.</summary>
     /// <param name="waited">For how long it has been waiting.</param>
-    /// <param name="aborted">The call has ended.</param>
+    /// <param name="aborted">Cancelled when the gRPC call ends.</param>
     /// <exception cref="RpcException">The stream must end.</exception>
     public async ValueTask<(ResourceSet Resources, bool IsPartial)?> UpdateAsync(
         TimeSpan waited,
@@ -130,7 +130,7 @@ internal sealed class ServedProxy : IDisposable
             registration is not null && (registration == _registration || await TryFollowAsync(registration, aborted));
         HoldSession(isNeeded: _isRegistered);
 
-        // Not at once: a proxy that is registered again is absent for a moment, and its queries should go on.
+        // Wait before releasing the queries, because a proxy disappears briefly when it is registered again.
         if (!_isRegistered && waited >= ChangeWaitMax)
         {
             Unfollow();
@@ -147,8 +147,8 @@ internal sealed class ServedProxy : IDisposable
             : (resources, state.IsPartial);
     }
 
-    /// <summary>Called before each response: the watch of a token is a moment late.</summary>
-    /// <exception cref="RpcException">A token has other rights than the resources were made with.</exception>
+    /// <summary>Call this before each response, because the token watch reports changes with a delay.</summary>
+    /// <exception cref="RpcException">A token's permissions have changed since the resources were rendered.</exception>
     public async ValueTask CheckPermissionsAsync(CancellationToken aborted)
     {
         var callerHolds = await _caller.HoldsAsync(aborted);
@@ -163,7 +163,7 @@ internal sealed class ServedProxy : IDisposable
             : StreamEnds.PermissionsChanged;
     }
 
-    /// <summary>The proxy has accepted all of these resources.</summary>
+    /// <summary>Records that the proxy has accepted all of these resources.</summary>
     public void Acknowledged(ResourceSet resources)
     {
         _hasNoListener = resources.HasAllListeners && resources[ResourceType.Listener].Count == 0;
@@ -174,7 +174,9 @@ internal sealed class ServedProxy : IDisposable
         }
     }
 
-    /// <summary>Replaces its traffic. Nothing is decoded before the stream has shown its right to the proxy.</summary>
+    /// <summary>
+    /// Stores the proxy's traffic report. The report is decoded only if the stream is authorized for the proxy.
+    /// </summary>
     public void TakeTraffic(ProxyNode? node) =>
         _traffic =
             _isRegistered && node?.Metadata?.Fields.GetValueOrDefault(ProxyTraffic.TypeUrl) is { } field
@@ -240,14 +242,14 @@ internal sealed class ServedProxy : IDisposable
         _described = (registration.Identity, registration.Service.Kind);
         _resources = _server.Graph.Follow(ResourcesOf(registration), reader.Secret, reader.Permissions, _wake);
 
-        // Before the old resources are released, so that the queries which both need go on.
+        // Read before the old resources are released, so that the queries that both need keep running.
         _resources.Read();
         return true;
     }
 
     /// <summary>
-    /// The resources without what is late. The owner of any service that the proxy reaches could keep it waiting for
-    /// ever, by changing subsets faster than they are looked up.
+    /// Reads the resources without the late parts. Otherwise the owner of any upstream could keep the proxy waiting
+    /// forever, by changing subsets faster than they are looked up.
     /// </summary>
     private NodeState? ReadOverdue(bool isOverdue)
     {

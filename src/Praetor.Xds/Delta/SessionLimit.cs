@@ -4,13 +4,13 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the
-/// streams beyond that, whose proxies then connect to another server. From any thread.
+/// Balances the catalog's proxies across the servers. Each server accepts its share plus 10%, and gradually closes
+/// excess streams so that their proxies reconnect to another server. Thread-safe.
 /// </summary>
 /// <param name="count">
 /// How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.
 /// </param>
-/// <param name="metrics">Counts the streams that are ended.</param>
+/// <param name="metrics">Counts the drained streams.</param>
 /// <param name="time">The clock.</param>
 internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMetrics metrics, TimeProvider time)
 {
@@ -20,7 +20,7 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     private static readonly TimeSpan DrainInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CountInterval = TimeSpan.FromSeconds(3);
 
-    // Proxies that are refused try again at once, and must not keep the server counting.
+    // Rejected proxies retry immediately, so the rate of recounts is limited.
     private readonly TokenBucket _counts = new(perSecond: 20, burst: 10, time);
 
     private readonly Channel<bool> _opened = Channel.CreateBounded<bool>(
@@ -34,12 +34,12 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     private int _proxies;
     private int _limit;
 
-    /// <summary>How many streams this server takes; 0 before the first one.</summary>
+    /// <summary>The maximum number of streams on this server. It is 0 until the first stream opens.</summary>
     public int Limit => Volatile.Read(ref _limit);
 
-    /// <summary>Counts a stream, unless the server has its share.</summary>
+    /// <summary>Opens a session for a stream. Returns null if the server has reached its limit.</summary>
     /// <param name="proxy">
-    /// Names the proxy. One without a stream takes the place of another proxy's second stream.
+    /// Identifies the proxy. At the limit, a proxy's first stream can displace a duplicate stream of another proxy.
     /// </param>
     /// <param name="wake">Called when the session is drained.</param>
     public Session? TryOpen(string proxy, Action wake)
@@ -68,7 +68,7 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         return session;
     }
 
-    /// <summary>Ends streams while there are too many, until stopping. It sleeps while there are none.</summary>
+    /// <summary>Drains excess streams until it is cancelled. It sleeps while no stream is open.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (await _opened.Reader.ReadAsync(stopping))
@@ -153,7 +153,7 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         }
     }
 
-    /// <summary>The place of one stream, until it is disposed or drained.</summary>
+    /// <summary>Holds one stream's slot until it is disposed or drained.</summary>
     internal sealed class Session(SessionLimit limit, string proxy, Action wake) : IDisposable
     {
         private volatile bool _isDrained;

@@ -4,7 +4,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// The statuses with which a stream ends, with Consul's texts where it has the case. Envoy connects again after each.
+/// The gRPC statuses that close a stream. They use Consul's message where one exists. Envoy reconnects after each of
+/// them.
 /// </summary>
 internal static class StreamEnds
 {

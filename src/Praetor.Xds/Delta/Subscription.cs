@@ -7,11 +7,12 @@ namespace Praetor.Xds.Delta;
 internal sealed record Update(string Nonce, IReadOnlyList<XdsResource> Changed, IReadOnlyList<string> Removed);
 
 /// <summary>
-/// What a proxy wants and has of one type of resources. Of earlier resources it keeps only names and versions. Pure.
+/// Tracks which resources of one type a proxy wants and has. It keeps only the names and versions of earlier resources.
+/// Pure.
 /// </summary>
 internal sealed class Subscription
 {
-    // A string and its place in a set.
+    // The overhead of a string and its entry in a set.
     private const int BytesPerName = 64;
 
     // Envoy applies the valid resources of a response that it rejects. So each of them is sent again, and removed when
@@ -24,7 +25,8 @@ internal sealed class Subscription
     // The version of each resource that the proxy was sent, or had when it connected.
     private readonly Dictionary<string, string> _versions = new(StringComparer.Ordinal);
 
-    // Are sent even if the proxy has their version. Only names that have a version, so that they are counted.
+    // The resources to resend even if the proxy has their version. Each name is also in _versions, which accounts for
+    // its memory.
     private readonly HashSet<string> _again = new(StringComparer.Ordinal);
 
     private Pending? _pending;
@@ -34,7 +36,8 @@ internal sealed class Subscription
     // The proxy's resources have changed since the pending response, so its rejection says nothing about them.
     private bool _isPendingOutdated;
 
-    // Nothing of these resources is due, so that a request or a change of another type costs no comparison.
+    // Resources for which no update is due. This avoids comparing them again after a request or a change of another
+    // type.
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
     /// <param name="first">
@@ -51,7 +54,7 @@ internal sealed class Subscription
 
     public long Bytes { get; private set; }
 
-    /// <summary>What the names that the proxy has would take of a <see cref="ReconnectRequest"/>.</summary>
+    /// <summary>The bytes that the proxy's resource names would take in a <see cref="ReconnectRequest"/>.</summary>
     public long ReconnectLength { get; private set; }
 
     public bool IsPending => _pending is not null;
@@ -105,14 +108,14 @@ internal sealed class Subscription
     }
 
     /// <summary>
-    /// Drops its reference to earlier resources, which would last for as long as a response is not acknowledged.
+    /// Releases outdated resources, which would otherwise stay in memory until the pending response is acknowledged.
     /// </summary>
     public void ForgetAllBut(IReadOnlyDictionary<string, XdsResource>? resources) =>
         _settled = _settled?.Resources == resources ? _settled : null;
 
     /// <summary>Ends the pause after a rejection.</summary>
     /// <param name="isChange">
-    /// Whether there are other resources now. Then a rejection that is still on its way begins no pause.
+    /// Whether the resources have changed. If so, a rejection of the pending response does not cause a pause.
     /// </param>
     public void Resume(bool isChange) => (_isPaused, _isPendingOutdated) = (false, _isPendingOutdated || isChange);
 
@@ -120,12 +123,10 @@ internal sealed class Subscription
     public bool IsBehind(IReadOnlyDictionary<string, XdsResource> resources) =>
         _isPaused || (_pending is not null && _settled?.Resources != resources);
 
-    /// <summary>What is sent now, which is then pending; null for nothing.</summary>
+    /// <summary>Returns the update to send and marks it as pending. Returns null if no update is due.</summary>
     /// <param name="resources">What the proxy should have.</param>
-    /// <param name="removes">Whether the proxy is told of those that are gone.</param>
-    /// <param name="isSentWhenEmpty">
-    /// Whether the first request is answered although there is no resource at all.
-    /// </param>
+    /// <param name="removes">Whether to include removals.</param>
+    /// <param name="isSentWhenEmpty">Whether to respond to the first request even if there are no resources.</param>
     /// <param name="nextNonce">Called if there is a response.</param>
     public Update? TakeDue(
         IReadOnlyDictionary<string, XdsResource> resources,
@@ -145,7 +146,7 @@ internal sealed class Subscription
         var removed = removes ? _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name)).ToList() : [];
         if (changed.Count + removed.Count == 0 && (_hasResponded || (resources.Count == 0 && !isSentWhenEmpty)))
         {
-            // What was rejected may have been taken back.
+            // The rejected change may have been reverted.
             Rejection = null;
             return null;
         }
@@ -184,7 +185,7 @@ internal sealed class Subscription
         }
     }
 
-    /// <summary>Collections keep the room of removed names, which is no longer counted.</summary>
+    /// <summary>Frees the unused capacity of the collections, which <c>Bytes</c> does not count.</summary>
     private void Trim()
     {
         if (_wanted.Capacity + _versions.Capacity > 4 * (_wanted.Count + _versions.Count))

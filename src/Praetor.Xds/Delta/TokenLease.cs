@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Delta;
 
-/// <summary>A token with the rights that a stream relies on. It wakes the stream when they change.</summary>
+/// <summary>An ACL token with the permissions that a stream relies on. It wakes the stream when they change.</summary>
 internal sealed class TokenLease : IDisposable
 {
     private readonly TokenResolver _tokens;
@@ -13,7 +13,7 @@ internal sealed class TokenLease : IDisposable
 
     private TokenLease(TokenResolver tokens, string secret, Authorizer permissions, Action wake)
     {
-        // Without access control all secrets are one, and their proxies share everything.
+        // Without ACLs all tokens are equivalent, so their proxies share all nodes.
         (_tokens, Secret, Permissions) = (tokens, tokens.IsEnabled ? secret : "", permissions);
         _watch = tokens.Watch(secret, permissions);
         _waking = _watch.Changed.Register(wake);
@@ -36,7 +36,7 @@ internal sealed class TokenLease : IDisposable
             ? new TokenLease(tokens, secret, permissions, wake)
             : error;
 
-    /// <summary>Whether the token has its rights at this moment.</summary>
+    /// <summary>Checks whether the token still has the same permissions.</summary>
     public async ValueTask<bool> HoldsAsync(CancellationToken cancellationToken) =>
         !HasChanged && await _tokens.StillHasAsync(Secret, Permissions, cancellationToken);
 

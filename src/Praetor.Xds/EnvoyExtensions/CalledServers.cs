@@ -18,7 +18,7 @@ internal static class CalledServers
 
     /// <param name="draft">Gets a cluster if the target is an address.</param>
     /// <param name="service">Valid, so it has a target.</param>
-    /// <param name="localName">The name of that cluster.</param>
+    /// <param name="localName">The name for the added cluster.</param>
     public static GrpcService Grpc(ResourceDraft draft, ExtensionGrpcService service, string localName)
     {
         var target = service.Target ?? ExtensionTarget.Empty;
@@ -35,8 +35,8 @@ internal static class CalledServers
     }
 
     /// <param name="draft">Gets a cluster if the target names no service.</param>
-    /// <param name="target">A valid one.</param>
-    /// <param name="localName">The name of that cluster.</param>
+    /// <param name="target">A validated target.</param>
+    /// <param name="localName">The name for the added cluster.</param>
     public static HttpUri Http(ResourceDraft draft, ExtensionTarget target, string localName)
     {
         var cluster = ClusterOf(draft, target, localName, "http");
@@ -102,8 +102,8 @@ internal static class CalledServers
     }
 
     /// <summary>
-    /// The first cluster of the service itself, else the first that its chain leads to. Each has the mesh's TLS and
-    /// checks the identity.
+    /// Prefers the service's own cluster, and otherwise takes the first cluster that its discovery chain leads to. Both
+    /// use mTLS and verify the identity.
     /// </summary>
     private static string UpstreamClusterOf(IEnumerable<XdsResource> clusters, string service) =>
         clusters

@@ -15,7 +15,7 @@ namespace Praetor.Xds.EnvoyExtensions;
 /// </summary>
 internal static class CodeFilters
 {
-    /// <summary>All listeners of an api gateway are alike, so the direction does not count there.</summary>
+    /// <summary>The direction is ignored for an API gateway, because all of its listeners are alike.</summary>
     public static void Add(ResourceDraft draft, LuaArguments lua) =>
         new ListenerChange(draft)
         {

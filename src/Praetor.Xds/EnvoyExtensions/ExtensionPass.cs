@@ -9,23 +9,26 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.EnvoyExtensions;
 
 /// <summary>
-/// Applies the extensions of a proxy's own registration to its rendered resources, in their order, each one wholly or
-/// not at all. Those in the chains of its upstreams are never read, so no entry changes the proxies of another service.
+/// Applies the extensions in a proxy's own registration to its resources, in order. Each extension is applied
+/// completely or not at all. Extensions in the discovery chains of upstreams are ignored, so a config entry cannot
+/// change another service's proxies.
 /// </summary>
 internal static class ExtensionPass
 {
-    // For all extensions of a proxy: a copy of some four thousand upstreams. The budget is not that of the proxy, which
-    // would keep its old intentions if an extension used that up.
+    // The budget for all extensions of a proxy, which is enough to copy about 4,000 upstreams. It is separate from the
+    // proxy's budget, because a proxy that exceeds its own budget would keep its old intentions.
     private const long BytesMax = 32 * 1024 * 1024;
 
     /// <summary>
-    /// The changed resources. A required extension may be what authorizes requests, so the result is a refusal if one
-    /// fails.
+    /// Returns the changed resources. If a required extension fails, the result rejects the stream, because that
+    /// extension may be responsible for authorization.
     /// </summary>
-    /// <param name="context">For notes.</param>
+    /// <param name="context">Provides the decoded extensions and collects notes.</param>
     /// <param name="proxy">A sidecar or a gateway.</param>
-    /// <param name="envoy">The proxy's version; null if it is no Envoy, for which every constraint holds.</param>
-    /// <param name="resources">They are shared, and stay as they are.</param>
+    /// <param name="envoy">
+    /// The Envoy version. Null for other proxies, which meet every Envoy version constraint.
+    /// </param>
+    /// <param name="resources">The shared resources, which are not modified.</param>
     public static ResourceSet Apply(
         RenderContext context,
         ProxyRegistration proxy,
@@ -96,7 +99,9 @@ internal static class ExtensionPass
             .OfType<string>()
             .ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>Gateways get the extensions of <c>proxy-defaults</c> too, but only Lua can be meant for one.</summary>
+    /// <summary>
+    /// Gateways also inherit the extensions of <c>proxy-defaults</c>, but only the Lua extension can target a gateway.
+    /// </summary>
     private static bool Concerns(DecodedExtension decoded, string kind, Version? envoy) =>
         kind
             == (decoded.Arguments is LuaArguments { ProxyType: not "" and var type } ? type : ServiceKinds.ConnectProxy)
@@ -135,8 +140,8 @@ internal static class ExtensionPass
     }
 
     /// <summary>
-    /// The arguments are null if there is a fault: a server of Consul, or a registration, can have what ours refuse in
-    /// an entry.
+    /// The arguments are null if they are invalid. A Consul server or a registration can supply arguments that Praetor
+    /// rejects in a config entry.
     /// </summary>
     private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string Fault);
 

@@ -30,8 +30,8 @@ internal static class ExternalAuthorization
             config.GrpcService is { } service ? CalledServers.Grpc(draft, service, LocalCluster) : null
         );
 
-        // Only a gRPC service can decide about connections. Upstreams may have any protocol, but the own service must
-        // not go unchecked.
+        // Only a gRPC service can authorize TCP connections. TCP upstreams are skipped, but inbound traffic must never
+        // go unchecked.
         var skipsTcp = config.GrpcService is null && arguments.ListenerType == TrafficKey.Outbound.Direction;
         new ListenerChange(draft)
         {
@@ -128,7 +128,7 @@ internal static class ExternalAuthorization
             _ => new() { Exact = name.Exact },
         };
 
-        // Envoy rejects it beside a regular expression.
+        // Envoy rejects ignore_case together with a regular expression.
         matcher.IgnoreCase = name.IgnoreCase && matcher.SafeRegex is null;
         return matcher;
     }

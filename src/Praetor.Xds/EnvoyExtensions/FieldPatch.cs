@@ -10,8 +10,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.EnvoyExtensions;
 
 /// <summary>
-/// Sets or clears the field of a message that a path names. It makes no map, no list of messages and no <c>Any</c>, so
-/// no filter or plugin.
+/// Sets or clears the field that a path names. It cannot create maps, lists of messages or <c>Any</c> values, so a
+/// patch cannot add a filter or a plugin.
 /// </summary>
 internal static class FieldPatch
 {
@@ -53,8 +53,8 @@ internal static class FieldPatch
         ?? throw new RenderException($"no match for field {GoQuote.Quote(name)} in {message.Descriptor.FullName}");
 
     /// <summary>
-    /// The message in a field. A missing one is made, and becomes the field's value only if <paramref name="keeps"/>
-    /// says so.
+    /// Returns the message in a field. A missing message is created, but is stored only if <paramref name="keeps"/> is
+    /// true.
     /// </summary>
     private static IMessage Inner(IMessage message, FieldDescriptor field, bool keeps)
     {
@@ -73,7 +73,7 @@ internal static class FieldPatch
         return inner;
     }
 
-    /// <summary>Sets a field that is clear. HCL gives a map as a list of one.</summary>
+    /// <summary>Sets a field that has been cleared. HCL wraps a map in a list with one element.</summary>
     private static void Set(IMessage message, FieldDescriptor field, object? value, RenderBudget budget)
     {
         if (field is { IsRepeated: true, FieldType: not FieldType.Message } && value is IReadOnlyList<object?> items)
@@ -104,7 +104,8 @@ internal static class FieldPatch
     }
 
     /// <summary>
-    /// As the accessor of the field takes it. No field that may be patched has a use for a negative number.
+    /// Converts a value to the type of the field's accessor. Negative numbers are rejected, because no patchable field
+    /// needs them.
     /// </summary>
     private static object ScalarOf(FieldDescriptor field, object? value, RenderBudget budget)
     {

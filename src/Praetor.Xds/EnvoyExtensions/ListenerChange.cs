@@ -13,10 +13,10 @@ namespace Praetor.Xds.EnvoyExtensions;
 /// <param name="draft">Gets the changed listeners.</param>
 internal sealed class ListenerChange(ResourceDraft draft)
 {
-    /// <summary>Changes a chain that reads HTTP; null leaves those.</summary>
+    /// <summary>Changes each HTTP filter chain. If null, these chains stay unchanged.</summary>
     public Action<HttpConnectionManager>? Http { get; init; }
 
-    /// <summary>Changes a chain that does not; null leaves those.</summary>
+    /// <summary>Changes each TCP filter chain. If null, these chains stay unchanged.</summary>
     public Action<FilterChain>? Tcp { get; init; }
 
     /// <summary>Adds an HTTP filter, which is made when the first chain needs it.</summary>
@@ -50,7 +50,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
             Insert(draft, chain.Filters, filter.Value, IndexOf([.. chain.Filters.Select(static it => it.Name)], place));
     }
 
-    /// <summary>Changes the listeners of a sidecar that have a direction; empty is <c>inbound</c>.</summary>
+    /// <summary>Changes the sidecar's listeners for one direction. An empty direction means <c>inbound</c>.</summary>
     public void Apply(string direction) =>
         Apply(it => it.TrafficKey?.Direction == (direction.Length > 0 ? direction : TrafficKey.Inbound.Direction));
 
@@ -105,8 +105,8 @@ internal sealed class ListenerChange(ResourceDraft draft)
     }
 
     /// <summary>
-    /// Never after the last filter, which ends a chain. And never before the intentions: the service that a filter
-    /// calls can answer a request itself, and so serve a caller whom they deny.
+    /// Chooses the position of a new filter. It must precede the terminal filter. It must also follow the intentions,
+    /// because a service that the filter calls could otherwise respond to a client that the intentions deny.
     /// </summary>
     private static int IndexOf(List<string> names, FilterPlace place)
     {

@@ -9,7 +9,9 @@ using KeyValue = Opentelemetry.Proto.Common.V1.KeyValue;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>Adds the access log of <c>builtin/otel-access-logging</c>, beside those that the proxy has.</summary>
+/// <summary>
+/// Adds the access log of <c>builtin/otel-access-logging</c>, in addition to the proxy's existing logs.
+/// </summary>
 internal static class OtelLog
 {
     public static void Add(ResourceDraft draft, OtelLogArguments arguments)

@@ -29,9 +29,9 @@ internal sealed class PropertyOverride
             .ToHashSet(StringComparer.Ordinal);
     }
 
-    /// <param name="context">For notes.</param>
+    /// <param name="context">Collects notes.</param>
     /// <param name="draft">Gets the changed resources.</param>
-    /// <param name="patches">Valid ones, so each begins with one of <see cref="PatchableFields"/>.</param>
+    /// <param name="patches">Validated patches, so each path starts with one of <see cref="PatchableFields"/>.</param>
     public static void Apply(RenderContext context, ResourceDraft draft, IReadOnlyList<ResourcePatch> patches)
     {
         var pass = new PropertyOverride(draft, patches);
@@ -85,8 +85,8 @@ internal sealed class PropertyOverride
     }
 
     /// <summary>
-    /// A cluster belongs to the service at which it ends if that is an upstream too, and else to the upstream that
-    /// leads to it.
+    /// A cluster belongs to its target service if that service is also an upstream. Otherwise it belongs to the
+    /// upstream that leads to it.
     /// </summary>
     private List<ResourcePatch> PatchesOf(string typeName, XdsResource resource)
     {
@@ -115,7 +115,7 @@ internal sealed class PropertyOverride
 
         public override long TextLength => Plain.TextLength;
 
-        /// <summary>The shared one, its copy and the patches have the usual bound each.</summary>
+        /// <summary>Allows the usual limit for each of the shared assignment, its copy and the patches.</summary>
         public override long BytesMax => 3 * Plain.BytesMax;
 
         protected override XdsResource? Render(RenderContext context) =>

@@ -8,7 +8,7 @@ namespace Praetor.Xds.EnvoyExtensions;
 /// <summary>What one extension changes in the resources of a proxy. It is dropped if the extension fails.</summary>
 /// <param name="proxy">The proxy that has the extension.</param>
 /// <param name="before">The resources after the earlier extensions.</param>
-/// <param name="budget">Charged with all that is copied, also if the draft is dropped.</param>
+/// <param name="budget">Is charged for everything that is copied, even if the draft is dropped.</param>
 /// <param name="isRequired">Whether the extension is required.</param>
 internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before, RenderBudget budget, bool isRequired)
 {
@@ -31,7 +31,7 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
 
     public IEnumerable<Assignment> Assignments { get; set; } = before.Assignments;
 
-    /// <summary>Changes a copy of one of <see cref="Before"/>; at most once for each.</summary>
+    /// <summary>Changes a copy of a resource in <see cref="Before"/>. Call it at most once for each resource.</summary>
     public void Change<T>(XdsResource resource, Action<T> change)
         where T : IMessage, new() => _changed.Add(resource.Changed(change, budget));
 

@@ -5,13 +5,13 @@ using Praetor.Xds.Graph;
 namespace Praetor.Xds.EnvoyExtensions;
 
 /// <summary>
-/// Decides constraints such as <c>&gt;= 1.25, &lt; 1.27</c>, as https://pkg.go.dev/github.com/hashicorp/go-version
+/// Evaluates constraints such as <c>&gt;= 1.25, &lt; 1.27</c>, as https://pkg.go.dev/github.com/hashicorp/go-version
 /// describes them.
 /// </summary>
 internal static class VersionConstraints
 {
-    /// <summary>Whether a released version of three numbers meets all of them; true for the empty text.</summary>
-    /// <exception cref="RenderException">One is malformed.</exception>
+    /// <summary>Whether a three-part release version meets all constraints. An empty string is always met.</summary>
+    /// <exception cref="RenderException">A constraint is malformed.</exception>
     public static bool Hold(string constraints, Version version) =>
         constraints.Length == 0
         || constraints.Split(',').All(it => Holds(it.Trim(), [version.Major, version.Minor, version.Build]));

@@ -9,11 +9,13 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>How one port of an api gateway accepts TLS. It does if any of its listeners names a certificate.</summary>
+/// <summary>
+/// Configures TLS for one port of an API gateway. The port uses TLS if any of its listeners names a certificate.
+/// </summary>
 /// <remarks>
-/// One certificate serves all clients. Of several inline ones, each serves the names that it is the first to have. Only
-/// the proxy knows the names in files, so those certificates serve all other clients; without any, the gateway's leaf
-/// does.
+/// A single certificate serves all clients. With several, each host name goes to the first inline certificate that has
+/// it. Certificates in files serve all other clients, because only the proxy can read their names. Without such files,
+/// the gateway's leaf certificate serves the other clients.
 /// </remarks>
 internal sealed class ApiCertificates(
     RenderContext context,
@@ -28,7 +30,9 @@ internal sealed class ApiCertificates(
     /// <summary>
     /// Filter chains without filters, each with the name of its certificate; none for a port without TLS.
     /// </summary>
-    /// <exception cref="RenderException">A certificate is missing. The port must not go on without TLS.</exception>
+    /// <exception cref="RenderException">
+    /// A certificate is missing. The port must not fall back to plaintext.
+    /// </exception>
     public List<(string Certificate, FilterChain Chain)> Chains()
     {
         var named = listeners
@@ -89,7 +93,8 @@ internal sealed class ApiCertificates(
     }
 
     /// <summary>
-    /// As secrets: Envoy reads the files of a secret again when they are replaced, and those of a listener only once.
+    /// Uses SDS secrets, because Envoy reloads a secret's files when they are replaced. It reads a listener's files
+    /// only once.
     /// </summary>
     private CommonTlsContext ContextOf(List<FileSystemCertificate?> certificates)
     {

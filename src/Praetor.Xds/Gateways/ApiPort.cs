@@ -9,7 +9,7 @@ namespace Praetor.Xds.Gateways;
 internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListener> Listeners);
 
 /// <summary>
-/// The listeners of an api gateway that have one port, with the routes that the controller has bound to them, sorted by
+/// The listeners of an API gateway that share a port, with the routes that the controller has bound to them, sorted by
 /// name.
 /// </summary>
 internal sealed record ApiPort(List<ApiGatewayListener> Listeners, List<string> TcpRoutes, List<BoundRoute> HttpRoutes)

@@ -10,8 +10,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of an api gateway from its entry, and from the routes that the controller has bound to
-/// it. Listeners with one port have the same protocol and host name, and become one listener of Envoy. A port without a
+/// Renders the resources of an API gateway from its config entry and the routes that the controller has bound to it.
+/// Listeners on the same port have the same protocol and host name, and become one Envoy listener. A port without a
 /// route is closed.
 /// </summary>
 internal sealed class ApiProxy(RenderContext context, Frontend frontend)
@@ -85,11 +85,11 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
     }
 
     /// <param name="name">See <see cref="FrontPort"/>.</param>
-    /// <param name="listeners">Those of the port.</param>
+    /// <param name="listeners">The listeners on the port.</param>
     /// <param name="plainPrefix">
-    /// Names the filter in statistics if there is no TLS; with TLS the certificate does.
+    /// The statistics prefix without TLS. With TLS, the prefix contains the certificate's name.
     /// </param>
-    /// <param name="filterOf">Makes the filter of a chain from that name.</param>
+    /// <param name="filterOf">Creates a chain's filter for a statistics prefix.</param>
     private FrontPort PortOf(
         string name,
         List<ApiGatewayListener> listeners,

@@ -16,8 +16,8 @@ namespace Praetor.Xds.Gateways;
 /// each match of each rule.
 /// </summary>
 /// <remarks>
-/// A rule that cannot be served answers 500. If it were left out, its requests would go to a later rule, which may lead
-/// to the same service without asking for a token.
+/// A rule that cannot be served returns status 500. If it were omitted, its requests would match a later rule, which
+/// may reach the same service without requiring a JWT.
 /// </remarks>
 internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPolicies policies)
 {

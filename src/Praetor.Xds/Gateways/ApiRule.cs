@@ -11,20 +11,19 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Translates what a rule of an <c>http-route</c> does with its requests, as if it were a route of a router that leads
-/// to a splitter.
+/// Translates the action of an <c>http-route</c> rule, treating the rule like a router's route to a splitter.
 /// </summary>
 internal static class ApiRule
 {
     /// <summary>
-    /// A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as
-    /// it is made.
+    /// The cost of a weighted cluster, or of one header change in it. Services and their splits multiply, so each item
+    /// is charged when it is created.
     /// </summary>
     private const int BytesPerItem = 128;
 
     /// <summary>
-    /// The route for all requests. With one service, its filters win over the rule's; with several, only their changes
-    /// of headers count.
+    /// Returns a route that matches all requests. The filters of a single service override the rule's filters. With
+    /// several services, only their header changes apply.
     /// </summary>
     /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>
     public static Route RouteOf(
@@ -35,7 +34,7 @@ internal static class ApiRule
         RenderBudget budget
     )
     {
-        // All are asked for before the first may fail.
+        // Start the queries for all services before any of them can throw.
         var backends = (rule.Services ?? []).Select(it => (Service: it, Backend: frontend.Reach(it.Name))).ToList();
         var steps = backends.ConvertAll(static it => StepOf(it.Service, it.Backend));
         var own = steps is [var only] ? only.Service : HttpRouteService.Empty;
@@ -128,7 +127,7 @@ internal static class ApiRule
     }
 
     /// <summary>
-    /// For one header the later filter wins. Halves are joined, so that thousands of filters take no quadratic time.
+    /// Merges the filters, and the last change of a header wins. Merging halves recursively avoids quadratic time.
     /// </summary>
     private static HeaderChanges? Joined(IReadOnlyList<HttpHeaderFilter> filters) =>
         filters switch

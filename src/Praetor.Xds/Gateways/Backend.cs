@@ -10,10 +10,10 @@ namespace Praetor.Xds.Gateways;
 /// <summary>A service to which an ingress or api gateway sends traffic.</summary>
 /// <param name="Chain">Its discovery chain.</param>
 /// <param name="Clusters">Every cluster that the chain names.</param>
-/// <param name="Routes">Those of the chain. Shared, and never changed.</param>
+/// <param name="Routes">The chain's routes, which are shared and must not be changed.</param>
 internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IReadOnlyList<Route> Routes)
 {
-    /// <summary>The cluster for whole connections.</summary>
+    /// <summary>The cluster for TCP connections.</summary>
     /// <exception cref="RenderException">The chain begins with a router or a splitter.</exception>
     public string Cluster => Chain.ClusterOf(Chain.NodeOf(Chain.StartNode));
 }
@@ -32,7 +32,7 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
     /// </summary>
     public override bool ServesWhileLate => true;
 
-    /// <summary>The clusters have a bound of their own, and count here again.</summary>
+    /// <summary>The clusters have their own limit, and are counted again here.</summary>
     public override long BytesMax => 2 * base.BytesMax;
 
     /// <summary>
@@ -42,7 +42,7 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
     {
         var (latest, backend) = (context.Read(Clusters), context.Read(this));
 
-        // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.
+        // Add the latest clusters first, so that a service with invalid routes still gets a renewed leaf certificate.
         resources.Add(latest);
         resources.Add(backend?.Clusters == latest ? null : backend?.Clusters);
         return backend;
@@ -65,7 +65,7 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
             throw new RenderException("a cluster of its routes is missing");
         }
 
-        // The gateway encodes them, and must know their size before.
+        // The gateway must know the size of the routes before it encodes them.
         var routes = ChainRoutes.Of(chain, context.Budget);
         foreach (var header in Clusters.IsExported ? ExportedHeaders.Protect(routes) : [])
         {

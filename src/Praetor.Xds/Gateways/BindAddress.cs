@@ -10,13 +10,15 @@ namespace Praetor.Xds.Gateways;
 /// </summary>
 /// <param name="Name"><c>default</c>, the tag, or the key in <c>envoy_gateway_bind_addresses</c>.</param>
 /// <param name="Host">An IP address.</param>
-/// <param name="Port">As it is registered.</param>
+/// <param name="Port">The registered port.</param>
 internal sealed record BindAddress(string Name, string Host, int Port)
 {
-    // The second is from before Consul 1.8, and still accepted there.
+    // The second prefix predates Consul 1.8, and Consul still accepts it.
     private static readonly string[] Prefixes = ["envoy_gateway_", "envoy_mesh_gateway_"];
 
-    /// <summary>Each address once, under the first of its names.</summary>
+    /// <summary>
+    /// Returns the distinct addresses. An address with several names gets the first name in sorted order.
+    /// </summary>
     public static List<BindAddress> AllOf(RenderContext context, NodeService service)
     {
         var settings = new FreeSettings(service.Proxy.Config, context);
@@ -25,7 +27,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
             : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.Port)];
         if (IsSet("bind_tagged_addresses") && service.TaggedAddresses is { } tagged)
         {
-            // The virtual addresses of a terminating gateway's services are on no machine.
+            // The virtual addresses of a terminating gateway's services belong to no host.
             all.AddRange(
                 tagged
                     .Where(static it => !it.Key.StartsWith("consul-virtual", StringComparison.Ordinal))

@@ -12,9 +12,9 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>What an ingress or api gateway does at one port.</summary>
-/// <param name="Name">Begins the names of its listeners: the protocol, or for TCP the service.</param>
-/// <param name="Chains">Without any, the gateway does not listen.</param>
-/// <param name="Routes">What the chains ask for.</param>
+/// <param name="Name">The prefix of the listener names: the protocol, or the service for TCP.</param>
+/// <param name="Chains">The filter chains. If there are none, the gateway does not listen on the port.</param>
+/// <param name="Routes">The route configurations that the chains refer to.</param>
 internal sealed record FrontPort(
     string Name,
     IReadOnlyList<FilterChain> Chains,
@@ -25,10 +25,7 @@ internal sealed record FrontPort(
     public bool InspectsTls { get; init; }
 }
 
-/// <summary>
-/// Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the
-/// clusters behind them.
-/// </summary>
+/// <summary>Collects the ports and clusters of an ingress or API gateway during one rendering.</summary>
 internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
 {
     private readonly Dictionary<string, RenderBudget> _routeBudgets = new(StringComparer.Ordinal);
@@ -87,8 +84,8 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     }
 
     /// <summary>
-    /// Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others
-    /// alone.
+    /// Adds a listener for the port on each bind address. If rendering fails, only this port is closed, and a note is
+    /// added.
     /// </summary>
     public void Listen(int port, Func<FrontPort?> render) =>
         context.Attempt(
@@ -97,13 +94,13 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
         );
 
     /// <summary>
-    /// The routes of a port. Each domain goes to the first host that has it, also with the port appended: Envoy rejects
-    /// one that is there twice.
+    /// Builds a port's route configuration. Envoy rejects duplicate domains, so each domain goes to the first virtual
+    /// host that has it. Each domain is also added with the port appended.
     /// </summary>
     /// <param name="context">Provides the <c>mesh</c> config entry.</param>
-    /// <param name="name">That of the resource.</param>
-    /// <param name="port">The listener's.</param>
-    /// <param name="hosts">They are changed.</param>
+    /// <param name="name">The name of the resource.</param>
+    /// <param name="port">The listener's port.</param>
+    /// <param name="hosts">The virtual hosts, which this method modifies.</param>
     public static RouteConfiguration RoutesOf(
         RenderContext context,
         string name,

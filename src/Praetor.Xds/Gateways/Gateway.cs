@@ -10,10 +10,10 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// What a gateway's registration says about all its resources, as plain values; and the clusters that need no discovery
+/// Holds the settings from a gateway's registration as plain values, and creates the clusters that need no discovery
 /// chain.
 /// </summary>
-/// <param name="Name">That of its service and of its config entry.</param>
+/// <param name="Name">The name of the gateway's service and config entry.</param>
 /// <param name="Style">Its logs and tracing.</param>
 internal sealed record Gateway(string Name, ListenerStyle Style)
 {
@@ -21,7 +21,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     public GoDuration ConnectTimeout { get; init; }
 
     /// <summary>
-    /// Whether <c>envoy_dns_discovery_type</c> has it use all addresses of a host name, not the first.
+    /// Whether <c>envoy_dns_discovery_type</c> selects all addresses of a host name instead of only the first.
     /// </summary>
     public bool IsStrictDns { get; init; }
 
@@ -50,7 +50,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     public Gateway For(ServiceResolver resolver) =>
         resolver.ConnectTimeout > GoDuration.Zero ? this with { ConnectTimeout = resolver.ConnectTimeout } : this;
 
-    /// <summary>A cluster whose instances come as a load assignment, which is added to the resources.</summary>
+    /// <summary>Creates an EDS cluster, and adds its load assignment to the resources.</summary>
     public Cluster Discovered(LoadAssignment instances, ResourceSet resources)
     {
         resources.Add(instances);
@@ -58,8 +58,8 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     }
 
     /// <summary>
-    /// The same, unless an instance has a host name: a load assignment cannot hold one, so the cluster is then that of
-    /// one host.
+    /// Creates an EDS cluster. If an instance has a host name, which EDS does not support, it creates a DNS cluster for
+    /// one host instead.
     /// </summary>
     public Cluster Reaching(RenderContext context, LoadAssignment instances, ResourceSet resources) =>
         context.Read(new InstanceSurvey(instances))?.Named is { } endpoint

@@ -9,10 +9,10 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// How an ingress gateway accepts TLS. Field by field, a service's settings win over its listener's, and those over the
-/// gateway's.
+/// Configures TLS for an ingress gateway. For each field, the service overrides the listener, and the listener
+/// overrides the gateway.
 /// </summary>
-/// <param name="context">For the leaf.</param>
+/// <param name="context">Provides the leaf certificate.</param>
 /// <param name="gateway">The name of its service.</param>
 /// <param name="entry">Its config entry.</param>
 internal sealed class IngressCertificates(RenderContext context, string gateway, IngressGateway entry)
@@ -23,10 +23,12 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
     private ServiceLeafQuery? _leaf;
 
     /// <summary>
-    /// With a certificate of an SDS cluster if one is named, else with a leaf of the mesh; null for a listener without
-    /// TLS.
+    /// Uses the SDS certificate if one is configured, and otherwise a leaf certificate from the mesh CA. Returns null
+    /// for a listener without TLS.
     /// </summary>
-    /// <exception cref="RenderException">There is no leaf. The listener must not go on without TLS.</exception>
+    /// <exception cref="RenderException">
+    /// There is no leaf certificate. The listener must not fall back to plaintext.
+    /// </exception>
     public TransportSocket? Of(IngressListener listener)
     {
         if (First(listener.Tls?.Sds?.CertResource, entry.Tls.Sds?.CertResource).Length > 0)
@@ -39,7 +41,7 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
             return null;
         }
 
-        // Clusters show the leaf without DNS names, so that a new host changes none of them.
+        // Clusters present a separate leaf certificate without DNS names, so that adding a host changes no cluster.
         var (identity, leaf) = (MeshIdentity.Of(context, gateway), context.Read(_leaf ??= LeafForHosts()));
         return identity is null || leaf is null
             ? throw new RenderException("it has no certificate")
@@ -80,7 +82,7 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
         );
     }
 
-    /// <summary>For the names under which DNS finds ingress gateways, and for all hosts of the entry.</summary>
+    /// <summary>Requests a leaf certificate for the ingress DNS names and for all hosts in the config entry.</summary>
     private ServiceLeafQuery LeafForHosts()
     {
         var agentSettings = context.AgentSettings;

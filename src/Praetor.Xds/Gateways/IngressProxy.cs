@@ -13,7 +13,7 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of an ingress gateway from its entry. A service that it cannot reach is left out.
+/// Renders the resources of an ingress gateway from its config entry. Unreachable services are omitted.
 /// </summary>
 internal sealed class IngressProxy(
     RenderContext context,
@@ -128,7 +128,7 @@ internal sealed class IngressProxy(
         }
     }
 
-    /// <summary>By name. Those that the servers find for a wildcard have its settings.</summary>
+    /// <summary>Returns the services sorted by name. Services that match a wildcard inherit its settings.</summary>
     private IEnumerable<IngressService> ServicesOf(IngressListener listener)
     {
         var listed = (listener.Services ?? []).ToLookup(static it => it.Name == Wildcard);

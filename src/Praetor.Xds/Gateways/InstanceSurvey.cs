@@ -4,16 +4,16 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>What a gateway's cluster takes from the instances behind it.</summary>
+/// <summary>The facts about the instances that a gateway needs to create their cluster.</summary>
 /// <param name="HasAny">Whether there is an instance, healthy or not.</param>
 /// <param name="Named">
-/// The first healthy one that has a host name, else the first that has one; null if none has.
+/// The first instance with a host name, preferring healthy instances. Null if there is none.
 /// </param>
 internal sealed record Survey(bool HasAny, LbEndpoint? Named);
 
 /// <summary>
-/// Looks through the instances of a cluster. Most of their changes leave the result equal, so that no cluster is
-/// rendered.
+/// Summarizes the instances of a cluster. Most instance changes leave the summary equal, so the cluster is not rendered
+/// again.
 /// </summary>
 internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Survey>
 {

@@ -39,8 +39,8 @@ internal sealed class JwtPolicies
     public bool HasAny { get; }
 
     /// <summary>
-    /// What the requests of a rule must meet, all of it. At each listener that is its <c>Override</c>, else the
-    /// policies of the rule and its services, else its <c>Default</c>.
+    /// Returns the requirements that a rule's requests must all meet. For each listener, <c>Override</c> takes
+    /// precedence, then the policies of the rule and its services, and then <c>Default</c>.
     /// </summary>
     public static List<JwtRequirement> Of(BoundRoute route, HttpRouteRule rule)
     {
@@ -64,7 +64,7 @@ internal sealed class JwtPolicies
             [.. policies.OfType<JwtRequirement>().Where(static it => it.Providers?.Count > 0)];
     }
 
-    /// <summary>What stands before the router. The RBAC filter has no rules of its own.</summary>
+    /// <summary>Returns the filters that precede the router. The RBAC filter has no rules of its own.</summary>
     public List<HttpFilter> Filters()
     {
         List<HttpFilter> filters = _providers.Count > 0 ? [JwtProviders.FilterOf(_providers)] : [];
@@ -73,7 +73,7 @@ internal sealed class JwtPolicies
             : filters;
     }
 
-    /// <summary>Has a route refuse the requests that do not meet the requirements.</summary>
+    /// <summary>Makes a route deny the requests that do not meet the requirements.</summary>
     /// <exception cref="RenderException">A provider is not usable.</exception>
     public void Guard(Route route, IReadOnlyList<JwtRequirement> requirements)
     {

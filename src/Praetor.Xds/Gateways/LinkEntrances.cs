@@ -20,19 +20,17 @@ using Filter = Envoy.Config.Listener.V3.Filter;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>One name under which a terminating gateway takes connections for a service.</summary>
+/// <summary>One server name under which a terminating gateway accepts connections for a service.</summary>
 /// <param name="Name">The SNI, which is also the name of the cluster and the routes.</param>
 /// <param name="Chain">Mutual TLS, then the intentions, then the cluster. Shared, and never changed.</param>
 /// <param name="Resources">The cluster, with its load assignment and routes.</param>
 internal sealed record Entrance(string Name, FilterChain Chain, ResourceSet Resources);
 
-/// <summary>
-/// The entrances of one linked service: its own, those of its subsets, and those of the addresses of its destination.
-/// </summary>
+/// <summary>Renders the entrances for a linked service, its subsets and its destination addresses.</summary>
 /// <remarks>
-/// It does not wait for what the token may not have, which would keep the gateway from all other services. It does not
-/// fail either: the last value would stay, and the service's owner could keep old intentions in force by writing a
-/// resolver that Envoy refuses.
+/// The node does not wait for data that the token may not read, because that would block all other services. It also
+/// never fails, because a failed node keeps its last value. The service's owner could then keep old intentions in force
+/// by writing a resolver that Envoy rejects.
 /// </remarks>
 internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Derived<IReadOnlyList<Entrance>>
 {
@@ -133,8 +131,8 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
     }
 
     /// <summary>
-    /// A mesh gateway passes the TCP connections of peers on with the SNI that they have sent, which leads to the
-    /// service's own entrance.
+    /// A mesh gateway forwards a peer's TCP connection with its original SNI, so the service's main entrance also
+    /// matches those names.
     /// </summary>
     private IEnumerable<string> NamesOf(
         string cluster,
@@ -147,7 +145,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             .Select(it => new PeerService(Service, it.Peer).ServerNameIn(roots))
             .Prepend(cluster);
 
-    /// <summary>As a sidecar of the service would have it.</summary>
+    /// <summary>Determines the protocol that a sidecar of the service would use.</summary>
     private static string ProtocolOf(RenderContext context, ServiceDefaults? defaults)
     {
         var global = EntriesQuery.One<ProxyDefaults>(context, ConfigEntryKinds.ProxyDefaults, "global");

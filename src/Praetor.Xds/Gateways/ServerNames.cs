@@ -15,7 +15,7 @@ internal static class ServerNames
     public static string OfService(string service, AgentSettings agentSettings, TrustRoots roots) =>
         $"{service}.default.{agentSettings.Datacenter}.internal.{roots.TrustDomain}";
 
-    /// <summary>That name, for the service's default subset, and then that of each subset.</summary>
+    /// <summary>Returns the service's name with its default subset, followed by the name of each subset.</summary>
     public static IEnumerable<(string Name, ServiceSubset Subset)> OfService(
         string service,
         ServiceResolver resolver,
@@ -37,15 +37,13 @@ internal static class ServerNames
     public static string TakenNote(string service, string name) =>
         $"the service {GoQuote.Quote(service)} is not served as {GoQuote.Quote(name)}: that name is taken, or contains a wildcard";
 
-    /// <summary>
-    /// Envoy rejects a listener that matches a name with a star anywhere but in a first label of its own.
-    /// </summary>
+    /// <summary>Envoy rejects a server name with an asterisk, unless the asterisk is the whole first label.</summary>
     public static bool CanBeMatched(string name) =>
         (name is ['*', '.', .. var rest] ? rest : name) is { Length: > 0 } exact
         && !exact.Contains('*', StringComparison.Ordinal);
 
     /// <summary>
-    /// The chain that passes a connection, as it is, to the cluster that has the name in its handshake.
+    /// Creates a filter chain that forwards a connection unchanged to the cluster that its SNI names.
     /// </summary>
     public static FilterChain ToClusterOfName(RenderContext context, ListenerStyle style, string statPrefix) =>
         new()

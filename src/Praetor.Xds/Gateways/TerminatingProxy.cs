@@ -10,8 +10,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of a terminating gateway: at each address a listener with a filter chain for each name
-/// that it serves.
+/// Renders the resources of a terminating gateway. Each bind address gets a listener with one filter chain for each
+/// server name.
 /// </summary>
 internal static class TerminatingProxy
 {
@@ -35,8 +35,8 @@ internal static class TerminatingProxy
                 TrafficDirection.Inbound
             );
 
-            // Envoy needs one chain. In Consul this one also takes TLS, and so leads past the intentions to every
-            // cluster that has no chain.
+            // Envoy requires at least one chain. In Consul this chain also accepts TLS, which bypasses the intentions
+            // for every cluster without its own chain.
             var last = ServerNames.ToClusterOfName(context, gateway.Style, $"terminating_gateway.{address.Name}");
             last.FilterChainMatch = new FilterChainMatch { TransportProtocol = "raw_buffer" };
             listener.FilterChains.Add(entrances.Select(static it => it.Chain).Append(last));

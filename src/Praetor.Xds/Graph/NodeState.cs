@@ -21,7 +21,7 @@ internal sealed record NodeState
     /// </summary>
     public bool IsPartial { get; init; }
 
-    /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
+    /// <summary>Whether the servers have rejected the last query as invalid, so that waiting does not help.</summary>
     public bool IsInvalid { get; init; }
 
     /// <summary>The messages for the operator about this node and about all nodes that it has read.</summary>

@@ -157,7 +157,7 @@ internal sealed class RenderContext
         return state.IsWaiting && (waits || !key.ServesWhileLate) ? null : (T?)state.Value;
     }
 
-    /// <summary>The cause of a wait is never among the notes that are dropped.</summary>
+    /// <summary>Notes that explain a wait go first, so that other notes are dropped before them.</summary>
     private void Add(string note, bool isFirst)
     {
         _notes ??= [];

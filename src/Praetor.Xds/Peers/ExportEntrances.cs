@@ -10,15 +10,15 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// Makes the filter chains at which peers reach the exported services through a mesh gateway, and adds what lies behind
-/// them. TCP is passed on as it is. For HTTP the gateway ends the peer's TLS, routes each request, and names the caller
-/// to the sidecar in a header.
+/// Renders the filter chains, clusters and routes through which peers reach exported services at a mesh gateway. TCP is
+/// forwarded unchanged. For HTTP, the gateway terminates TLS, routes each request, and passes the client's identity to
+/// the sidecar in a header.
 /// </summary>
 internal sealed class ExportEntrances(RenderContext context, Gateway gateway, ResourceSet resources)
 {
     private TrustedPeers? _peers;
 
-    /// <summary>The route configurations that the chains ask for.</summary>
+    /// <summary>The route configurations that the chains refer to.</summary>
     public List<string> Routes { get; } = [];
 
     /// <summary>One chain for each service. A service that cannot be rendered is left out.</summary>
@@ -70,7 +70,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             return null;
         }
 
-        // Only the peers to which this service is exported: any peer can send the SNI of another.
+        // Trust only the peers to which this service is exported, because any peer can send another peer's SNI.
         _peers ??= TrustedPeers.Of(context, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
         var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
 
@@ -91,7 +91,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
         resources.Add(routes);
         Routes.Add(service);
 
-        // The header is replaced, because the intentions of the sidecar take its first element for the caller.
+        // Replace the header, because the sidecar's intentions treat its first element as the client's identity.
         var manager = gateway.Style.Http(context, statPrefix, backend.Chain.Protocol, []);
         ListenerStyle.ForwardCaller(manager);
         manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.SanitizeSet;

@@ -10,13 +10,13 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// How proxies call a service of a peer. It stays when only instances or their health change, so no cluster is rendered
-/// then.
+/// The settings for calling a peer's service. Changes of instances or health leave them equal, so no cluster is
+/// rendered again.
 /// </summary>
-/// <param name="Service">Which one.</param>
-/// <param name="Bundle">The roots that vouch for it.</param>
+/// <param name="Service">The imported service.</param>
+/// <param name="Bundle">The root certificates that verify the service.</param>
 /// <param name="Terms">
-/// What the peer has said, as far as it lies in the peer's trust domain. The SNI is empty while there is no instance.
+/// The peer's settings, without any names outside of its trust domain. The SNI is empty while there is no instance.
 /// </param>
 internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms Terms)
 {
@@ -26,7 +26,7 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
         caller.Outgoing(Terms.ServerName, Terms.Identities, Bundle.Pem);
 
     /// <summary>Gives a cluster its endpoints: the peer's mesh gateways, or in the mode <c>local</c> our own.</summary>
-    /// <returns>The load assignment that the cluster needs; null if it has become the cluster of a host name.</returns>
+    /// <returns>The load assignment that the cluster needs, or null if it has become a DNS cluster.</returns>
     public LoadAssignment? Connect(RenderContext context, Cluster cluster, string gatewayMode)
     {
         var instances = new LoadAssignment(cluster.Name, new ImportedInstancesQuery(Service));
@@ -45,14 +45,18 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
     }
 }
 
-/// <summary>Checks what a peer says about a service. It has no value without the peer's roots.</summary>
+/// <summary>
+/// Validates a peer's settings for a service. The node has no value without the peer's root certificates.
+/// </summary>
 internal sealed record ImportedService(PeerService Service) : Derived<Import>
 {
     public override string Subject => $"the service {Service.Subject}";
 
     public override bool IsCommon => true;
 
-    /// <summary>The roots of a peer; null, with a note, while there are none.</summary>
+    /// <summary>
+    /// Returns a peer's trust bundle, or null if there is no usable one. A note then gives the reason.
+    /// </summary>
     public static PeerBundle? BundleOf(RenderContext context, string peer)
     {
         var bundles = context.Read(new PeerBundleQuery(peer));
@@ -79,8 +83,8 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
             return null;
         }
 
-        // With another name or identity, the peer could lead our callers to one of our own services, or take its place
-        // at our gateways.
+        // With a name or identity outside of its trust domain, the peer could redirect clients to a local service, or
+        // replace that service at our gateways.
         var isOwnName =
             TrustedPeers.IsHostName(said.ServerName)
             && said.ServerName.EndsWith($".external.{bundle.TrustDomain}", StringComparison.Ordinal);
@@ -92,7 +96,7 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
             context.Note($"{Subject}: an SNI or a SPIFFE ID outside the peer's trust domain is ignored");
         }
 
-        // An empty list would accept every certificate of the peer. No leaf has the ID of the authority.
+        // An empty list would accept every certificate of the peer. No leaf certificate has the CA's ID.
         var terms = new PeerTerms(
             isOwnName ? said.ServerName : "",
             identities.Count > 0 ? identities : [new CASpiffeId(bundle.TrustDomain).ToString()],

@@ -7,8 +7,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// The cluster by which a mesh gateway passes the connections for an imported service to the peer's gateways. Its name
-/// is their SNI.
+/// Renders the cluster through which a mesh gateway forwards connections for an imported service to the peer's
+/// gateways. The cluster is named after the SNI of these connections.
 /// </summary>
 /// <param name="Gateway">The mesh gateway.</param>
 /// <param name="Service">The imported service.</param>

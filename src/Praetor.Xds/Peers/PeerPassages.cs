@@ -7,9 +7,9 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Peers;
 
-/// <summary>What a mesh gateway does for peers, as its listeners need it.</summary>
+/// <summary>The parts of a mesh gateway's listeners that serve cluster peering.</summary>
 /// <param name="Exports">The filter chains of exported services.</param>
-/// <param name="Routes">The route configurations that those ask for.</param>
+/// <param name="Routes">The route configurations that these chains refer to.</param>
 /// <param name="Streams">Has the filter chains for the peerings' own streams.</param>
 internal sealed record PeerPassages(
     IReadOnlyList<FilterChain> Exports,
@@ -18,8 +18,8 @@ internal sealed record PeerPassages(
 )
 {
     /// <summary>
-    /// Adds clusters and routes. Peers choose the names of some, so the gateway's own must be added before: the first
-    /// of a name stays.
+    /// Adds clusters and routes. Add the gateway's own resources first, because peers choose some of these names and
+    /// the first resource with a name wins.
     /// </summary>
     public static PeerPassages Add(
         RenderContext context,
@@ -47,7 +47,7 @@ internal sealed record PeerPassages(
         return new(chains, exports.Routes, streams);
     }
 
-    /// <summary>Adds the filter chains to a listener whose last chain takes all other names.</summary>
+    /// <summary>Adds the filter chains to a listener whose last chain matches all other names.</summary>
     public Listener AddTo(Listener listener, BindAddress address)
     {
         var own = listener.FilterChains.ToList();

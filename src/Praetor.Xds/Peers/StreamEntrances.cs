@@ -13,8 +13,8 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// With <c>PeerThroughMeshGateways</c>, has a mesh gateway pass on the streams of peerings by their SNI: those of peers
-/// to our servers, and those of our servers to peers. Their TLS is from server to server.
+/// With <c>PeerThroughMeshGateways</c>, makes a mesh gateway forward incoming and outgoing peering streams by their
+/// SNI. TLS stays end to end between the servers.
 /// </summary>
 internal sealed class StreamEntrances(RenderContext context, Gateway gateway, ResourceSet resources)
 {
@@ -36,7 +36,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
         _passed.Add((own, "mesh_gateway_local_peering_server"));
         foreach (var peer in (context.Read(new DialedServersQuery()) ?? []).GroupBy(static it => it.ServerName))
         {
-            // The name is from the peer's token, and must not take the connections of a service or of our servers.
+            // The name comes from the peering token. It must not capture connections for a service or for our servers.
             if (
                 peer.Key.Split('.') is not ["server", _, "peering", _, ..]
                 || !TrustedPeers.IsHostName(peer.Key)
@@ -73,7 +73,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
             },
         });
 
-    /// <summary>A load assignment cannot hold a host name, so a peer that has one is reached there.</summary>
+    /// <summary>EDS does not support host names, so a peer with a host name gets a DNS cluster for that name.</summary>
     private Cluster ClusterOf(string name, IEnumerable<DialedServer> servers)
     {
         if (EndpointsOf(servers).Find(static it => !HasIP(it)) is { } named)
@@ -130,7 +130,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
         }
     }
 
-    /// <summary>A failed server is marked, so that a peer does not spend an attempt on it.</summary>
+    /// <summary>Marks failed servers as unhealthy, so that peers do not waste attempts on them.</summary>
     private sealed record OwnServers(string Cluster) : Servers(Cluster)
     {
         protected override IEnumerable<LbEndpoint>? Find(RenderContext context) =>

@@ -91,10 +91,10 @@ internal sealed record CentralSettingsQuery(ProxyQuery Proxy) : Query<ServiceCon
 /// <summary>Watches the discovery chain of a service, compiled with the overrides of an upstream.</summary>
 internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
 {
-    // Consul gathers all changes for this long.
+    // Consul batches all changes for this long.
     private static readonly TimeSpan MergeTimeMax = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>That of the targets; empty for the agent's.</summary>
+    /// <summary>The datacenter of the targets. Empty means the agent's datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
     public string Protocol { get; init; } = "";
@@ -108,9 +108,9 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
     public override bool IsCommon => true;
 
     /// <summary>
-    /// The overrides are mostly merged from the entries that the chain is made of. If a change makes them count, the
-    /// registration is about to change too; without the delay, proxies would get clusters with other names for a
-    /// moment.
+    /// The overrides mostly come from the same config entries as the chain. When the customization hash changes, the
+    /// registration is therefore about to change too. Without the delay, proxies would briefly get clusters with
+    /// different names.
     /// </summary>
     public override TimeSpan DelayOf(object before, object after) =>
         ((DiscoveryChain)before).CustomizationHash == ((DiscoveryChain)after).CustomizationHash

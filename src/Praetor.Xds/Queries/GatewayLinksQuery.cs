@@ -15,7 +15,7 @@ internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<G
     public override bool IsCommon => true;
 
     /// <summary>
-    /// The links have no hosts and indexes, so that they compare by value and outlast a change of another link.
+    /// Removes the hosts and indexes, so that links compare by value and stay equal when another link changes.
     /// </summary>
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
         QueryContext context,

@@ -94,12 +94,14 @@ internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
     }
 }
 
-/// <summary>The intentions whose destination is a service or the wildcard, in the order in which they decide.</summary>
+/// <summary>The intentions whose destination is a service or the wildcard, in order of precedence.</summary>
 internal sealed record IntentionsQuery(string Service) : Query<IReadOnlyList<Intention>>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
-    /// <summary>Not stale: a server that is cut off would keep a deny from the proxy.</summary>
+    /// <summary>
+    /// The read is not stale, because a partitioned server would hide a new deny intention from the proxy.
+    /// </summary>
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
         QueryContext context,
         CancellationToken cancellationToken

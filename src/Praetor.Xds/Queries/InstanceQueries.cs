@@ -22,22 +22,20 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
 
     protected string Place => Datacenter.Length > 0 ? $" in {GoQuote.Quote(Datacenter)}" : "";
 
-    /// <summary>A datacenter as queries name it.</summary>
+    /// <summary>Normalizes a datacenter for use in a query. The local datacenter becomes an empty string.</summary>
     public static string DatacenterOf(string datacenter, AgentSettings agentSettings) =>
         datacenter == agentSettings.Datacenter ? "" : datacenter;
 
     protected string DatacenterFor(QueryContext context) => Datacenter.Length > 0 ? Datacenter : context.Datacenter;
 }
 
-/// <summary>
-/// The proxies, native instances and terminating gateways that take the mesh's traffic for a service.
-/// </summary>
+/// <summary>The proxies, native instances and terminating gateways that receive mesh traffic for a service.</summary>
 /// <param name="Service">The destination.</param>
 /// <param name="Datacenter">Empty for the agent's own.</param>
-/// <param name="Filter">That of a subset; empty for all.</param>
+/// <param name="Filter">The subset's filter. Empty selects all instances.</param>
 internal sealed record MeshInstancesQuery(string Service, string Datacenter, string Filter) : InstancesQuery(Datacenter)
 {
-    /// <summary>Whether the service's own instances are meant instead, which a terminating gateway calls.</summary>
+    /// <summary>Whether to find the service's plain instances instead, which a terminating gateway calls.</summary>
     public bool IsBehindGateway { get; init; }
 
     public override string Subject =>
@@ -130,7 +128,7 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
     /// <summary>It may fail over to other datacenters.</summary>
     public override bool IsCommon => false;
 
-    /// <summary>It is not shared at all.</summary>
+    /// <summary>The result is never shared between tokens.</summary>
     public override bool IsRemote => false;
 
     public override bool MayBeSlow => true;
@@ -156,7 +154,7 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
                 Agent = agent,
                 AllowStale = true,
             },
-            // The servers shuffle them, which would be a new version each time.
+            // Sort the instances, because the servers shuffle them and each new order would be a new version.
             reply =>
                 Instances.Of(
                     reply.Service,

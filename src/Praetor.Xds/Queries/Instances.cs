@@ -5,10 +5,10 @@ namespace Praetor.Xds.Queries;
 /// <summary>The instances that a query has found, in the order of its reply.</summary>
 /// <param name="Service">The service that was looked up.</param>
 /// <param name="Datacenter">Where they are.</param>
-/// <param name="All">Healthy or not.</param>
+/// <param name="All">Both healthy and unhealthy instances.</param>
 internal sealed record Instances(string Service, string Datacenter, IReadOnlyList<Instance> All)
 {
-    /// <summary>For a service of a peer that has an instance; null otherwise.</summary>
+    /// <summary>Set only for a peer's service that has an instance.</summary>
     public PeerTerms? Terms { get; init; }
 
     public static Instances Of(
@@ -40,10 +40,10 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
 /// </summary>
 internal sealed record Instance
 {
-    // A longer text is no IP address, and each subset would repeat it.
+    // A longer string is not an IP address, and each subset would repeat it.
     private const int IPLengthMax = 45;
 
-    // RFC 1035 section 2.3.4. A longer text is taken as no address.
+    // RFC 1035 section 2.3.4. A longer address is treated as empty.
     private const int HostLengthMax = 255;
 
     /// <summary>
@@ -59,7 +59,7 @@ internal sealed record Instance
     /// <summary>Its weight for that status.</summary>
     public int Weight { get; init; } = 1;
 
-    /// <summary>The address that the servers have given to its service; empty for none.</summary>
+    /// <summary>The virtual IP that the servers have assigned to the service, or empty.</summary>
     public string VirtualIP { get; init; } = "";
 
     /// <summary>The tagged address <c>virtual</c>, such as that of a Kubernetes service; empty for none.</summary>
@@ -68,12 +68,12 @@ internal sealed record Instance
     /// <summary>Whether transparent proxies may call it by its own address.</summary>
     public bool IsDialedDirectly { get; init; }
 
-    /// <summary>Its own locality, else that of its node.</summary>
+    /// <summary>The instance's locality, which defaults to that of its node.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
-    /// <param name="found">As the catalog has it.</param>
+    /// <param name="found">The instance from the catalog.</param>
     /// <param name="service">
-    /// The service that it was found for, which is not its own name if it is a terminating gateway.
+    /// The queried service. For a terminating gateway, this differs from the instance's own service.
     /// </param>
     /// <param name="isRemote">Whether it is in another datacenter than the proxy.</param>
     public static Instance Of(CheckServiceNode found, string service, bool isRemote)

@@ -13,7 +13,7 @@ namespace Praetor.Xds.Queries;
 /// </summary>
 internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
 {
-    // Switching it on takes a restart of the servers.
+    // Enabling peering requires a restart of the servers.
     private static readonly TimeSpan DisabledInterval = TimeSpan.FromMinutes(1);
 
     public sealed override async ValueTask<RpcResult<QueryResult>> FetchAsync(
@@ -40,11 +40,11 @@ internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
         before.SequenceEqual(after);
 }
 
-/// <summary>The roots of a peer, as the peer has sent them.</summary>
+/// <summary>The trust bundle that a peer has sent.</summary>
 /// <param name="Peer">Our name for it.</param>
 /// <param name="TrustDomain">The host of its SPIFFE IDs.</param>
 /// <param name="Partition">The partition in its SPIFFE IDs; empty or <c>default</c> for none.</param>
-/// <param name="Roots">In PEM, each with a line end.</param>
+/// <param name="Roots">The root certificates in PEM, each ending with a line break.</param>
 internal sealed record PeerBundle(string Peer, string TrustDomain, string Partition, IReadOnlyList<string> Roots)
 {
     public string Pem => string.Concat(Roots);
@@ -87,8 +87,8 @@ internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
 }
 
 /// <summary>
-/// The bundles of the peers to which a service, or a chain that leads to it, is exported; for a mesh gateway, those of
-/// all peers.
+/// Watches the trust bundles of the peers to which a service is exported, directly or through a discovery chain. A mesh
+/// gateway gets the bundles of all peers.
 /// </summary>
 internal sealed record CallerBundlesQuery(string Service, bool IsOfMeshGateway = false) : PeerListQuery<PeerBundle>
 {
@@ -182,8 +182,8 @@ internal sealed record ExportsQuery : PeerListQuery<PeerService>
 internal sealed record DialedServer(string ServerName, string Address);
 
 /// <summary>
-/// The addresses of all peers that this cluster dials. Of several peerings with one cluster, the one that was written
-/// last counts.
+/// The addresses of all peers that this cluster dials. If a cluster has several peerings, the most recently written one
+/// is used.
 /// </summary>
 internal sealed record DialedServersQuery : PeerListQuery<DialedServer>
 {
@@ -212,13 +212,13 @@ internal sealed record DialedServersQuery : PeerListQuery<DialedServer>
         );
 }
 
-/// <summary>The mesh gateways of a peer, as the proxies of a service that is imported from it.</summary>
+/// <summary>Watches the instances of an imported service, which are the peer's mesh gateways.</summary>
 internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQuery("")
 {
     public override string Subject => $"the instances of {Import.Subject}";
 
     /// <summary>
-    /// Only the address that our servers have given out is taken: a peer must not claim other addresses at transparent
+    /// Keeps only the virtual IP that our servers have assigned. A peer must not claim other addresses in transparent
     /// proxies.
     /// </summary>
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
@@ -271,9 +271,7 @@ internal sealed record PeerTerms(string ServerName, IReadOnlyList<string> Identi
     public override int GetHashCode() => HashCode.Combine(ServerName, Protocol);
 }
 
-/// <summary>
-/// The voters of this datacenter, each with its gRPC port with TLS, at which peers open their streams.
-/// </summary>
+/// <summary>Watches the voters of this datacenter, with the gRPC TLS ports on which peers open their streams.</summary>
 internal sealed record PeeringPortsQuery() : InstancesQuery("")
 {
     private const string Servers = "consul";

@@ -8,8 +8,7 @@ namespace Praetor.Xds.Queries;
 /// </summary>
 internal sealed record Place(string Region, string Zone)
 {
-    // Each upstream of a proxy, and each subset of an instance, repeats the names. A place with a longer one is
-    // unknown.
+    // A locality with a longer name counts as unknown, because each upstream and each subset repeats the names.
     private const int NameLengthMax = 1024;
 
     public static Place Unknown { get; } = new("", "");

@@ -57,7 +57,7 @@ internal readonly record struct QueryResult(ulong Index, object Value, bool IsFi
 /// <param name="Index">The index of the last result, or 0 if there is none.</param>
 internal sealed record QueryContext(LocalAgent Agent, TimeProvider Time, string Token, ulong Index)
 {
-    /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
+    /// <summary>The same wait as in Consul's agents. Servers may be configured with a lower limit.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
     /// <summary>
@@ -67,7 +67,9 @@ internal sealed record QueryContext(LocalAgent Agent, TimeProvider Time, string 
 
     public string Datacenter => Agent.Config.Node.Datacenter;
 
-    /// <summary>Calls a server with the token and the index, and keeps of the reply what proxies need.</summary>
+    /// <summary>
+    /// Calls a server with the token and the index, and extracts the data that proxies need from the reply.
+    /// </summary>
     public async ValueTask<RpcResult<QueryResult>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -89,6 +91,6 @@ internal sealed record QueryContext(LocalAgent Agent, TimeProvider Time, string 
         };
     }
 
-    /// <summary>The token is a secret.</summary>
+    /// <summary>Omits the fields, because the token is a secret.</summary>
     public override string ToString() => nameof(QueryContext);
 }

@@ -70,7 +70,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
 
         void Publish(Func<NodeState, NodeState> change)
         {
-            // The timer may replace the first state at this moment, and no other.
+            // The timer may concurrently replace the first state, but never a later state.
             var before = node.State!; // As above.
             woken = graph.Publish(node, before, change(before));
             if (ReferenceEquals(before, first) && node.State is { } present)

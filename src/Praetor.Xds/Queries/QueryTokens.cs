@@ -26,7 +26,7 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
 
     public async ValueTask<RpcResult<QueryResult>> FetchAsync(ulong index, CancellationToken cancellationToken)
     {
-        // Taken first: a token may come while the others are tried.
+        // Read this first, because a token may be added while the others are tried.
         var nextScope = graph.NextQueryScope;
         NextQueryScope = null;
         for (

@@ -53,7 +53,7 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
         );
     }
 
-    /// <summary>Most changes are results of checks.</summary>
+    /// <summary>Ignores check results, which cause most changes.</summary>
     protected override bool IsSameValue(LocalServices before, LocalServices after) =>
         before.View.Services == after.View.Services
         && before.View.Exposed == after.View.Exposed
@@ -66,8 +66,8 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
 /// </summary>
 internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
 {
-    // The names of about a hundred services. A stream for a further one is not denied, but waits like one for a service
-    // that its token cannot read.
+    // Enough for the names of about 100 services. A stream for a further service is not denied. It waits, as if its
+    // token could not read the service.
     private const long DeniedBytesMax = 64 * 1024;
 
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
@@ -98,7 +98,7 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
     /// Reduces each service that the token may not serve to the names that a denial needs. The owners of those services
     /// could otherwise fill the agent's memory.
     /// </summary>
-    /// <param name="services">Those of the node.</param>
+    /// <param name="services">The node's services.</param>
     /// <param name="reader">See <see cref="QueryContext.SoleReader"/>.</param>
     public static IEnumerable<NodeService> Kept(IEnumerable<NodeService> services, Authorizer? reader)
     {

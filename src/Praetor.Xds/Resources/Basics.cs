@@ -8,12 +8,12 @@ using SocketAddress = Envoy.Config.Core.V3.SocketAddress;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>The small messages of Envoy that all resources are made of.</summary>
+/// <summary>Creates the small Envoy messages that all resources use.</summary>
 internal static class Basics
 {
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    /// <summary>The message, checked by Envoy's rules, as a typed configuration.</summary>
+    /// <summary>Validates a message with Envoy's rules, and packs it as a typed configuration.</summary>
     public static Any Pack(IMessage message) => Any.Pack(EnvoyRules.Checked(message));
 
     public static Duration ToDuration(this GoDuration time) =>
@@ -23,10 +23,10 @@ internal static class Basics
             Nanos = (int)(time.Nanoseconds % NanosecondsPerSecond),
         };
 
-    /// <summary>Null, which is Envoy's default, unless the time is above zero.</summary>
+    /// <summary>Returns null, which selects Envoy's default, unless the duration is positive.</summary>
     public static Duration? IfPositive(this GoDuration time) => time > GoDuration.Zero ? time.ToDuration() : null;
 
-    /// <summary>A port out of range stays so, and Envoy's rules refuse it.</summary>
+    /// <summary>Does not check the port. Envoy's validation rules reject an invalid port later.</summary>
     public static Address AddressOf(string host, int port) =>
         new()
         {
@@ -39,7 +39,10 @@ internal static class Basics
             Pipe = new Pipe { Path = path, Mode = mode },
         };
 
-    /// <summary>Only as Envoy reads them: .NET also takes <c>10.1</c>, <c>0x7f.1</c>, brackets and ports.</summary>
+    /// <summary>
+    /// Parses an IP address as strictly as Envoy, or returns null. .NET also accepts <c>10.1</c>, <c>0x7f.1</c>,
+    /// brackets and ports.
+    /// </summary>
     public static IPAddress? IPOf(string text) =>
         IPAddress.TryParse(text, out var address)
         && (
@@ -50,7 +53,7 @@ internal static class Basics
             ? address
             : null;
 
-    /// <summary>The network of one address.</summary>
+    /// <summary>Returns the CIDR range that contains only this address.</summary>
     public static CidrRange RangeOf(IPAddress address) =>
         new()
         {
@@ -58,7 +61,7 @@ internal static class Basics
             PrefixLen = address.AddressFamily == AddressFamily.InterNetwork ? 32u : 128u,
         };
 
-    /// <summary>Says that a resource comes by the same stream.</summary>
+    /// <summary>Tells Envoy to fetch a resource over the same ADS stream.</summary>
     /// <param name="fetchTimeout">How long Envoy waits for its first version; zero for Envoy's default.</param>
     public static ConfigSource SameStream(GoDuration fetchTimeout) =>
         new()

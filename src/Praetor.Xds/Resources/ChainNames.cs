@@ -7,7 +7,7 @@ using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>Finds the steps of a chain, and the names that a proxy has for them.</summary>
+/// <summary>Looks up the nodes of a discovery chain, and their Envoy names.</summary>
 /// <remarks>
 /// Consul's names are ambiguous. For example, the subset <c>api</c> of <c>shop</c> has the same cluster name as the
 /// service <c>api.shop</c>. If a proxy needs both clusters, <c>api.shop</c> keeps the name, and the clusters of
@@ -18,12 +18,12 @@ internal static class ChainNames
     /// <summary>Separates the names in <see cref="UpstreamTarget.RenamedServices"/>.</summary>
     public const char Separator = '\0';
 
-    /// <summary>How the names of the clusters begin by which a mesh gateway serves peers.</summary>
+    /// <summary>The prefix of the clusters through which a mesh gateway serves peers.</summary>
     public const string ExportedPrefix = "exported~";
 
     /// <summary>
-    /// A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the
-    /// peer's trust domain.
+    /// Reads a discovery chain and gives each target its cluster name. Servers leave a peer's targets unnamed, because
+    /// those names end with the peer's trust domain.
     /// </summary>
     /// <param name="context">Provides the inputs.</param>
     /// <param name="upstream">Names the chain. The result is null if it has none.</param>
@@ -88,7 +88,7 @@ internal static class ChainNames
         ?? throw new RenderException($"the chain has no target {GoQuote.Quote(id)}");
 
     /// <summary>The cluster at which a node ends, in a chain from <see cref="Read"/>.</summary>
-    /// <exception cref="RenderException">It is no resolver.</exception>
+    /// <exception cref="RenderException">The node is not a resolver.</exception>
     public static string ClusterOf(this DiscoveryChain chain, ChainNode resolver)
     {
         var target = chain.TargetOf(resolver.Resolver?.Target ?? "");

@@ -12,10 +12,10 @@ using RetryPolicy = Envoy.Config.Route.V3.RetryPolicy;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>A part of the requests of a route.</summary>
-/// <param name="Cluster">Where they go.</param>
+/// <summary>One weighted share of a route's requests.</summary>
+/// <param name="Cluster">The destination cluster.</param>
 /// <param name="Weight">In percent.</param>
-/// <param name="Definition">Has the changes of their headers.</param>
+/// <param name="Definition">The split that defines the header changes.</param>
 internal sealed record Share(string Cluster, float Weight, ServiceSplit? Definition);
 
 /// <summary>Makes Envoy's routes of a discovery chain with an HTTP protocol.</summary>
@@ -78,7 +78,8 @@ internal static class ChainRoutes
         };
 
     /// <summary>
-    /// Those that are appended, and then those that replace; each by name, so that equal changes give equal bytes.
+    /// Returns the appended headers and then the replaced ones. Each group is sorted by name, so that the encoding is
+    /// deterministic.
     /// </summary>
     public static IEnumerable<HeaderValueOption> HeadersToAdd(HeaderChanges? changes) =>
         Headers(changes?.Add, appends: true).Concat(Headers(changes?.Set, appends: false));
@@ -91,7 +92,7 @@ internal static class ChainRoutes
     }
 
     /// <summary>
-    /// The route that rewrites, waits, retries and changes headers as a destination says. It changes the action.
+    /// Creates a route with the destination's rewrite, timeouts, retries and header changes. It modifies <c>action</c>.
     /// </summary>
     public static Route RouteOf(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
     {
@@ -110,7 +111,9 @@ internal static class ChainRoutes
         };
     }
 
-    /// <summary>Zero is Envoy's default. A negative one switches the timeout off, for which Envoy wants zero.</summary>
+    /// <summary>
+    /// Zero selects Envoy's default. A negative duration disables the timeout, which Envoy expresses as zero.
+    /// </summary>
     public static Duration? TimeoutOf(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
 
     public static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
@@ -161,7 +164,7 @@ internal static class ChainRoutes
             ? splits.Select(it => new Share(chain.ClusterOf(chain.NodeOf(it.NextNode)), it.Weight, it.Definition))
             : [new Share(chain.ClusterOf(node), 100, null)];
 
-    /// <summary>What a route hashes; nothing for a policy that needs no hash.</summary>
+    /// <summary>Returns a route's hash policies. The list is empty unless the load balancer is hash-based.</summary>
     public static IEnumerable<RouteAction.Types.HashPolicy> HashesOf(LoadBalancer? balancer) =>
         balancer?.IsHashBased() == true
             ? (balancer.HashPolicies ?? []).Select(HashOf).OfType<RouteAction.Types.HashPolicy>()
@@ -169,10 +172,11 @@ internal static class ChainRoutes
 
     public static WeightedCluster SplitsOf(IReadOnlyList<Share> splits)
     {
-        // In 32 bits and cut off, as in Consul. A single weight may be negative or above 100.
+        // Uses 32-bit floats and truncates, as in Consul. A single weight may be negative or above 100.
         var weights = splits.Select(static split => Math.Clamp((long)(split.Weight * 100f), 0, WeightsTotal)).ToArray();
 
-        // Rounding misses the total. The first split gets what is missing, and the first ones give what is too much.
+        // Correct the rounding error. A shortfall goes to the first split, and an excess is taken from the first
+        // splits.
         var missing = WeightsTotal - weights.Sum();
         for (var at = 0; missing != 0; at++)
         {

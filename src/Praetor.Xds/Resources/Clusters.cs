@@ -10,10 +10,10 @@ using HttpProtocolOptions = Envoy.Extensions.Upstreams.Http.V3.HttpProtocolOptio
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>The forms of clusters, and the settings that all kinds of proxies give them.</summary>
+/// <summary>Creates Envoy clusters, and applies the settings that all kinds of proxies share.</summary>
 internal static class Clusters
 {
-    // Envoy's own.
+    // Envoy's default.
     private const ulong RingSizeMinDefault = 1024;
 
     private static readonly GoDuration ConnectTimeoutDefault = GoDuration.FromSeconds(5);
@@ -21,7 +21,7 @@ internal static class Clusters
     // As in Consul.
     private static readonly GoDuration DnsRefresh = GoDuration.FromSeconds(10);
 
-    /// <summary>A cluster whose instances come as a load assignment of its name.</summary>
+    /// <summary>Creates an EDS cluster, whose endpoints come from the load assignment with the same name.</summary>
     public static Cluster Discovered(string name, GoDuration connectTimeout, GoDuration fetchTimeout) =>
         new()
         {
@@ -33,7 +33,7 @@ internal static class Clusters
         };
 
     /// <summary>
-    /// A cluster of a service of the mesh. It sends nothing to unhealthy instances, however many there are.
+    /// Creates the cluster for a mesh service. Panic mode is disabled, so unhealthy instances never get traffic.
     /// </summary>
     public static Cluster OfService(string name, GoDuration connectTimeout, GoDuration fetchTimeout)
     {
@@ -82,7 +82,7 @@ internal static class Clusters
             LbPolicy = Cluster.Types.LbPolicy.ClusterProvided,
         };
 
-    /// <summary>A cluster that uses the first of others that has healthy instances.</summary>
+    /// <summary>Creates an aggregate cluster, which uses the first member that has healthy instances.</summary>
     public static Cluster Aggregate(string name, GoDuration connectTimeout, IEnumerable<string> members) =>
         new()
         {
@@ -98,7 +98,8 @@ internal static class Clusters
         };
 
     /// <summary>
-    /// Has the cluster look up the host name of an endpoint, and use its first address or, if strict, all.
+    /// Makes the cluster resolve the endpoint's host name. Strict DNS uses all addresses, and logical DNS only the
+    /// first.
     /// </summary>
     public static Cluster Resolving(this Cluster cluster, LbEndpoint endpoint, bool isStrict)
     {
@@ -114,7 +115,7 @@ internal static class Clusters
         return cluster;
     }
 
-    /// <summary>Has the cluster speak HTTP/2 if the protocol needs it.</summary>
+    /// <summary>Enables HTTP/2 if the protocol requires it.</summary>
     public static Cluster Speaking(this Cluster cluster, string protocol)
     {
         if (protocol is "http2" or "grpc")
@@ -126,7 +127,7 @@ internal static class Clusters
         return cluster;
     }
 
-    /// <summary>Has the cluster speak the version of HTTP in which each request has come.</summary>
+    /// <summary>Makes the cluster use the HTTP version of each downstream request.</summary>
     public static Cluster SpeakingAsCaller(this Cluster cluster)
     {
         var options = new HttpProtocolOptions
@@ -137,7 +138,7 @@ internal static class Clusters
         return cluster;
     }
 
-    /// <summary>Sets circuit breakers and outlier detection. What is null is Envoy's default.</summary>
+    /// <summary>Sets circuit breakers and outlier detection. A null value selects Envoy's default.</summary>
     public static Cluster Limited(this Cluster cluster, UpstreamLimits? limits, PassiveHealthCheck? check)
     {
         cluster.CircuitBreakers = new CircuitBreakers();
@@ -165,8 +166,8 @@ internal static class Clusters
     }
 
     /// <summary>
-    /// Sets the policy of a resolver. Consul also sends 0 for a count or a size that is not set, which Envoy refuses or
-    /// takes for an empty ring.
+    /// Sets the load balancing policy. Unset counts and sizes are omitted. Consul sends them as 0, which Envoy rejects
+    /// or treats as an empty ring.
     /// </summary>
     public static Cluster Balanced(this Cluster cluster, LoadBalancer? balancer)
     {

@@ -23,7 +23,7 @@ internal static class EnvoyJson
 
     /// <summary>The message that a JSON object with an <c>@type</c> describes, checked by Envoy's rules.</summary>
     /// <exception cref="RenderException">
-    /// It is no such object, or of another type, or Envoy would refuse it.
+    /// The JSON is malformed or has another type, or Envoy would reject it.
     /// </exception>
     public static T Parse<T>(string text)
         where T : IMessage, new()
@@ -42,8 +42,8 @@ internal static class EnvoyJson
         }
     }
 
-    /// <summary>A JSON object without a type.</summary>
-    /// <exception cref="RenderException">It is none.</exception>
+    /// <summary>Parses an untyped JSON object.</summary>
+    /// <exception cref="RenderException">The text is not a JSON object.</exception>
     public static Struct ObjectOf(string json)
     {
         try
@@ -71,8 +71,8 @@ internal static class EnvoyJson
                 or NotSupportedException;
 
     /// <summary>
-    /// Envoy has hundreds of extensions, and more in each release. It takes the configuration of any as a
-    /// <c>TypedStruct</c> and decodes the JSON itself, so a user can name one that Praetor has no messages for.
+    /// Wraps unknown types in a <c>TypedStruct</c>, whose JSON Envoy decodes itself. Users can thus configure any of
+    /// Envoy's hundreds of extensions, even if Praetor lacks its messages.
     /// </summary>
     private static JsonNode? WithUnknownTypesWrapped(JsonNode? node)
     {

@@ -19,8 +19,10 @@ internal static class EnvoyRules
     // Reading the options of a descriptor decodes them each time.
     private static readonly ConcurrentDictionary<MessageDescriptor, MessageRules> Known = [];
 
-    /// <summary>The message, if it is valid. Packed messages within it were checked when they were packed.</summary>
-    /// <exception cref="RenderException">It is not.</exception>
+    /// <summary>
+    /// Validates and returns the message. Packed messages inside it were validated when they were packed.
+    /// </summary>
+    /// <exception cref="RenderException">The message is invalid.</exception>
     public static T Checked<T>(T message)
         where T : IMessage =>
         FaultOf(message, unpacks: false) is { } fault
@@ -28,10 +30,10 @@ internal static class EnvoyRules
             : message;
 
     /// <summary>
-    /// The path of the first invalid field, from its dot, with the rule and without the value; null if the message is
-    /// valid.
+    /// Returns the path of the first invalid field, starting with a dot, and the violated rule. The field's value is
+    /// omitted. Returns null if the message is valid.
     /// </summary>
-    /// <param name="message">One of Envoy's.</param>
+    /// <param name="message">An Envoy message.</param>
     /// <param name="unpacks">Whether packed messages of known types are checked too.</param>
     public static string? FaultOf(IMessage message, bool unpacks)
     {

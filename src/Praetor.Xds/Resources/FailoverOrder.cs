@@ -7,12 +7,12 @@ namespace Praetor.Xds.Resources;
 /// <summary>Orders the targets of a failover by its policy.</summary>
 internal static class FailoverOrder
 {
-    // So that a failover with thousands of targets is too large before their instances are asked for.
+    // This charge makes a failover with thousands of targets fail before their instances are queried.
     private const long BytesPerTarget = 4 * 1024;
 
     /// <summary>
-    /// With <c>order-by-locality</c>: those in the caller's region, those in the policy's regions in that order, the
-    /// others.
+    /// With <c>order-by-locality</c>, targets in the proxy's region come first, then targets in the policy's regions in
+    /// their listed order, and then the rest.
     /// </summary>
     public static IEnumerable<string> Of(
         RenderContext context,
@@ -45,8 +45,7 @@ internal static class FailoverOrder
         ) ?? "";
 
     /// <summary>
-    /// The region of most instances; empty if none has one. It stays when only health changes, so no cluster is
-    /// rendered then.
+    /// The region with the most instances, or empty. Health changes leave it equal, so no cluster is rendered again.
     /// </summary>
     private sealed record MainRegion(InstancesQuery Query) : Derived<string>
     {

@@ -6,8 +6,8 @@ using Praetor.Xds.Graph;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Reads the free-form <c>Config</c> of a proxy or an upstream as Consul does: keys in any case, and numbers also as
-/// text. A value that cannot be used is noted, and counts as not set.
+/// Reads the free-form <c>Config</c> of a proxy or an upstream. As in Consul, keys ignore case and numbers may be
+/// strings. An invalid value adds a note and counts as unset.
 /// </summary>
 internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? values, RenderContext context)
 {
@@ -38,7 +38,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             _ => Unusable<string>(key, "a text") ?? "",
         };
 
-    /// <summary>A whole number that is not negative.</summary>
+    /// <summary>Reads a non-negative integer. Returns null if it is not set.</summary>
     public int? Number(string key, int max = int.MaxValue) => (int?)Whole(key, max);
 
     public GoDuration? Milliseconds(string key) =>
@@ -51,7 +51,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         : null;
 
     /// <summary>
-    /// A map within it, which HCL gives as a list of one. Its keys may be spelled as in an entry:
+    /// Reads a nested map, which HCL wraps in a list. Its keys may also be spelled as in a config entry, such as
     /// <c>MaxConnections</c>.
     /// </summary>
     public FreeSettings Map(string key)
@@ -68,7 +68,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         };
     }
 
-    /// <summary>A number of any type, or a whole one as text; null for other values.</summary>
+    /// <summary>Converts a number, or a string that holds an integer. Returns null for other values.</summary>
     public static decimal? NumberOf(object value) =>
         value switch
         {

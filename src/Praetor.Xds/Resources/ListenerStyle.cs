@@ -26,7 +26,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 {
     public const string HttpManagerName = "envoy.filters.network.http_connection_manager";
 
-    // Envoy's bound.
+    // Envoy's limit.
     private const int HeadersKiBMax = 8192;
 
     /// <summary>The setting <c>max_request_headers_kb</c>; null for Envoy's default.</summary>
@@ -71,11 +71,11 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             }
         );
 
-    /// <summary>The manager of HTTP connections, without routes.</summary>
+    /// <summary>Creates an HTTP connection manager without routes.</summary>
     /// <param name="context">For logs and tracing.</param>
     /// <param name="statPrefix">Names it in statistics.</param>
     /// <param name="protocol"><c>http</c>, <c>http2</c> or <c>grpc</c>.</param>
-    /// <param name="filters">What stands before the router.</param>
+    /// <param name="filters">The filters that precede the router.</param>
     public HttpConnectionManager Http(
         RenderContext context,
         string statPrefix,
@@ -92,7 +92,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
                 HttpFilterOf("envoy.filters.http.router", new Router()),
             },
 
-            // Envoy begins no trace by itself, and passes on those of the application.
+            // Envoy starts no traces itself, but propagates the application's traces.
             Tracing =
                 (TracingJson.Length > 0 ? context.Read(new UsersTracing(TracingJson)) : null)
                 ?? new Tracing { RandomSampling = new() },
@@ -102,14 +102,14 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             UpgradeConfigs = { new HttpConnectionManager.Types.UpgradeConfig { UpgradeType = "websocket" } },
         };
 
-    /// <summary>The filter of a manager whose routes are a resource of their own.</summary>
+    /// <summary>Creates the filter for a connection manager that fetches its routes over RDS.</summary>
     public Filter WithRoutesNamed(HttpConnectionManager manager, string routes)
     {
         manager.Rds = new Rds { ConfigSource = Basics.SameStream(FetchTimeout), RouteConfigName = routes };
         return FilterOf(HttpManagerName, manager);
     }
 
-    /// <summary>The filter of a manager that contains its routes.</summary>
+    /// <summary>Creates the filter for a connection manager with inline routes.</summary>
     public static Filter WithRoutes(HttpConnectionManager manager, RouteConfiguration routes)
     {
         manager.RouteConfig = routes;
@@ -117,7 +117,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     }
 
     /// <summary>
-    /// Has a manager that takes requests normalize them before any filter sees them, as the entry <c>mesh</c> says.
+    /// Applies the request normalization of the <c>mesh</c> config entry. Envoy normalizes before any filter runs.
     /// </summary>
     public static void Normalize(HttpConnectionManager manager, MeshConfig mesh)
     {
@@ -141,7 +141,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         }
     }
 
-    /// <summary>Has a manager append the caller's certificate to the header <c>x-forwarded-client-cert</c>.</summary>
+    /// <summary>
+    /// Makes the connection manager append the client's certificate to the header <c>x-forwarded-client-cert</c>.
+    /// </summary>
     public static void ForwardCaller(HttpConnectionManager manager)
     {
         manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.AppendForward;
@@ -176,7 +178,8 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         chain.Filters.FirstOrDefault(static it => it.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true);
 
     /// <summary>
-    /// Each list that a request can pass through. An upgrade with filters of its own does not pass through the others.
+    /// Returns every filter list that a request can pass through. An upgrade with its own filters bypasses the main
+    /// list.
     /// </summary>
     public static IEnumerable<RepeatedField<HttpFilter>> FilterListsOf(HttpConnectionManager manager) =>
         manager

@@ -9,12 +9,12 @@ namespace Praetor.Xds.Resources;
 /// <summary>The conditions on requests that routes and intentions share.</summary>
 internal static class Matchers
 {
-    /// <summary>A regular expression of our own, which is known to be valid.</summary>
+    /// <summary>Wraps a generated regular expression, which is known to be valid.</summary>
     public static RegexMatcher Pattern(string regex) => new() { GoogleRe2 = new(), Regex = regex };
 
     /// <summary>
-    /// One that a user has written. No write checks these, and Envoy rejects the whole response for one that is
-    /// invalid.
+    /// Validates and wraps a user's regular expression. Writes do not validate these, and an invalid one makes Envoy
+    /// reject the whole response.
     /// </summary>
     /// <exception cref="RenderException">It is invalid, or reading it uses up the budget.</exception>
     public static RegexMatcher UsersPattern(string regex, RenderBudget budget)
@@ -29,7 +29,7 @@ internal static class Matchers
         return Pattern(regex);
     }
 
-    /// <summary>A text that a regular expression matches literally, as Go's <c>regexp.QuoteMeta</c> gives it.</summary>
+    /// <summary>Escapes the metacharacters of regular expressions, like Go's <c>regexp.QuoteMeta</c>.</summary>
     public static string Quoted(string text) =>
         string.Concat(
             text.Select(static c => @"\.+*?()|[]{}^$".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : $"{c}")
@@ -57,7 +57,7 @@ internal static class Matchers
         }
     }
 
-    /// <summary>With the older fields of Envoy where they suffice, as Consul 1.16 sends them.</summary>
+    /// <summary>Uses Envoy's older fields where possible, as Consul 1.16 does.</summary>
     private static HeaderMatcher HeaderOf(HeaderMatch header, RenderBudget budget)
     {
         HeaderMatcher matcher = header switch

@@ -12,13 +12,13 @@ using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>What a proxy needs for the mesh's mutual TLS, and the transport sockets that are made of it.</summary>
-/// <param name="Leaf">The certificate that it shows, with its key.</param>
-/// <param name="Roots">What it trusts.</param>
-/// <param name="Mesh">The entry <c>mesh</c>; empty if there is none.</param>
+/// <summary>Holds a proxy's certificates and settings for mTLS, and creates transport sockets from them.</summary>
+/// <param name="Leaf">The certificate that the proxy presents, with its key.</param>
+/// <param name="Roots">The trusted root certificates.</param>
+/// <param name="Mesh">The <c>mesh</c> config entry, or an empty one.</param>
 internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfig Mesh)
 {
-    /// <summary>That of a service; null while a piece is missing, and the proxy then waits.</summary>
+    /// <summary>Returns a service's identity. While an input is missing, it returns null and the proxy waits.</summary>
     public static MeshIdentity? Of(RenderContext renderContext, string service) =>
         (
             renderContext.Require(new ServiceLeafQuery(service)),
@@ -30,8 +30,8 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             : null;
 
     /// <summary>
-    /// That of a mesh gateway; null while a piece is missing. If the token may not have the leaf, the gateway goes on
-    /// without it.
+    /// Returns a mesh gateway's identity, or null while an input is missing. If the token may not get the leaf
+    /// certificate, the gateway continues without it.
     /// </summary>
     public static MeshIdentity? OfMeshGateway(RenderContext renderContext) =>
         (renderContext.Read(new MeshGatewayLeafQuery()), renderContext.Require(new RootsQuery()), MeshOf(renderContext))
@@ -44,15 +44,15 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             ? (entries is [var entry, ..] ? entry.As<MeshConfig>() : MeshConfig.Empty)
             : null;
 
-    /// <summary>The ID that the instances of a service show.</summary>
+    /// <summary>The SPIFFE ID that the instances of a service present.</summary>
     public ServiceSpiffeId IdOf(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
 
-    /// <summary>
-    /// For connections that the proxy opens. Any other certificate of the mesh than the expected one is refused.
-    /// </summary>
+    /// <summary>Configures outgoing connections. Only a certificate with the expected SPIFFE ID is accepted.</summary>
     public TransportSocket Outgoing(string sni, SpiffeId expected) => Outgoing(sni, [expected.ToString()], Roots.Pem);
 
-    /// <summary>The same with other roots, and with at least one expected ID.</summary>
+    /// <summary>
+    /// Configures outgoing connections with the given root certificates. Pass at least one expected ID.
+    /// </summary>
     public TransportSocket Outgoing(string sni, IReadOnlyList<string> expected, string roots)
     {
         var common = Common(Mesh.Tls?.Outgoing);
@@ -65,7 +65,7 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     }
 
     /// <summary>
-    /// For connections that the proxy accepts. With peers, the roots of each trust domain vouch for that domain only.
+    /// Configures incoming connections. With peers, each root certificate is trusted only for its own trust domain.
     /// </summary>
     public TransportSocket Incoming(string protocol, TrustedPeers peers)
     {
@@ -95,7 +95,9 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
         return Accepting(common, protocol, requiresCertificate: true);
     }
 
-    /// <summary>For connections that a listener accepts with any certificate. It offers the protocol by ALPN.</summary>
+    /// <summary>
+    /// Configures incoming connections with the given TLS context, and offers the protocol through ALPN.
+    /// </summary>
     public static TransportSocket Accepting(CommonTlsContext common, string protocol, bool requiresCertificate)
     {
         common.AlpnProtocols.Add(
@@ -114,7 +116,9 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     public static TransportSocket SocketOf(IMessage context) =>
         new() { Name = "tls", TypedConfig = Basics.Pack(context) };
 
-    /// <summary>Versions and suites by the names of config entries; empty ones are Envoy's defaults.</summary>
+    /// <summary>
+    /// Converts the TLS versions and cipher suites of a config entry. Empty values select Envoy's defaults.
+    /// </summary>
     public static TlsParameters ParametersOf(string versionMin, string versionMax, IReadOnlyList<string>? suites) =>
         new()
         {
@@ -123,7 +127,10 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             CipherSuites = { (suites ?? []).Select(CipherSuiteNames.OpenSslNameOf) },
         };
 
-    /// <summary>The leaf and the roots, with other versions and suites than those of the entry <c>mesh</c>.</summary>
+    /// <summary>
+    /// Creates a TLS context with the leaf and root certificates. It uses the given parameters instead of the
+    /// <c>mesh</c> config entry.
+    /// </summary>
     public CommonTlsContext ContextOf(TlsParameters parameters) =>
         new()
         {

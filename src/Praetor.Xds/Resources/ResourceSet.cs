@@ -15,10 +15,10 @@ namespace Praetor.Xds.Resources;
 /// </summary>
 internal sealed class ResourceSet(RenderBudget budget)
 {
-    // The query for the instances, so that a chain with thousands of targets is too large before any is asked for.
+    // The cost of the instance query. It makes a chain with thousands of targets fail before any query starts.
     private const int BytesPerAssignment = 8 * 1024;
 
-    // A place in a dictionary.
+    // The size of a dictionary entry.
     private const int BytesPerName = 48;
 
     private static readonly Dictionary<string, XdsResource> None = [];
@@ -28,12 +28,11 @@ internal sealed class ResourceSet(RenderBudget budget)
     ];
     private readonly List<Assignment> _assignments = [];
 
-    /// <summary>Why the proxy gets nothing, and its stream ends; null if it is served.</summary>
+    /// <summary>The reason for rejecting the proxy's stream, or null if the proxy is served.</summary>
     public string? Refusal { get; init; }
 
     /// <summary>
-    /// The types of which the proxy gets a first response also if there is no resource. Envoy waits 15 s for one
-    /// otherwise.
+    /// The types that get an initial response even without resources. Otherwise Envoy waits 15 s for it.
     /// </summary>
     public IReadOnlyList<ResourceType> SentWhenEmpty { get; init; } = [];
 
@@ -49,14 +48,14 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// </summary>
     public TrafficKey? TrafficKey { private get; set; }
 
-    /// <summary>In the set of a whole sidecar, the certificate that its resources hold; for its status.</summary>
+    /// <summary>The leaf certificate in the resources, for the proxy's status. Set only for a whole sidecar.</summary>
     public IssuedCert? Leaf { get; set; }
 
     /// <inheritdoc cref="ProxyStatus.Certificate"/>
     public GatewayCertificate? Certificate { get; set; }
 
     /// <summary>
-    /// The load assignments, which are rendered apart: instances change far more often than anything else.
+    /// The load assignments, which are rendered separately because instances change far more often than anything else.
     /// </summary>
     public IEnumerable<Assignment> Assignments => _assignments;
 
@@ -66,7 +65,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// </summary>
     public SortedSet<string>? Displaced { get; private set; }
 
-    /// <summary>What a pass over its names costs.</summary>
+    /// <summary>The budget charge for one pass over all resource names.</summary>
     public long IndexBytes => BytesPerName * (_assignments.Count + _byType.Sum(static it => it?.Count ?? 0L));
 
     public IReadOnlyDictionary<string, XdsResource> this[ResourceType type] => _byType[(int)type] ?? None;
@@ -87,8 +86,8 @@ internal sealed class ResourceSet(RenderBudget budget)
         );
     }
 
-    /// <param name="listener">What is added.</param>
-    /// <param name="routes">The names of the route configurations that its filters ask for.</param>
+    /// <param name="listener">The listener to add.</param>
+    /// <param name="routes">The names of the route configurations that its filters refer to.</param>
     public void Add(Listener listener, IEnumerable<string> routes) =>
         Add(
             XdsResource.Of(ResourceType.Listener, listener.Name, listener, budget) with
@@ -144,7 +143,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 
     /// <summary>
-    /// A copy in which resources are replaced or added, and each load assignment by the one at its position. The caller
+    /// Returns a copy with the changed resources replaced or added, and with the given load assignments. The caller
     /// charges <see cref="IndexBytes"/>.
     /// </summary>
     public ResourceSet With(IEnumerable<XdsResource> changed, IEnumerable<Assignment> assignments, RenderBudget copying)
@@ -185,8 +184,8 @@ internal sealed class ResourceSet(RenderBudget budget)
             && first.Length != second.Length
         )
         {
-            // A generated name adds to the name of its service, so the cluster's name is the plain one of the longer
-            // service.
+            // A generated name extends its service's name. The colliding name is therefore the plain name of the longer
+            // service, and the shorter service is renamed.
             (Displaced ??= new(StringComparer.Ordinal)).Add(first.Length < second.Length ? first : second);
         }
     }

@@ -7,13 +7,14 @@ using Google.Protobuf;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// The rules that Envoy applies in its code and that its descriptors do not carry, as far as a valid entry can break
-/// them.
+/// The validation rules that exist only in Envoy's code and not in its descriptors. It covers the rules that a valid
+/// config entry can violate.
 /// </summary>
 internal static class UnwrittenRules
 {
     /// <summary>
-    /// In the form of <see cref="EnvoyRules.FaultOf(IMessage, bool)"/>, for the message's own fields.
+    /// Checks only the message's own fields.
+    /// The result has the format of <see cref="EnvoyRules.FaultOf(IMessage, bool)"/>.
     /// </summary>
     public static string? FaultOf(IMessage message) =>
         message switch

@@ -11,13 +11,13 @@ using Praetor.Xds.Queries;
 namespace Praetor.Xds.Resources;
 
 /// <summary>The clusters of one upstream, with their load assignments.</summary>
-/// <param name="Upstream">What is called, and how.</param>
-/// <param name="Caller">The service whose leaf is shown.</param>
+/// <param name="Upstream">The upstream and its settings.</param>
+/// <param name="Caller">The service whose leaf certificate the proxy presents.</param>
 /// <param name="FetchTimeout">See <see cref="ListenerStyle"/>.</param>
 internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, GoDuration FetchTimeout)
     : DerivedResources
 {
-    /// <summary>How the names of the members of a failover begin.</summary>
+    /// <summary>The name prefix of a failover's member clusters.</summary>
     public const string MemberPrefix = "failover-target~";
 
     /// <summary>
@@ -26,12 +26,12 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     public bool IsOfGateway { get; init; }
 
     /// <summary>
-    /// Whether the caller is a mesh gateway that serves the chain to peers. It passes TCP on with the peer's TLS, and
+    /// Whether the proxy is a mesh gateway that serves the chain to peers. It forwards TCP without terminating TLS, and
     /// reaches only its own datacenter.
     /// </summary>
     public bool IsExported { get; init; }
 
-    /// <summary>Where the caller runs.</summary>
+    /// <summary>The locality of the downstream proxy.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
     public override string Subject => Upstream.Subject;
@@ -91,7 +91,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                 .Speaking(Upstream.ProtocolOr(import.Terms.Protocol));
             cluster.AltStatName = "";
 
-            // As in Consul. The endpoints are a few gateways, of which Envoy's default of a tenth would eject none.
+            // As in Consul. The endpoints are only a few gateways, so Envoy's default of 10% would eject none.
             cluster.OutlierDetection.MaxEjectionPercent = Upstream.HealthCheck?.MaxEjectionPercent ?? 100;
         }
 
@@ -131,8 +131,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         $"{query.Name}.default.{datacenter}.query.{roots.TrustDomain}";
 
     /// <summary>
-    /// With a failover, the resolver's name is that of an aggregate, and each target has a cluster with the resolver's
-    /// settings.
+    /// With a failover, the resolver becomes an aggregate cluster, and each target gets a member cluster with the
+    /// resolver's settings.
     /// </summary>
     private void AddResolver(
         RenderContext context,
@@ -231,7 +231,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     }
 
     /// <summary>
-    /// Null unless the target wants priorities, so that callers in all places share its load assignment.
+    /// Returns null unless the target prioritizes by locality, so that proxies in all localities can share the load
+    /// assignment.
     /// </summary>
     private Place? NearOf(RenderContext context, ChainTarget target)
     {

@@ -7,7 +7,7 @@ using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>A network filter, with the route configurations that it asks for.</summary>
+/// <summary>A network filter, with the route configurations that it refers to.</summary>
 /// <param name="Filter">Shared, and never changed.</param>
 /// <param name="Routes">Empty if it needs none.</param>
 internal sealed record RoutedFilter(Filter Filter, ResourceSet Routes)
@@ -57,7 +57,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         before.Filter.Equals(after.Filter) && before.Routes.IsSameAs(after.Routes);
 
     /// <summary>
-    /// Routes that entries describe are a resource of their own, so that changing them does not drain the listener.
+    /// Routes from config entries are a separate RDS resource, so that changing them does not drain the listener.
     /// </summary>
     private Filter OfChain(RenderContext context, DiscoveryChain chain, ResourceSet routes)
     {

@@ -7,11 +7,11 @@ using Praetor.Xds.Queries;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// What an upstream's registration says about how it is called, as plain values: proxies that say the same share its
-/// resources. Where the proxy listens for it is not part of this.
+/// The settings for calling an upstream, without its listener address. They are plain values, so proxies with equal
+/// settings share the resources.
 /// </summary>
 /// <param name="Name">
-/// That of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>db?peer=east</c>, <c>prepared_query:near</c>.
+/// The name of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>db?peer=east</c>, <c>prepared_query:near</c>.
 /// </param>
 internal sealed record UpstreamTarget(string Name)
 {
@@ -27,7 +27,7 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>The mode of mesh gateways for a service of a peer; a chain has its own.</summary>
     public string GatewayMode { get; init; } = "";
 
-    /// <summary>In lower case; empty for that of the chain or the peer.</summary>
+    /// <summary>In lower case. If empty, the protocol of the discovery chain or the peer applies.</summary>
     public string Protocol { get; init; } = "";
 
     /// <summary>Zero for the default.</summary>
@@ -47,7 +47,7 @@ internal sealed record UpstreamTarget(string Name)
     /// </summary>
     public string RenamedServices { get; init; } = "";
 
-    /// <summary>The name of its service or query alone, by which extensions know it.</summary>
+    /// <summary>The plain name of the service or prepared query, by which extensions select it.</summary>
     public string Service => Chain?.Service ?? Query?.Name ?? Import?.Service ?? "";
 
     public TrafficKey TrafficKey => TrafficKey.To(Service);
@@ -57,9 +57,9 @@ internal sealed record UpstreamTarget(string Name)
 
     public string Subject => $"the upstream {GoQuote.Quote(Name)}";
 
-    /// <param name="context">For notes.</param>
-    /// <param name="upstream">As it is registered.</param>
-    /// <param name="gateway">The proxy's mode, which holds unless the upstream has its own.</param>
+    /// <param name="context">Provides the agent's settings and collects notes.</param>
+    /// <param name="upstream">The registered upstream.</param>
+    /// <param name="gateway">The proxy's mesh gateway mode, which the upstream may override.</param>
     public static UpstreamTarget Of(RenderContext context, Upstream upstream, MeshGatewayConfig gateway)
     {
         var settings = new FreeSettings(upstream.Config, context);
@@ -97,7 +97,7 @@ internal sealed record UpstreamTarget(string Name)
         };
     }
 
-    /// <summary>The protocol that the proxy speaks to it.</summary>
+    /// <summary>Returns the upstream's protocol override, or else the given protocol.</summary>
     public string ProtocolOr(string ofChain) => Protocol.Length > 0 ? Protocol : ofChain;
 
     private static UpstreamLimits? LimitsOf(FreeSettings limits) =>

@@ -44,7 +44,7 @@ internal static class ResourceTypes
 /// </summary>
 internal sealed record XdsResource
 {
-    // The objects around the bytes.
+    // The memory overhead in addition to the encoded bytes.
     private const int BytesAround = 384;
 
     private XdsResource(ResourceType type, VersionedResource message) => (Type, Message) = (type, message);
@@ -63,14 +63,15 @@ internal sealed record XdsResource
     public IReadOnlyList<string> Children { get; init; } = [];
 
     /// <summary>
-    /// Whether it only stands for a resource that is not known. It never replaces one that a proxy has.
+    /// Whether this is a placeholder for a resource that is not known yet. It never replaces a resource that the proxy
+    /// has.
     /// </summary>
     public bool IsPlaceholder { get; init; }
 
     /// <summary>Null if no extension selects it, as for an exposed path.</summary>
     public TrafficKey? TrafficKey { get; init; }
 
-    /// <exception cref="RenderException">Envoy would refuse it, or it is too large.</exception>
+    /// <exception cref="RenderException">Envoy would reject it, or it is too large.</exception>
     public static XdsResource Of(ResourceType type, string name, IMessage value, RenderBudget budget)
     {
         budget.Charge(value.CalculateSize() + BytesAround);
@@ -87,11 +88,11 @@ internal sealed record XdsResource
     }
 
     /// <summary>A copy with a changed value, whose name and children must stay as they are.</summary>
-    /// <exception cref="RenderException">Envoy would refuse it, or it is too large.</exception>
+    /// <exception cref="RenderException">Envoy would reject it, or it is too large.</exception>
     public XdsResource Changed<T>(Action<T> change, RenderBudget budget)
         where T : IMessage, new()
     {
-        // Decoding counts if the change fails. Otherwise the copy counts instead.
+        // If the change fails, the charge for decoding remains. Otherwise the charge for the copy replaces it.
         budget.Charge(Message.Resource.Value.Length);
         var value = new T();
         value.MergeFrom(Message.Resource.Value);

@@ -7,8 +7,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>The addresses by which applications call the instances of a service.</summary>
-/// <param name="Virtual">Those that stand for the whole service.</param>
-/// <param name="Direct">Those of the instances that may be called directly.</param>
+/// <param name="Virtual">The virtual IPs of the whole service.</param>
+/// <param name="Direct">The addresses of the instances that may be dialed directly.</param>
 internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<string> Direct);
 
 /// <summary>
@@ -16,7 +16,7 @@ internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<st
 /// </summary>
 internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresses>
 {
-    // About what one costs in the listener of each caller.
+    // The approximate size of one address in each downstream listener.
     private const long BytesPerAddress = 48;
 
     public override string Subject => Query.Subject;
@@ -46,8 +46,8 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
 }
 
 /// <summary>The addresses that lead to one target of a chain.</summary>
-/// <param name="Service">The target's.</param>
-/// <param name="Addresses">The virtual ones only if it is the chain's own service.</param>
+/// <param name="Service">The target's service.</param>
+/// <param name="Addresses">Includes the virtual IPs only if the target is the chain's own service.</param>
 /// <param name="DirectCluster">
 /// One cluster, for connections to instances by their own addresses; null if there are none.
 /// </param>
@@ -56,7 +56,7 @@ internal sealed record TargetClaims(string Service, Addresses Addresses, Resourc
 /// <summary>Finds the addresses of each target that a discovery chain has in this datacenter.</summary>
 internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<TargetClaims>>
 {
-    // As for a failover by locality: thousands of targets are too large before their instances are asked for.
+    // This charge makes a chain with thousands of targets fail before their instances are queried.
     private const long BytesPerTarget = 4 * 1024;
 
     public override string Subject => $"the addresses of {GoQuote.Quote(Chain.Service)}";

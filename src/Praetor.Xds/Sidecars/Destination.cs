@@ -10,9 +10,9 @@ namespace Praetor.Xds.Sidecars;
 /// A destination outside the catalog, as a transparent proxy reaches it through terminating gateways.
 /// </summary>
 /// <param name="Protocol">In lower case.</param>
-/// <param name="Port">The one that applications call.</param>
+/// <param name="Port">The port that applications connect to.</param>
 /// <param name="Addresses">Its IP addresses and host names, each with the name of its cluster.</param>
-/// <param name="Clusters">Those clusters.</param>
+/// <param name="Clusters">The clusters for the addresses.</param>
 internal sealed record DestinationClusters(
     string Protocol,
     int Port,
@@ -56,7 +56,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
             resources.Add(Clusters.OfService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
             resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));
 
-            // In one spelling, so that two destinations with the same address are found out.
+            // Normalize the address, so that duplicates between destinations are detected.
             addresses.Add((Basics.IPOf(address)?.ToString() ?? NameCase.Lower(address), name));
         }
 

@@ -11,7 +11,7 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// What leads to a sidecar's own application: the public listener, the listeners of exposed paths, and their clusters.
+/// Renders a sidecar's inbound resources: the public listener, the listeners of exposed paths, and their clusters.
 /// </summary>
 internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : DerivedResources
 {
@@ -19,7 +19,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
 
     public override string Subject => $"the inbound side of {GoQuote.Quote(Proxy.Service.ID)}";
 
-    /// <summary>The intentions have their own bound.</summary>
+    /// <summary>The intentions have their own size limit.</summary>
     public override long BytesMax => ProxyBytesMax / 2;
 
     private ConnectProxyConfig Config => Proxy.Service.Proxy;
@@ -92,8 +92,8 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
     }
 
     /// <summary>
-    /// A listener without TLS and intentions, for exactly one path. That of a check takes connections from the agent
-    /// only.
+    /// Adds a listener for exactly one path, without TLS or intentions. A health check's listener accepts connections
+    /// only from the agent.
     /// </summary>
     private void AddExposed(
         RenderContext context,

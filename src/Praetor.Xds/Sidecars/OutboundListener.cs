@@ -19,8 +19,8 @@ namespace Praetor.Xds.Sidecars;
 /// </summary>
 /// <remarks>
 /// Envoy rejects a listener in which two chains match the same address, and any service may claim addresses in its
-/// registration. So each address goes to the first that claims it, and those that the servers have given out come
-/// first.
+/// registration. Each address therefore goes to the first service that claims it, and the virtual IPs from the servers
+/// are claimed first.
 /// </remarks>
 internal sealed class OutboundListener(
     RenderContext context,
@@ -119,7 +119,7 @@ internal sealed class OutboundListener(
         return found;
     }
 
-    /// <summary>Every imported service is an upstream: the intentions for it are the peer's.</summary>
+    /// <summary>Every imported service is an upstream, because its intentions are stored in the peer.</summary>
     private void AddImports()
     {
         var configured = (_config.Upstreams ?? [])
@@ -188,8 +188,8 @@ internal sealed class OutboundListener(
     }
 
     /// <summary>
-    /// TCP is told apart by address or by the name in the TLS handshake; HTTP by the port, and then by the host of each
-    /// request.
+    /// TCP destinations are matched by address or SNI. HTTP destinations are matched by port, and then by each
+    /// request's host.
     /// </summary>
     private void AddDestinations(IReadOnlyList<string> names)
     {

@@ -21,7 +21,7 @@ namespace Praetor.Xds.Sidecars;
 /// <param name="context">Provides the inputs.</param>
 /// <param name="proxy">The sidecar.</param>
 /// <param name="style">Its logs and tracing.</param>
-/// <param name="protocol">That of its service; anything but an HTTP protocol is TCP.</param>
+/// <param name="protocol">The service's protocol. Any protocol that is not HTTP-based counts as TCP.</param>
 internal sealed class PublicListener(
     RenderContext context,
     ProxyRegistration proxy,
@@ -100,7 +100,7 @@ internal sealed class PublicListener(
             route.Route_.Timeout = _settings.Milliseconds("local_request_timeout_ms")?.ToDuration();
             route.Route_.IdleTimeout = _settings.Milliseconds("local_idle_timeout_ms")?.ToDuration();
 
-            // After the intentions, so that a caller whom they deny takes no tokens from the others.
+            // Rate limits follow the intentions, so that denied clients do not use up the limit.
             var manager = ManagerOf([.. intentions, .. limits.Filters], mesh);
             var routes = ChainRoutes.ForAllHosts(Name, Name, limits.Before(route));
             CallerPatterns.KeepHeader(manager, routes, _peers);
@@ -147,8 +147,8 @@ internal sealed class PublicListener(
     }
 
     /// <summary>
-    /// Every filter chain of a user's listener gets the intentions: for requests if it has an HTTP manager, else for
-    /// connections.
+    /// Adds the intentions to every filter chain of a user-defined listener. They apply to requests if both the chain
+    /// and the service use HTTP, and otherwise to connections.
     /// </summary>
     private Listener? Users(Listener listener, MeshConfig? mesh)
     {

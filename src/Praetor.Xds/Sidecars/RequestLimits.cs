@@ -10,14 +10,16 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Sidecars;
 
-/// <summary>What limits the rate of requests at a public listener. Shared, and never changed.</summary>
+/// <summary>The rate limits of a public listener. They are shared and must not be changed.</summary>
 /// <param name="Filters">None if there is no limit.</param>
-/// <param name="Routes">Those with a bucket of their own, without an action.</param>
+/// <param name="Routes">The routes that have their own token bucket. They have no action yet.</param>
 internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<Route> Routes)
 {
     public static Buckets None { get; } = new([], []);
 
-    /// <summary>Routes that do what the given one does, and then that one.</summary>
+    /// <summary>
+    /// Returns the rate-limited routes with the action of <c>last</c>, followed by <c>last</c> itself.
+    /// </summary>
     public IEnumerable<Route> Before(Route last) =>
         Routes.Select(it => new Route(it) { Route_ = last.Route_ }).Append(last);
 }
@@ -103,6 +105,6 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
                 FilterEnforced = Always(),
             };
 
-    /// <summary>Envoy's default is no request at all.</summary>
+    /// <summary>By default, Envoy applies the filter to 0% of the requests.</summary>
     private static RuntimeFractionalPercent Always() => new() { DefaultValue = new() { Numerator = 100 } };
 }

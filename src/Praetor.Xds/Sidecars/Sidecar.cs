@@ -8,8 +8,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Puts together the resources of a sidecar proxy. Without its inbound side it gets nothing; an upstream that fails is
-/// left out.
+/// Renders the resources of a sidecar proxy. The inbound resources are mandatory, but an upstream that fails is
+/// omitted.
 /// </summary>
 internal static class Sidecar
 {

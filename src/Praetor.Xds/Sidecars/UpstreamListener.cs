@@ -17,7 +17,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     public int Port { get; init; }
 
-    /// <summary>Counts if there is no port.</summary>
+    /// <summary>Used only if the port is 0.</summary>
     public string SocketPath { get; init; } = "";
 
     /// <summary>In octal; empty for Envoy's default.</summary>
@@ -87,7 +87,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
         return resources;
     }
 
-    /// <summary>Not the default for a mode that cannot be read: that might let more users connect.</summary>
+    /// <summary>An invalid mode is an error, because the default mode might let more users connect.</summary>
     private uint Mode() =>
         SocketMode.Length <= 5 && SocketMode.All(static digit => digit is >= '0' and <= '7')
             ? SocketMode.Aggregate(0u, static (mode, digit) => (mode * 8) + (uint)(digit - '0'))
