@@ -6,28 +6,26 @@ namespace Praetor.Configuration;
 
 public sealed record AclConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static AclConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>What cannot change while the agent runs.</summary>
+    /// <summary>The ACL settings that cannot be reloaded.</summary>
     public required AclSettings Settings { get; init; }
 
-    /// <summary>Whether tokens decide what is allowed.</summary>
     public bool Enabled => Settings.Enabled;
 
-    /// <summary>The token of requests that bring none.</summary>
+    /// <summary>The token for requests that have no token.</summary>
     public required string DefaultToken { get; init; }
 
-    /// <summary>The token of what the agent does by itself; default when absent.</summary>
+    /// <summary>The token for the agent's own operations. If empty, the default token is used.</summary>
     public required string Agent { get; init; }
 
-    /// <summary>The token of services and checks in files that have none.</summary>
+    /// <summary>The token that registers services and checks from files, unless they have their own token.</summary>
     public required string ConfigFileRegistration { get; init; }
 
-    /// <summary>The token of DNS questions; default when absent.</summary>
+    /// <summary>The token for DNS queries. If empty, the default token is used.</summary>
     public required string Dns { get; init; }
 
-    /// <summary>A token that reaches this agent while no server answers.</summary>
+    /// <summary>A token for this agent's own endpoints that works while the servers are unreachable.</summary>
     public required string AgentRecovery { get; init; }
 
     /// <summary>The token with which a secondary datacenter reads from the primary one.</summary>

@@ -29,16 +29,18 @@ public sealed record AddressesConfig
     /// <summary>Where the gRPC API over TLS listens; empty when it is off.</summary>
     public required IReadOnlyList<ListenAddress> GrpcTls { get; init; }
 
-    /// <summary>The address others in the datacenter use; never an any-address.</summary>
+    /// <summary>
+    /// The address at which agents in this datacenter reach the node. Never <c>0.0.0.0</c> or <c>::</c>.
+    /// </summary>
     public required IPAddress Advertise { get; init; }
 
-    /// <summary>The address other datacenters use; never an any-address.</summary>
+    /// <summary>The address at which other datacenters reach the node. Never <c>0.0.0.0</c> or <c>::</c>.</summary>
     public required IPAddress AdvertiseWan { get; init; }
 
-    /// <summary>What gossip inside the datacenter binds.</summary>
+    /// <summary>The bind address for LAN gossip.</summary>
     public required IPAddress SerfLanBind { get; init; }
 
-    /// <summary>What gossip between datacenters binds.</summary>
+    /// <summary>The bind address for WAN gossip.</summary>
     public required IPAddress SerfWanBind { get; init; }
 
     /// <summary>Networks that members of the datacenter may come from; all when empty.</summary>
@@ -48,14 +50,16 @@ public sealed record AddressesConfig
     public required IReadOnlyList<IPNetwork> SerfWanAllowed { get; init; }
 
     /// <summary>
-    /// The node's addresses by name, <c>lan</c>, <c>wan</c> and their <c>_ipv4</c> or <c>_ipv6</c> forms among them.
+    /// The node's tagged addresses, including <c>lan</c>, <c>wan</c> and their <c>_ipv4</c> or <c>_ipv6</c> variants.
     /// </summary>
     public required IReadOnlyDictionary<string, string> Tagged { get; init; }
 
-    /// <summary>Whether answers about nodes of other datacenters have their <c>wan</c> addresses.</summary>
+    /// <summary>Whether responses use the <c>wan</c> address for nodes in other datacenters.</summary>
     public required bool TranslateWan { get; init; }
 
-    /// <summary>How long others keep this client in their lists after it failed; zero leaves it to them.</summary>
+    /// <summary>
+    /// How long other members remember this client agent after it fails. With zero, they use their own setting.
+    /// </summary>
     public required GoDuration AdvertiseReconnectTimeout { get; init; }
 
     /// <summary>Owner of unix sockets; empty for the agent's own.</summary>

@@ -11,8 +11,7 @@ using Praetor.Model.Watches;
 namespace Praetor.Configuration;
 
 /// <summary>
-/// The whole configuration of an agent: validated, immutable, without nulls. Components get their own record of it, not
-/// the whole.
+/// An agent's complete, validated and immutable configuration. Each component receives only its own section.
 /// </summary>
 public sealed record AgentConfig
 {
@@ -27,7 +26,6 @@ public sealed record AgentConfig
     /// <summary>Which addresses listeners bind and which the agent advertises.</summary>
     public required AddressesConfig Addresses { get; init; }
 
-    /// <summary>How others are found.</summary>
     public required JoinConfig Join { get; init; }
 
     public required AclConfig Acl { get; init; }
@@ -58,24 +56,22 @@ public sealed record AgentConfig
     /// <summary>Configuration that clients get from servers.</summary>
     public required AutoConfigConfig AutoConfig { get; init; }
 
-    /// <summary>How DNS questions are answered.</summary>
     public required DnsConfig Dns { get; init; }
 
-    /// <summary>How the HTTP API behaves.</summary>
     public required HttpConfig Http { get; init; }
 
     /// <summary>Limits of connections, requests and sizes.</summary>
     public required LimitsConfig Limits { get; init; }
 
-    /// <summary>Times of the internal protocols.</summary>
+    /// <summary>Timeouts and modes of the internal protocols.</summary>
     public required PerformanceConfig Performance { get; init; }
 
-    /// <summary>The log and its snapshots.</summary>
+    /// <summary>The settings of the Raft log and its snapshots.</summary>
     public required RaftConfig Raft { get; init; }
 
     public required GossipConfig Gossip { get; init; }
 
-    /// <summary>The first state of autopilot.</summary>
+    /// <summary>The initial autopilot configuration.</summary>
     public required AutopilotSeed Autopilot { get; init; }
 
     /// <summary>The mesh and peering.</summary>
@@ -83,16 +79,15 @@ public sealed record AgentConfig
 
     public required UiConfig Ui { get; init; }
 
-    /// <summary>Where logs go and how much.</summary>
     public required LoggingConfig Logging { get; init; }
 
     /// <summary>Which metrics are reported, and to whom.</summary>
     public required TelemetryConfig Telemetry { get; init; }
 
-    /// <summary>What all checks have in common.</summary>
+    /// <summary>The settings that apply to all health checks.</summary>
     public required ChecksConfig Checks { get; init; }
 
-    /// <summary>Times that no user can change.</summary>
+    /// <summary>Fixed settings that users cannot change.</summary>
     public required InternalConfig Internal { get; init; }
 
     /// <summary>The services that files define, in the order of the files.</summary>
@@ -104,18 +99,20 @@ public sealed record AgentConfig
     /// <summary>The watches that files define, in the order of the files.</summary>
     public required IReadOnlyList<WatchDefinition> Watches { get; init; }
 
-    /// <summary>The configuration entries that a new leader writes where they are missing.</summary>
+    /// <summary>The config entries that a new leader creates if they do not exist.</summary>
     public required IReadOnlyList<ConfigEntry> BootstrapEntries { get; init; }
 
-    /// <summary>What users should know although it is no error, in the order in which it was found.</summary>
+    /// <summary>The warnings for the operator, in the order in which they were found.</summary>
     public required IReadOnlyList<string> Warnings { get; init; }
 
-    /// <summary>What was set, for comparing configurations key by key.</summary>
+    /// <summary>The explicitly set values, for comparing configurations key by key.</summary>
     internal RawConfig Raw { get; init; } = RawConfig.Empty;
 
     internal IReadOnlyList<RawConfig> RawChecks => Raw.Get(DefinitionKeys.Checks);
 
-    /// <summary>Those of the <see cref="Warnings"/> whose setting asks for what no Praetor agent does.</summary>
+    /// <summary>
+    /// Returns the <see cref="Warnings"/> about settings that request behavior that Praetor does not have.
+    /// </summary>
     public IEnumerable<ConfigProblem> WarningsAboutIgnoredKeys() => IgnoredKeys.Unfulfilled(Raw);
 
     /// <inheritdoc cref="ConfigProblem.Source"/>

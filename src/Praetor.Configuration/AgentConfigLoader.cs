@@ -8,9 +8,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Configuration;
 
 /// <summary>
-/// Loads a configuration: flags that are lists, then files in the order of the command line, then flags with one value,
-/// then <c>-hcl</c> pieces, each laid over what came before; the values of <c>auto_config</c> and then defaults fill
-/// the rest.
+/// Loads a configuration by merging its sources in this order: list flags, files in command-line order, single-value
+/// flags, and <c>-hcl</c> fragments. Later sources take precedence. The values from <c>auto_config</c>, and then the
+/// defaults, fill in the rest.
 /// </summary>
 public static class AgentConfigLoader
 {
@@ -49,7 +49,7 @@ public static class AgentConfigLoader
             ServerValues.AddTo(raw, values);
         }
 
-        // What could not be read would only make a second, misleading complaint about what is then missing.
+        // Stop here, because an unreadable source would cause misleading errors about missing values.
         if (problems.Count > 0)
         {
             return new ConfigOutcome(null, problems, warnings);
@@ -82,7 +82,7 @@ public static class AgentConfigLoader
 
         var problems = new List<ConfigProblem>();
         var built = ConfigBuild.Build(raw, running.DevMode, network, problems, warnings: []);
-        // The machine may have another name or other addresses by now.
+        // The host's name or addresses may have changed since startup.
         var config = built with
         {
             Node = built.Node with { Name = running.Node.Name },

@@ -7,7 +7,6 @@ namespace Praetor.Configuration;
 /// <summary>Configuration that clients get from servers.</summary>
 public sealed record AutoConfigConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static AutoConfigConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Get the configuration of this client from the servers.</summary>
@@ -27,13 +26,13 @@ public sealed record AutoConfigConfig
     /// <summary>Further IP addresses in this client's certificate.</summary>
     public required IReadOnlyList<string> Addresses { get; init; }
 
-    /// <summary>Whether this server answers clients that have a JWT.</summary>
+    /// <summary>Whether this server accepts <c>auto_config</c> requests.</summary>
     public required bool Authorizes { get; init; }
 
-    /// <summary>How it checks those JWTs.</summary>
+    /// <summary>How the server verifies the JWTs of those requests.</summary>
     public required JwtConfig Jwt { get; init; }
 
-    /// <summary>What must hold of the claims of such a JWT.</summary>
+    /// <summary>The conditions that a JWT's claims must satisfy.</summary>
     public required IReadOnlyList<string> Assertions { get; init; }
 
     internal static AutoConfigConfig Read(ConfigReader read) =>

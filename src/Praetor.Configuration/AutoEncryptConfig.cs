@@ -6,13 +6,12 @@ namespace Praetor.Configuration;
 /// <summary>Certificates that clients get from servers.</summary>
 public sealed record AutoEncryptConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static AutoEncryptConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Get the certificate of this client from the servers.</summary>
     public required bool Tls { get; init; }
 
-    /// <summary>Hand certificates to clients.</summary>
+    /// <summary>Whether this server issues certificates to client agents.</summary>
     public required bool AllowTls { get; init; }
 
     /// <summary>Further names in this client's certificate.</summary>

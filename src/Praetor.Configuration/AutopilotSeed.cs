@@ -9,19 +9,18 @@ namespace Praetor.Configuration;
 /// </summary>
 public sealed record AutopilotSeed
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static AutopilotSeed Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Whether the leader removes servers that failed.</summary>
     public required bool CleanupDeadServers { get; init; }
 
-    /// <summary>A server whose last contact with the leader is longer ago is unhealthy.</summary>
+    /// <summary>A server is unhealthy if it has had no contact with the leader for longer than this.</summary>
     public required GoDuration LastContactThreshold { get; init; }
 
     /// <summary>A server that is further behind the leader than this many log entries is unhealthy.</summary>
     public required int MaxTrailingLogs { get; init; }
 
-    /// <summary>How many voting servers the leader leaves when it removes dead ones.</summary>
+    /// <summary>The minimum number of voters that must remain when the leader removes dead servers.</summary>
     public required ulong MinQuorum { get; init; }
 
     /// <summary>How long a new server must be healthy before it votes.</summary>

@@ -1,6 +1,6 @@
 namespace Praetor.Configuration;
 
-/// <summary>How often one reply of the cache may be fetched.</summary>
-/// <param name="FetchesPerSecond">In the long run (<c>cache.entry_fetch_rate</c>); infinite for no limit.</param>
-/// <param name="BurstMax">At once, after a pause (<c>cache.entry_fetch_max_burst</c>).</param>
+/// <summary>The rate limit for refreshing one cache entry.</summary>
+/// <param name="FetchesPerSecond">The sustained rate (<c>cache.entry_fetch_rate</c>). Infinity means no limit.</param>
+/// <param name="BurstMax">The burst size (<c>cache.entry_fetch_max_burst</c>).</param>
 public readonly record struct CacheSettings(double FetchesPerSecond, int BurstMax);

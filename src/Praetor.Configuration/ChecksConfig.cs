@@ -4,13 +4,12 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>What all checks have in common.</summary>
+/// <summary>The settings that apply to all health checks.</summary>
 public sealed record ChecksConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static ChecksConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>How long a change of output alone may wait before it is sent.</summary>
+    /// <summary>How long the agent may delay sending new output if the check's status has not changed.</summary>
     public required GoDuration UpdateInterval { get; init; }
 
     /// <summary>How many bytes of output are kept.</summary>
@@ -25,13 +24,13 @@ public sealed record ChecksConfig
     /// <summary>Allow script checks from files.</summary>
     public required bool EnableLocalScripts { get; init; }
 
-    /// <summary>Least deregister_critical_service_after; not settable.</summary>
+    /// <summary>The minimum of <c>deregister_critical_service_after</c>. Not configurable.</summary>
     public required GoDuration DeregisterIntervalMin { get; init; }
 
     /// <summary>Interval in which critical services are checked for removal; not settable.</summary>
     public required GoDuration ReapInterval { get; init; }
 
-    /// <summary>Pause between full synchronisations; not settable.</summary>
+    /// <summary>The time between full anti-entropy syncs. Not configurable.</summary>
     public required GoDuration AntiEntropyInterval { get; init; }
 
     internal static ChecksConfig Read(ConfigReader read) =>

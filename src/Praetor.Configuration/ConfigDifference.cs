@@ -17,11 +17,11 @@ public sealed record ConfigDifference(
     IReadOnlyList<string> RestartKeys
 )
 {
-    /// <summary>Whether anything of the part changed.</summary>
+    /// <summary>Whether any key of the part has changed.</summary>
     public bool Touches(ReloadPart part) => Parts.Contains(part);
 
     /// <summary>
-    /// Compares key by key. Setting a key to its default is no change, nor is setting one without effect.
+    /// Compares key by key. It ignores keys without effect, and treats an unset key as equal to its default.
     /// </summary>
     public static ConfigDifference Between(AgentConfig before, AgentConfig after)
     {

@@ -1,8 +1,8 @@
 namespace Praetor.Configuration;
 
-/// <summary>One thing that is wrong with a configuration.</summary>
+/// <summary>One error in a configuration.</summary>
 /// <param name="Text">
-/// Consul's text where it has one; names the key and, for what is found while reading, the file.
+/// The message, which matches Consul's if there is one. It names the key, and for read errors also the file.
 /// </param>
 /// <param name="Key">The path of the key it is about; empty when it is about a whole file.</param>
 public sealed record ConfigProblem(string Text, string Key)

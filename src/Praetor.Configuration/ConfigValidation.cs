@@ -7,11 +7,11 @@ namespace Praetor.Configuration;
 /// <summary>Validates configuration files for the command <c>validate</c>; starts nothing.</summary>
 /// <param name="IsValid">Whether an agent would start with them.</param>
 /// <param name="Output">Lines for standard output.</param>
-/// <param name="Errors">Texts for standard error, each to be ended with a line end.</param>
+/// <param name="Errors">Messages for standard error. The caller adds a line break to each.</param>
 public sealed record ConfigValidation(bool IsValid, IReadOnlyList<string> Output, IReadOnlyList<string> Errors)
 {
-    /// <summary>Validates files and folders as if they were given to the agent in this order.</summary>
-    /// <param name="format"><c>hcl</c>, <c>json</c>, or empty to go by the names.</param>
+    /// <summary>Validates files and directories as if they were given to the agent in this order.</summary>
+    /// <param name="format"><c>hcl</c>, <c>json</c>, or empty to use each file's extension.</param>
     /// <param name="quiet">Whether to print nothing if the configuration is valid.</param>
     public static ConfigValidation Of(
         IReadOnlyList<string> paths,

@@ -5,10 +5,9 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Configuration;
 
-/// <summary>The mesh, peering and first configuration entries.</summary>
+/// <summary>The settings of the service mesh and of cluster peering.</summary>
 public sealed record ConnectConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static ConnectConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Whether the mesh is on.</summary>
@@ -17,9 +16,7 @@ public sealed record ConnectConfig
     /// <summary>Whether this cluster may have peers.</summary>
     public required bool IsPeeringEnabled { get; init; }
 
-    /// <summary>
-    /// The configuration of the certificate authority, which counts only while the servers have stored none.
-    /// </summary>
+    /// <summary>The initial CA configuration. It applies only if the servers have not stored one yet.</summary>
     public required CAConfiguration CA { get; init; }
 
     /// <summary>Whether configuration entries are merged into the agent's proxies and gateways.</summary>

@@ -4,13 +4,12 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>How DNS questions are answered.</summary>
+/// <summary>The settings of the DNS server.</summary>
 public sealed record DnsConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static DnsConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Let any server answer.</summary>
+    /// <summary>Whether any server, not only the leader, may provide the data.</summary>
     public required bool AllowStale { get; init; }
 
     /// <summary>
@@ -21,13 +20,15 @@ public sealed record DnsConfig
     /// <summary>How old the result of a prepared query from the cache may be; 0 for any age.</summary>
     public required GoDuration CacheMaxAge { get; init; }
 
-    /// <summary>How old an answer may be.</summary>
+    /// <summary>How stale the data in a response may be.</summary>
     public required GoDuration MaxStale { get; init; }
 
-    /// <summary>TTL of node answers.</summary>
+    /// <summary>The TTL of node records.</summary>
     public required GoDuration NodeTtl { get; init; }
 
-    /// <summary>TTL of service answers by name, prefix* or *.</summary>
+    /// <summary>
+    /// The TTL of service records. Each key is a service name, a prefix followed by <c>*</c>, or <c>*</c>.
+    /// </summary>
     public required IReadOnlyDictionary<string, string> ServiceTtl { get; init; }
 
     /// <summary>Leave out instances with a warning.</summary>
@@ -39,10 +40,10 @@ public sealed record DnsConfig
     /// <summary>Do not compress names.</summary>
     public required bool DisableCompression { get; init; }
 
-    /// <summary>Most records in a UDP answer without EDNS.</summary>
+    /// <summary>The maximum number of records in a UDP response without EDNS.</summary>
     public required int UdpAnswerLimit { get; init; }
 
-    /// <summary>Most A or AAAA records in an answer; 0 for no limit.</summary>
+    /// <summary>The maximum number of A or AAAA records in a response. 0 means no limit.</summary>
     public required int ARecordLimit { get; init; }
 
     /// <summary>Order in which recursors are queried: sequential or random.</summary>
@@ -63,10 +64,10 @@ public sealed record DnsConfig
     /// <summary>The expire field of the SOA record, in seconds.</summary>
     public required int SoaExpire { get; init; }
 
-    /// <summary>SOA minimum, seconds: how long a missing name is remembered.</summary>
+    /// <summary>The minimum field of the SOA record: how many seconds resolvers cache a negative response.</summary>
     public required int SoaMinTtl { get; init; }
 
-    /// <summary>DNS servers for names outside of the own domains.</summary>
+    /// <summary>The DNS servers for names outside of the agent's domains.</summary>
     public required IReadOnlyList<string> Recursors { get; init; }
 
     internal static DnsConfig Read(ConfigReader read) =>

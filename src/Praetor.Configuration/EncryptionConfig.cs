@@ -6,27 +6,26 @@ namespace Praetor.Configuration;
 /// <summary>Gossip encryption and TLS for checks.</summary>
 public sealed record EncryptionConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static EncryptionConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Gossip key, base64 of 16, 24 or 32 bytes.</summary>
     public required string Key { get; init; }
 
-    /// <summary>Refuse gossip that is not encrypted.</summary>
+    /// <summary>Whether unencrypted gossip is rejected.</summary>
     public required bool VerifyIncoming { get; init; }
 
     /// <summary>Encrypt gossip that is sent.</summary>
     public required bool VerifyOutgoing { get; init; }
 
     /// <summary>
-    /// The paths of the two keys above that the operator has set to true, and so expects encrypted gossip.
+    /// The paths of the two verification keys, if they are explicitly true. The operator then expects encrypted gossip.
     /// </summary>
     public required IReadOnlyList<string> VerificationKeysSet { get; init; }
 
     /// <summary>Do not keep the gossip keys in data_dir.</summary>
     public required bool DisableKeyringFile { get; init; }
 
-    /// <summary>Let checks over TLS use the agent's certificate and authorities.</summary>
+    /// <summary>Whether checks over TLS use the agent's certificate and CA certificates.</summary>
     public required bool EnableTlsForChecks { get; init; }
 
     internal static EncryptionConfig Read(ConfigReader read) =>

@@ -7,10 +7,9 @@ namespace Praetor.Configuration;
 /// <summary>The intervals and timeouts of the LAN and WAN pools.</summary>
 public sealed record GossipConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static GossipConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>How many members get the broadcasts of an interval.</summary>
+    /// <summary>The number of members that receive each round of gossip.</summary>
     public required int LanNodes { get; init; }
 
     /// <summary>The time between two rounds of gossip in the LAN pool.</summary>
@@ -22,13 +21,13 @@ public sealed record GossipConfig
     /// <summary>How long a probe may take.</summary>
     public required GoDuration LanProbeTimeout { get; init; }
 
-    /// <summary>Factor on the time a member stays suspected.</summary>
+    /// <summary>The multiplier for the time that a member stays suspect.</summary>
     public required int LanSuspicionMultiplier { get; init; }
 
-    /// <summary>Factor on how often a message is repeated.</summary>
+    /// <summary>The multiplier for the number of retransmissions of a message.</summary>
     public required int LanRetransmitMultiplier { get; init; }
 
-    /// <summary>How many members get the broadcasts of an interval.</summary>
+    /// <summary>The number of members that receive each round of gossip.</summary>
     public required int WanNodes { get; init; }
 
     /// <summary>The time between two rounds of gossip in the WAN pool.</summary>
@@ -40,10 +39,10 @@ public sealed record GossipConfig
     /// <summary>How long a probe may take.</summary>
     public required GoDuration WanProbeTimeout { get; init; }
 
-    /// <summary>Factor on the time a member stays suspected.</summary>
+    /// <summary>The multiplier for the time that a member stays suspect.</summary>
     public required int WanSuspicionMultiplier { get; init; }
 
-    /// <summary>Factor on how often a message is repeated.</summary>
+    /// <summary>The multiplier for the number of retransmissions of a message.</summary>
     public required int WanRetransmitMultiplier { get; init; }
 
     internal static GossipConfig Read(ConfigReader read) =>

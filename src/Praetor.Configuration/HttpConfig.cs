@@ -9,23 +9,22 @@ namespace Praetor.Configuration;
 /// <summary>How the HTTP API behaves.</summary>
 public sealed record HttpConfig
 {
-    // That of Go.
+    // Go's default.
     private const int MaxHeaderBytesDefault = 1024 * 1024;
 
-    /// <summary>What applies when nothing is configured.</summary>
     public static HttpConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Path prefixes that are refused with 403.</summary>
+    /// <summary>Path prefixes that are rejected with status 403.</summary>
     public required IReadOnlyList<string> BlockEndpoints { get; init; }
 
-    /// <summary>Headers of every answer.</summary>
+    /// <summary>The headers that are added to every response.</summary>
     public required IReadOnlyDictionary<string, string> ResponseHeaders { get; init; }
 
     /// <summary>Networks that may write; all when empty.</summary>
     public required IReadOnlyList<string> AllowWriteFrom { get; init; }
 
     /// <summary>The networks from which writes are allowed, parsed.</summary>
-    /// <remarks>Invalid networks are refused when the configuration is loaded.</remarks>
+    /// <remarks>Invalid networks are rejected when the configuration is loaded.</remarks>
     public IReadOnlyList<IPNetwork> WriterNetworks =>
         [
             .. AllowWriteFrom.SelectMany(static text =>
@@ -36,7 +35,7 @@ public sealed record HttpConfig
     /// <summary>The names that the <c>Host</c> of a request may have; any when empty.</summary>
     public required IReadOnlyList<string> AllowedHosts { get; init; }
 
-    /// <summary>Most bytes in request headers.</summary>
+    /// <summary>The maximum size of a request's headers, in bytes.</summary>
     public required int MaxHeaderBytes { get; init; }
 
     /// <summary>How long clients and requests may take.</summary>
@@ -55,7 +54,8 @@ public sealed record HttpConfig
     public required bool UseCache { get; init; }
 
     /// <summary>
-    /// How old answers of the catalog and of health may be if the client does not say; 0 reads from the leader.
+    /// The maximum staleness of catalog and health reads that specify no consistency mode. With 0, the leader serves
+    /// them.
     /// </summary>
     public required GoDuration DiscoveryMaxStale { get; init; }
 

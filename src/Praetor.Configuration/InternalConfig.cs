@@ -4,25 +4,24 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>Times that only tests change: no user can.</summary>
+/// <summary>Fixed settings that only tests can change.</summary>
 public sealed record InternalConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static InternalConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Coordinates a second in a datacenter; not settable.</summary>
+    /// <summary>The target number of coordinate updates per second in a datacenter.</summary>
     public required double CoordinateRateTarget { get; init; }
 
-    /// <summary>Least pause between coordinates; not settable.</summary>
+    /// <summary>The minimum time between an agent's coordinate updates.</summary>
     public required GoDuration CoordinateIntervalMin { get; init; }
 
-    /// <summary>Coordinates in an update; not settable.</summary>
+    /// <summary>The number of coordinates in one Raft write.</summary>
     public required int CoordinateBatchSize { get; init; }
 
-    /// <summary>Updates at once; not settable.</summary>
+    /// <summary>The maximum number of batches in one update period.</summary>
     public required int CoordinateMaxBatches { get; init; }
 
-    /// <summary>Pause between updates; not settable.</summary>
+    /// <summary>The time between Raft writes of coordinates.</summary>
     public required GoDuration CoordinatePeriod { get; init; }
 
     internal static InternalConfig Read(ConfigReader read) =>

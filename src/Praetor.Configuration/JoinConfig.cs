@@ -4,28 +4,27 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>How the agent finds others and how long it remembers them.</summary>
+/// <summary>How the agent joins other members, and how long it remembers failed ones.</summary>
 public sealed record JoinConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static JoinConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Addresses to join, tried until one answers.</summary>
+    /// <summary>The addresses to join. The agent retries until a join succeeds.</summary>
     public required IReadOnlyList<string> RetryJoin { get; init; }
 
     /// <summary>Pause between attempts to join.</summary>
     public required GoDuration RetryInterval { get; init; }
 
-    /// <summary>Attempts before the agent gives up and ends; 0 for no end.</summary>
+    /// <summary>The number of failed joins after which the agent exits. 0 means no limit.</summary>
     public required int RetryMax { get; init; }
 
-    /// <summary>Servers of other datacenters to join, tried until one answers.</summary>
+    /// <summary>The servers of other datacenters to join. The agent retries until a join succeeds.</summary>
     public required IReadOnlyList<string> RetryJoinWan { get; init; }
 
     /// <summary>Pause between attempts to join other datacenters.</summary>
     public required GoDuration RetryIntervalWan { get; init; }
 
-    /// <summary>Attempts to join other datacenters before the agent gives up and ends; 0 for no end.</summary>
+    /// <summary>The number of failed WAN joins after which the agent exits. 0 means no limit.</summary>
     public required int RetryMaxWan { get; init; }
 
     /// <summary>Mesh gateways of the primary datacenter, through which a secondary one joins it.</summary>

@@ -9,10 +9,9 @@ public sealed record LimitsConfig
 {
     private static readonly GoDuration SessionTtlMinDefault = GoDuration.FromSeconds(10);
 
-    /// <summary>What applies when nothing is configured.</summary>
     public static LimitsConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Most HTTP connections from one address.</summary>
+    /// <summary>The maximum number of HTTP connections from one address.</summary>
     public required int HttpMaxConnectionsPerClient { get; init; }
 
     /// <summary>How long a TLS handshake of an HTTPS client may take.</summary>
@@ -21,37 +20,41 @@ public sealed record LimitsConfig
     /// <summary>How long a connection to the server port may take for its first byte and for a TLS handshake.</summary>
     public required GoDuration RpcHandshakeTimeout { get; init; }
 
-    /// <summary>How long another server may take to answer, beside the time that a blocking query waits.</summary>
+    /// <summary>The timeout of an RPC to a server, not counting the wait of a blocking query.</summary>
     public required GoDuration RpcClientTimeout { get; init; }
 
-    /// <summary>Most connections to the server port from one address.</summary>
+    /// <summary>The maximum number of connections to the server port from one address.</summary>
     public required int RpcMaxConnectionsPerClient { get; init; }
 
-    /// <summary>Most connections to each gRPC port from one address. All sidecars of a machine have the same.</summary>
+    /// <summary>
+    /// The maximum number of connections to each gRPC port from one address. All sidecars on a host share an address.
+    /// </summary>
     public required int GrpcMaxConnectionsPerClient { get; init; }
 
-    /// <summary>How many updates a second all proxies together get; 0 or less for no limit.</summary>
+    /// <summary>The rate limit for all proxies together. 0 or less means no limit.</summary>
     public required double XdsUpdatesPerSecond { get; init; }
 
-    /// <summary>Whether the rates below count: disabled, permissive or enforcing.</summary>
+    /// <summary>How the read and write rates apply: disabled, permissive or enforcing.</summary>
     public required string RequestMode { get; init; }
 
-    /// <summary>Reads a second that a server takes; less than 0 for no limit.</summary>
+    /// <summary>The reads per second that a server accepts. A negative value means no limit.</summary>
     public required double RequestReadRate { get; init; }
 
-    /// <summary>Writes a second that a server takes; less than 0 for no limit.</summary>
+    /// <summary>The writes per second that a server accepts. A negative value means no limit.</summary>
     public required double RequestWriteRate { get; init; }
 
-    /// <summary>RPCs a second that a client agent sends; less than 0 or infinite for no limit.</summary>
+    /// <summary>
+    /// The RPCs per second that a client agent may send. A negative or infinite value means no limit.
+    /// </summary>
     public required double RpcRate { get; init; }
 
     /// <summary>How many RPCs a client agent may send in a burst.</summary>
     public required int RpcMaxBurst { get; init; }
 
-    /// <summary>Most bytes in a value.</summary>
+    /// <summary>The maximum size of a KV value, in bytes.</summary>
     public required ulong KvMaxValueSize { get; init; }
 
-    /// <summary>Most bytes in a transaction.</summary>
+    /// <summary>The maximum size of a transaction's request body, in bytes.</summary>
     public required ulong TxnMaxRequestLength { get; init; }
 
     /// <summary>How long a request may wait in the fair queue.</summary>
@@ -60,7 +63,7 @@ public sealed record LimitsConfig
     /// <summary>The quota of a server's state in bytes; 0 for the default, and negative for no quota.</summary>
     public required long StateBytesMax { get; init; }
 
-    /// <summary>Least TTL of a session.</summary>
+    /// <summary>The shortest TTL that a session may have.</summary>
     public required GoDuration SessionTtlMin { get; init; }
 
     /// <summary>How often a reply in the agent's cache may be fetched.</summary>

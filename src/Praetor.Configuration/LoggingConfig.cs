@@ -4,19 +4,18 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>Where logs go and how much.</summary>
+/// <summary>The log level and the log destinations.</summary>
 public sealed record LoggingConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static LoggingConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Least level: TRACE, DEBUG, INFO, WARN or ERROR.</summary>
+    /// <summary>The lowest level that is logged: TRACE, DEBUG, INFO, WARN or ERROR.</summary>
     public required string Level { get; init; }
 
     /// <summary>Whether log lines are written as JSON.</summary>
     public required bool Json { get; init; }
 
-    /// <summary>File that logs go to as well; a folder if it ends with a slash; empty for none.</summary>
+    /// <summary>An optional file that also receives the log. A path that ends with a slash names a directory.</summary>
     public required string File { get; init; }
 
     /// <summary>Size at which a new file begins; 0 for no limit.</summary>
@@ -40,7 +39,7 @@ public sealed record LoggingConfig
             Json = read.Get(LoggingKeys.Json),
             File = read.Get(LoggingKeys.File),
             RotateBytes = read.Get(LoggingKeys.RotateBytes),
-            // As in Consul, 0 is the default too.
+            // As in Consul, 0 selects the default.
             RotateDuration = read.Get(LoggingKeys.RotateDuration) is { Nanoseconds: > 0 } age
                 ? age
                 : LoggingKeys.RotateDuration.DefaultValue,

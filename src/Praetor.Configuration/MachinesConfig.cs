@@ -4,7 +4,7 @@ using Praetor.Configuration.Keys;
 namespace Praetor.Configuration;
 
 /// <summary>What <c>init</c> and <c>join TOKEN</c> configure beyond Consul's keys.</summary>
-/// <param name="CAKeyFile">The key of the servers' authority; empty if this agent does not have it.</param>
+/// <param name="CAKeyFile">The key file of the servers' CA. Empty if this agent does not have the key.</param>
 /// <param name="RemembersServers">Whether the servers of the last run are added to <c>retry_join</c>.</param>
 public sealed record MachinesConfig(string CAKeyFile, bool RemembersServers)
 {

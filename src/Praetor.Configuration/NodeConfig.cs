@@ -7,40 +7,38 @@ namespace Praetor.Configuration;
 /// <summary>The identity of the node, and the mode in which the agent runs.</summary>
 public sealed record NodeConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static NodeConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Name of the node; the host name when absent.</summary>
     public required string Name { get; init; }
 
-    /// <summary>UUID of the node; made once and kept in data_dir when absent.</summary>
+    /// <summary>The node's UUID. If empty, the agent generates one and saves it in <c>data_dir</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Make the node ID at random rather than from the machine's.</summary>
+    /// <summary>Whether the node ID is random instead of derived from the host.</summary>
     public required bool DisableHostId { get; init; }
 
     /// <summary>Pairs that describe the node, 64 at most.</summary>
     public required IReadOnlyDictionary<string, string> Meta { get; init; }
 
-    /// <summary>Name of the datacenter.</summary>
     public required string Datacenter { get; init; }
 
-    /// <summary>The datacenter that rules ACLs and the certificate authority; this one when absent.</summary>
+    /// <summary>The datacenter that is authoritative for ACLs and the CA. The default is the agent's own.</summary>
     public required string PrimaryDatacenter { get; init; }
 
-    /// <summary>The domain that DNS answers for.</summary>
+    /// <summary>The DNS domain that the agent serves.</summary>
     public required string Domain { get; init; }
 
-    /// <summary>A second domain that DNS answers for.</summary>
+    /// <summary>An additional DNS domain that the agent serves.</summary>
     public required string AltDomain { get; init; }
 
-    /// <summary>Folder for everything that must survive a restart.</summary>
+    /// <summary>The directory for the state that must survive a restart.</summary>
     public required string DataDirectory { get; init; }
 
     /// <summary>Run as a server instead of a client.</summary>
     public required bool Server { get; init; }
 
-    /// <summary>Be the first server, and elect itself.</summary>
+    /// <summary>Whether this server may start a new cluster and elect itself.</summary>
     public required bool Bootstrap { get; init; }
 
     /// <summary>How many servers to wait for before the first election.</summary>
@@ -54,16 +52,17 @@ public sealed record NodeConfig
     /// </summary>
     public required string ServerName { get; init; }
 
-    /// <summary>A server absent for longer refuses to come back; 6h or more.</summary>
+    /// <summary>
+    /// A server that has been offline for longer does not start with its old data. The minimum is 6h.
+    /// </summary>
     public required GoDuration ServerRejoinAgeMax { get; init; }
 
     /// <summary>Version of the gossip protocol.</summary>
     public required int Protocol { get; init; }
 
-    /// <summary>Region the node is in.</summary>
     public required string Region { get; init; }
 
-    /// <summary>Zone of the region the node is in.</summary>
+    /// <summary>The availability zone. It requires a region.</summary>
     public required string Zone { get; init; }
 
     /// <summary>Leave the cluster on SIGTERM; true on clients unless set.</summary>
@@ -81,7 +80,7 @@ public sealed record NodeConfig
     /// <summary>Serve profiles of the process.</summary>
     public required bool EnableDebug { get; init; }
 
-    /// <summary>Refuse commands sent by consul exec.</summary>
+    /// <summary>Whether the agent ignores commands from <c>praetor exec</c>.</summary>
     public required bool DisableRemoteExec { get; init; }
 
     /// <summary>Do not send network coordinates.</summary>

@@ -4,34 +4,35 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>Times and modes of the internal protocols.</summary>
+/// <summary>Timeouts and modes of the internal protocols.</summary>
 public sealed record PerformanceConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static PerformanceConfig Default { get; } = Read(ConfigReader.Defaults);
 
-    /// <summary>Factor on the times of Raft, 1 to 10.</summary>
+    /// <summary>The multiplier for Raft's timeouts, from 1 to 10.</summary>
     public required int RaftMultiplier { get; init; }
 
     /// <summary>How long a request waits for a leader.</summary>
     public required GoDuration RpcHoldTimeout { get; init; }
 
-    /// <summary>How long a server that has left its pools still answers, while clients find the others.</summary>
+    /// <summary>
+    /// How long a server keeps serving requests after it has left, so that client agents can switch servers.
+    /// </summary>
     public required GoDuration LeaveDrainTime { get; init; }
 
-    /// <summary>After how much silence a gRPC connection is checked.</summary>
+    /// <summary>The idle time after which a gRPC connection gets a keepalive ping.</summary>
     public required GoDuration GrpcKeepaliveInterval { get; init; }
 
-    /// <summary>How long the answer to that check may take.</summary>
+    /// <summary>How long to wait for the response to a keepalive ping.</summary>
     public required GoDuration GrpcKeepaliveTimeout { get; init; }
 
     /// <summary>Whether a server serves subscriptions.</summary>
     public required bool ServesStreams { get; init; }
 
-    /// <summary>Whether queries that wait for the health of a service are answered from a subscription.</summary>
+    /// <summary>Whether blocking queries for service health are served from a subscription.</summary>
     public required bool UsesStreams { get; init; }
 
-    /// <summary>Whether a client agent may answer a read without a call of its own.</summary>
+    /// <summary>Whether a client agent may serve a read from a shared RPC or a subscription.</summary>
     public required bool SharesReads { get; init; }
 
     /// <summary>Whether a server limits its xDS streams to its share of the proxies.</summary>

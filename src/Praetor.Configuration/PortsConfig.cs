@@ -6,7 +6,6 @@ namespace Praetor.Configuration;
 /// <summary>The ports of the listeners; -1 disables a listener.</summary>
 public sealed record PortsConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static PortsConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Port of the DNS server, UDP and TCP; -1 turns it off.</summary>

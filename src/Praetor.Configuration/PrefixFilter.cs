@@ -1,16 +1,18 @@
 namespace Praetor.Configuration;
 
-/// <summary>Which metrics are reported: the longest prefix that matches a name decides, else the default.</summary>
+/// <summary>
+/// Selects the metrics to report. The longest matching prefix decides. If none matches, the default applies.
+/// </summary>
 public sealed class PrefixFilter
 {
     private readonly List<(string Prefix, bool IsAllowed)> _rules = [];
     private readonly bool _allowsOthers;
 
     /// <param name="rules">
-    /// Prefixes of whole names, each after a + or a -. Others are ignored, with a warning when the agent starts.
+    /// Name prefixes that start with + or -. Other rules are ignored, with a warning at startup.
     /// </param>
     /// <param name="allowsOthers">Whether names that match none are reported.</param>
-    /// <param name="withheld">Prefixes that must be allowed by a rule of their own.</param>
+    /// <param name="withheld">Prefixes that are blocked unless a rule explicitly allows them.</param>
     public PrefixFilter(IReadOnlyList<string> rules, bool allowsOthers, IReadOnlyList<string> withheld)
     {
         _allowsOthers = allowsOthers;
@@ -26,7 +28,7 @@ public sealed class PrefixFilter
         var (longest, isAllowed) = (-1, _allowsOthers);
         foreach (var (prefix, allows) in _rules)
         {
-            // Of two equal prefixes the later counts: a rule of the operator's stands after what is withheld.
+            // The later of two equal prefixes wins, so an operator's rule overrides a withheld prefix.
             if (prefix.Length >= longest && name.StartsWith(prefix, StringComparison.Ordinal))
             {
                 (longest, isAllowed) = (prefix.Length, allows);

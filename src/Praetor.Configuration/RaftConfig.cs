@@ -4,10 +4,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>The log and its snapshots.</summary>
+/// <summary>The settings of the Raft log and its snapshots.</summary>
 public sealed record RaftConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static RaftConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>Version of the Raft protocol; only 3.</summary>
@@ -19,16 +18,16 @@ public sealed record RaftConfig
     /// <summary>How often to see whether a snapshot is due.</summary>
     public required GoDuration SnapshotInterval { get; init; }
 
-    /// <summary>Entries kept before a snapshot.</summary>
+    /// <summary>The number of log entries that a server keeps after it has taken a snapshot.</summary>
     public required int TrailingLogs { get; init; }
 
-    /// <summary>Kind of log: default, boltdb or wal. There is one kind here.</summary>
+    /// <summary>Accepts default, boltdb or wal. Praetor always uses its own log format.</summary>
     public required string LogStoreBackend { get; init; }
 
     /// <summary>Keep no committed entries in memory: a follower that lags is served from the disk.</summary>
     public required bool DisableLogCache { get; init; }
 
-    /// <summary>Size of a segment of the log.</summary>
+    /// <summary>The size of each log segment file, in MiB.</summary>
     public required int SegmentSizeMegabytes { get; init; }
 
     /// <summary>The pause between two comparisons of the servers' logs; null for no comparisons.</summary>

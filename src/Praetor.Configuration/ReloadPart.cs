@@ -6,7 +6,7 @@ public enum ReloadPart
     /// <summary>The key needs a restart.</summary>
     None,
 
-    /// <summary>How much is logged.</summary>
+    /// <summary>The setting <c>log_level</c>.</summary>
     Logging,
 
     /// <summary>The services that configuration files define.</summary>
@@ -15,7 +15,7 @@ public enum ReloadPart
     /// <summary>The checks that configuration files define.</summary>
     Checks,
 
-    /// <summary>The pairs that describe the node.</summary>
+    /// <summary>The setting <c>node_meta</c>.</summary>
     NodeMeta,
 
     /// <summary>The agent's own ACL tokens.</summary>
@@ -30,25 +30,25 @@ public enum ReloadPart
     /// <summary>How many HTTP connections a client may have.</summary>
     HttpConnections,
 
-    /// <summary>How DNS questions are answered.</summary>
+    /// <summary>The settings of the DNS server.</summary>
     Dns,
 
-    /// <summary>How many requests a server takes.</summary>
+    /// <summary>The request rate limits, the queue timeout and the state quota.</summary>
     RequestLimits,
 
     /// <summary>How RPC is limited.</summary>
     RpcLimits,
 
-    /// <summary>Configuration entries to make.</summary>
+    /// <summary>The setting <c>config_entries.bootstrap</c>.</summary>
     ConfigEntries,
 
-    /// <summary>The times of Raft, when snapshots are taken, and how much of the log they keep.</summary>
+    /// <summary>Raft's timeouts, when snapshots are taken, and how much of the log they keep.</summary>
     Raft,
 
     /// <summary>The cache of the agent.</summary>
     Cache,
 
-    /// <summary>Which metrics are let through.</summary>
+    /// <summary>The prefix filter for metrics.</summary>
     Telemetry,
 
     /// <summary>Whether output of checks is kept.</summary>
@@ -60,6 +60,6 @@ public enum ReloadPart
     /// <summary>Whether profiles are served.</summary>
     Debug,
 
-    /// <summary>The settings of the web console.</summary>
+    /// <summary>The settings of the web UI.</summary>
     Ui,
 }

@@ -11,19 +11,18 @@ public sealed record TelemetryConfig
     /// </summary>
     public const string PerMethodMetric = "rpc.server.call";
 
-    /// <summary>What applies when nothing is configured.</summary>
     public static TelemetryConfig Default { get; } = Read(ConfigReader.Defaults);
 
     /// <summary>The first part of every name.</summary>
     public required string Prefix { get; init; }
 
-    /// <summary>Whether names of gauges have the machine's name after the prefix.</summary>
+    /// <summary>Whether names of gauges have the host's name after the prefix.</summary>
     public required bool NamesHost { get; init; }
 
     /// <summary>Prefixes of names that are reported (+) or not (-).</summary>
     public required IReadOnlyList<string> PrefixRules { get; init; }
 
-    /// <summary>Whether metrics are reported that no rule names.</summary>
+    /// <summary>Whether metrics that match no rule are reported.</summary>
     public required bool AllowsByDefault { get; init; }
 
     /// <summary>
@@ -42,22 +41,24 @@ public sealed record TelemetryConfig
     /// </summary>
     public required string DogstatsdAddress { get; init; }
 
-    /// <summary>Tags of everything that DogStatsD gets.</summary>
+    /// <summary>The tags that are added to every DogStatsD metric.</summary>
     public required IReadOnlyList<string> DogstatsdTags { get; init; }
 
     /// <summary>Whether the agent starts although the DogStatsD server cannot be reached.</summary>
     public required bool RetriesFailedConnection { get; init; }
 
-    /// <summary>Whether the machine is measured too.</summary>
+    /// <summary>Whether the host's CPU, memory and disk usage are reported too.</summary>
     public required bool MeasuresHost { get; init; }
 
     /// <summary>
-    /// Where a collector of OpenTelemetry takes metrics; null for nowhere. Consul has no key for it: it is from the
-    /// variables that all programs with OpenTelemetry read.
+    /// The OpenTelemetry collector that receives metrics, or null. It comes from the standard OpenTelemetry environment
+    /// variables, because Consul has no key for it.
     /// </summary>
     public Uri? OtlpAddress { get; init; }
 
-    /// <summary>Whether a server collects the metrics of this agent, and perhaps those of others with them.</summary>
+    /// <summary>
+    /// Whether an external system collects this agent's metrics, possibly together with those of other agents.
+    /// </summary>
     public bool HasReader =>
         PrometheusRetention > TimeSpan.Zero
         || OtlpAddress is not null

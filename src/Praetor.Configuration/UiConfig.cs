@@ -4,18 +4,17 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Configuration;
 
-/// <summary>The settings of the web console.</summary>
+/// <summary>The settings of the web UI.</summary>
 public sealed record UiConfig
 {
-    /// <summary>What applies when nothing is configured.</summary>
     public static UiConfig Default { get; } = Read(ConfigReader.Defaults);
 
     public required bool Enabled { get; init; }
 
-    /// <summary>Folder with another console.</summary>
+    /// <summary>A directory with a web UI that replaces the built-in one.</summary>
     public required string Directory { get; init; }
 
-    /// <summary>Path of the console.</summary>
+    /// <summary>The URL path of the web UI.</summary>
     public required string ContentPath { get; init; }
 
     /// <summary>Options of the metrics provider, JSON.</summary>
@@ -24,7 +23,7 @@ public sealed record UiConfig
     /// <summary>The kind of backend that has metrics of services, such as <c>prometheus</c>; empty for none.</summary>
     public required string MetricsProvider { get; init; }
 
-    /// <summary>Paths of scripts that add metrics providers to Consul's console.</summary>
+    /// <summary>Paths of scripts that add metrics providers to Consul's web UI.</summary>
     public required IReadOnlyList<string> MetricsProviderFiles { get; init; }
 
     /// <summary>Where the metrics proxy sends requests; empty if it is disabled.</summary>
@@ -39,7 +38,7 @@ public sealed record UiConfig
     /// <summary>Links to dashboards, by the kind of page that shows them: <c>service</c>.</summary>
     public required IReadOnlyDictionary<string, string> DashboardUrlTemplates { get; init; }
 
-    /// <summary>Whether any console is served.</summary>
+    /// <summary>Whether the built-in web UI or a custom one is served.</summary>
     public bool IsServed => Enabled || Directory.Length > 0;
 
     internal static UiConfig Read(ConfigReader read) =>

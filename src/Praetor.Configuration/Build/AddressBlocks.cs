@@ -32,8 +32,8 @@ internal static class AddressBlocks
     public static bool IsSpecial(IPAddress address) => Special.Any(block => block.Contains(address));
 
     /// <summary>
-    /// The blocks of an RFC by its number, as Consul 1.7.3 was observed to have them (but for 2001::/16 in 6890); null
-    /// if it is not known here.
+    /// Returns the blocks of an RFC, or null for an unknown RFC. They match the observed behavior of Consul 1.7.3,
+    /// except for 2001::/16 in RFC 6890.
     /// </summary>
     public static IPNetwork[]? OfRfc(string number) =>
         number switch

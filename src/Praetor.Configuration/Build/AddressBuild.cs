@@ -87,8 +87,8 @@ internal sealed class AddressBuild(
     private IPAddress? Optional(ConfigKey<string> key) => Words(read.Get(key)).Length == 0 ? null : Single(key);
 
     /// <summary>
-    /// What was configured; else the bind address; else, when that is an any-address, the one address that others are
-    /// likely to reach: private for IPv4, public for IPv6, as Consul chooses.
+    /// Returns the configured advertise address, or else the bind address. For a wildcard bind address, it detects the
+    /// host's address as Consul does, preferring a private one for IPv4 and a public one for IPv6.
     /// </summary>
     private IPAddress Advertised(IPAddress bind)
     {
@@ -110,7 +110,7 @@ internal sealed class AddressBuild(
                 .Where(address => bind.IsIPv4() ? address.IsIPv4() : address.IsPublicIPv6())
                 .Distinct(),
         ];
-        // A machine with nothing but public IPv4 addresses can still be reached by the one it has.
+        // Fall back to public addresses if the host has no private address.
         var found = usable.Exists(AddressText.IsPrivate) ? usable.FindAll(AddressText.IsPrivate) : usable;
         if (found.Count == 1)
         {
@@ -119,8 +119,7 @@ internal sealed class AddressBuild(
 
         if (found.Count == 0 && bind.IsIPv4())
         {
-            // A machine without a network, such as a sandbox or a container: an agent can still serve the machine
-            // itself.
+            // A host without a network, such as a sandbox, can still run an agent for local clients.
             return IPAddress.Loopback;
         }
 
@@ -135,7 +134,7 @@ internal sealed class AddressBuild(
 
     private List<ListenAddress> Listeners(ConfigKey<string> key, string[] client, int port)
     {
-        // A port that is none is refused with the other ports.
+        // The port is disabled or out of range. ListenChecks reports invalid ports.
         if (port is <= 0 or > IPEndPoint.MaxPort)
         {
             return [];
@@ -194,7 +193,7 @@ internal sealed class AddressBuild(
             tagged[name + (address.IsIPv4() ? "_ipv4" : "_ipv6")] = address.ToString();
         }
 
-        // A machine with both families advertises an address of each, whichever of them it binds.
+        // A dual-stack host advertises an address of each family, whichever family it binds.
         foreach (var (name, key) in FamilyKeys)
         {
             if (Optional(key) is not { } address)
@@ -224,8 +223,8 @@ internal sealed class AddressBuild(
     }
 
     /// <summary>
-    /// Refuses a key without an address, in Consul's words. If a template yielded nothing, the file does set the key,
-    /// so the error names the template.
+    /// Reports a key without an address, with Consul's message. If a template yielded nothing, the error names the
+    /// template, because the key is set in the file.
     /// </summary>
     private void RefuseEmpty(ConfigKey<string> key)
     {

@@ -7,7 +7,7 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What the later stages of an address template do with addresses.</summary>
+/// <summary>The functions of address templates that filter, sort and format addresses.</summary>
 internal static class AddressFilters
 {
     /// <summary>
@@ -64,7 +64,7 @@ internal static class AddressFilters
             ? all.Skip((int)(offset < 0 ? all.Count + offset : offset))
             : throw new TemplateException($"the offset is outside of the list of {all.Count} addresses");
 
-    /// <summary>Of several networks or RFCs, the addresses of the first come first, as in Consul.</summary>
+    /// <summary>With several networks or RFCs, the result is grouped in their order, as in Consul.</summary>
     private static IEnumerable<InterfaceAddress> Included(
         IReadOnlyList<InterfaceAddress> all,
         string by,
@@ -74,7 +74,7 @@ internal static class AddressFilters
             ? alternatives.SelectMany(isIn => all.Where(isIn)).Distinct()
             : all.Where(Matcher(by, value));
 
-    /// <summary>The test of <c>include</c> and <c>exclude</c>.</summary>
+    /// <summary>Returns the predicate for <c>include</c> and <c>exclude</c>.</summary>
     /// <exception cref="TemplateException">
     /// The selector is unknown or its value wrong, which must not look like "no match".
     /// </exception>
@@ -103,7 +103,7 @@ internal static class AddressFilters
     private static Func<InterfaceAddress, bool> AnyOf(List<Func<InterfaceAddress, bool>> tests) =>
         one => tests.Exists(matches => matches(one));
 
-    /// <summary>The tests of the words between bars.</summary>
+    /// <summary>Returns a predicate for each alternative in a value such as <c>a|b</c>.</summary>
     private static List<Func<InterfaceAddress, bool>> Each(
         string value,
         string kind,

@@ -21,7 +21,7 @@ internal static class AddressFlags
             throw new TemplateException($"unknown interface flag {GoQuote.Quote(unknown)}");
         }
 
-        // In Consul "down" demands nothing; it only takes back an "up" before it.
+        // In Consul, "down" matches every interface. It only cancels an earlier "up".
         var down = Array.LastIndexOf(flags, "down");
         var ofInterface = flags
             .Where((flag, at) => flag != "up" || at > down)

@@ -40,18 +40,23 @@ internal static class AddressMath
     public static IPAddress NetworkOf(IPAddress address, int prefixLength) =>
         Of(Number(address) & ~HostMask(address, prefixLength), address);
 
-    /// <summary>The last address of a network: for IPv4 the one for broadcasts.</summary>
+    /// <summary>The last address of a network, which is the broadcast address in IPv4.</summary>
     public static IPAddress LastOf(IPAddress address, int prefixLength) =>
         Of(Number(address) | HostMask(address, prefixLength), address);
 
-    /// <summary>Adds, past the end of the network if need be; after the last address comes the first.</summary>
+    /// <summary>
+    /// Adds an offset to the address. The result may leave the network, and wraps around at the end of the address
+    /// space.
+    /// </summary>
     private static InterfaceAddress Shift(InterfaceAddress one, long offset) =>
         one with
         {
             Address = Of((Number(one.Address) + (UInt128)(Int128)offset) & HostMask(one.Address, 0), one.Address),
         };
 
-    /// <summary>Counts from the first address of the network, or with a negative offset from behind its last.</summary>
+    /// <summary>
+    /// Counts from the first address of the network. A negative offset counts from the end, so -1 is the last address.
+    /// </summary>
     private static InterfaceAddress InNetwork(InterfaceAddress one, long offset)
     {
         var hosts = HostMask(one.Address, one.PrefixLength);
@@ -72,7 +77,7 @@ internal static class AddressMath
     private static UInt128 HostMask(IPAddress address, int prefixLength)
     {
         var hostBits = BitsOf(address) - prefixLength;
-        // A shift by all 128 bits would shift by none.
+        // The shift count is taken modulo 128, so 128 needs a special case.
         return hostBits == 128 ? UInt128.MaxValue : (UInt128.One << hostBits) - 1;
     }
 
@@ -81,7 +86,7 @@ internal static class AddressMath
             ? BinaryPrimitives.ReadUInt32BigEndian(address.GetAddressBytes())
             : BinaryPrimitives.ReadUInt128BigEndian(address.GetAddressBytes());
 
-    /// <summary>The address of that number, in the family of another.</summary>
+    /// <summary>Converts a number to an address in the same family as <c>like</c>.</summary>
     private static IPAddress Of(UInt128 number, IPAddress like)
     {
         var bytes = new byte[16];

@@ -4,8 +4,8 @@ using Praetor.Templates.Functions;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// Where an address template begins: the machine's addresses, or one of them as text. Which addresses, and in what
-/// order, was observed with Consul 1.7.3 on a machine with seven interfaces.
+/// The functions of address templates that return the host's addresses. Their selection and order match the observed
+/// behavior of Consul 1.7.3 on a host with seven interfaces.
 /// </summary>
 internal static class AddressSources
 {

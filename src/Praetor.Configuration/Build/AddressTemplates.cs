@@ -5,16 +5,16 @@ using Praetor.Templates.Functions;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// Expands go-sockaddr templates, which are Go templates with functions that choose among the machine's addresses:
+/// Expands go-sockaddr templates, which are Go templates with functions that choose among the host's addresses:
 /// https://pkg.go.dev/github.com/hashicorp/go-sockaddr/template. The dot is the list of all addresses.
 /// </summary>
 public sealed class AddressTemplates(IHostNetwork network)
 {
-    // The steps allow a hundred actions for each of 10,000 addresses. A loop without end fails the configuration, and
-    // does not hang the agent.
+    // Allows 100 actions for each of 10,000 addresses. An endless loop then fails the configuration instead of hanging
+    // the agent.
     private static readonly TemplateOptions Options = new() { MissingKey = MissingKey.Error, StepsMax = 1_000_000 };
 
-    /// <summary>Ends an execution with an <see cref="OperationCanceledException"/>. By default nothing does.</summary>
+    /// <summary>Optional. Aborts an execution with an <see cref="OperationCanceledException"/>.</summary>
     public CancellationToken Cancellation { get; init; }
 
     /// <summary>Executes a text as a template.</summary>

@@ -25,7 +25,7 @@ internal static class AddressText
         return false;
     }
 
-    /// <summary>Reads <c>address/bits</c>; bits of the host are cut off.</summary>
+    /// <summary>Parses <c>address/bits</c>, and clears the host bits.</summary>
     public static bool TryParseNetwork(string text, out IPNetwork network)
     {
         network = default;

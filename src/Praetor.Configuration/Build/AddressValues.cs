@@ -6,8 +6,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// The addresses of interfaces as values of templates. One prints as its IP address, and a list with spaces between
-/// them.
+/// Wraps interface addresses as template values. An address prints as its IP address, and a list is separated by
+/// spaces.
 /// </summary>
 internal static class AddressValues
 {
@@ -31,7 +31,7 @@ internal static class AddressValues
     public static GoList Of(IEnumerable<InterfaceAddress> addresses) =>
         new(ListType, [.. addresses.Select(static one => new GoNamed(OneType, one))]);
 
-    /// <summary>The addresses of a list, or the single one.</summary>
+    /// <summary>Unwraps a list of addresses or a single address.</summary>
     /// <exception cref="TemplateException">The value is neither.</exception>
     public static IReadOnlyList<InterfaceAddress> Read(object? value) =>
         value switch

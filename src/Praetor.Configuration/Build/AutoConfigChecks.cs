@@ -3,8 +3,8 @@ using System.Net;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// What must hold of the keys under <c>auto_encrypt</c>, <c>auto_config</c> and <c>machines</c>. A server checks its
-/// rules for JWTs when it starts.
+/// Validates the keys under <c>auto_encrypt</c>, <c>auto_config</c> and <c>machines</c>. A server validates its JWT
+/// rules at startup.
 /// </summary>
 internal static class AutoConfigChecks
 {
@@ -31,7 +31,7 @@ internal static class AutoConfigChecks
         return from it in faults where it.Fault is not null select new ConfigProblem(it.Fault, it.Key);
     }
 
-    /// <summary>As in Consul, an address that is none is left out of the certificate.</summary>
+    /// <summary>Warns about invalid IP addresses. As in Consul, they are omitted from the certificate.</summary>
     public static IEnumerable<string> Warnings(AgentConfig config) =>
         from text in config.AutoEncrypt.Addresses.Concat(config.AutoConfig.Addresses)
         where !IPAddress.TryParse(text, out _)

@@ -7,8 +7,8 @@ namespace Praetor.Configuration.Build;
 internal static class BackupBuild
 {
     /// <summary>
-    /// Null if the block is missing, or has only <c>enabled</c> or the access key for the stored plan. Any other block
-    /// without a place is an error: its operator expects backups.
+    /// Returns null if the block is missing, or has only <c>enabled</c> or the access key for the stored plan. Any
+    /// other block without a location is an error, because the operator expects backups.
     /// </summary>
     public static BackupPlan? Read(ConfigReader read, List<ConfigProblem> problems)
     {
@@ -44,7 +44,7 @@ internal static class BackupBuild
         return plan;
     }
 
-    /// <summary>A place with only the access key of the configuration.</summary>
+    /// <summary>Returns a <c>BackupPlace</c> that has only the configured access key.</summary>
     public static BackupPlace CredentialsOf(ConfigReader read) =>
         new()
         {

@@ -14,9 +14,7 @@ namespace Praetor.Configuration.Build;
 /// </summary>
 internal static class ConfigBuild
 {
-    /// <summary>
-    /// Adds to <paramref name="problems"/> all that is wrong; the result counts only when nothing was added.
-    /// </summary>
+    /// <summary>Adds every error to <paramref name="problems"/>. The result is valid only if none was added.</summary>
     public static AgentConfig Build(
         RawConfig raw,
         bool devMode,
@@ -51,8 +49,8 @@ internal static class ConfigBuild
         warnings.AddRange(DefinitionBuild.Warnings(config));
         warnings.AddRange(IgnoredKeys.OfOtherRole([PerformanceKeys.RpcEnableStreaming], config));
 
-        // Only an agent warns of the other keys of the other role: validate does not see the flag -server. Consul's
-        // validate warns of the one above.
+        // Only the agent warns about the remaining keys of the other role, because validate does not see the -server
+        // flag. The key above is an exception, because Consul's validate warns about it.
         return AfterBootstrap(config) with
         {
             Warnings =
@@ -64,7 +62,8 @@ internal static class ConfigBuild
     }
 
     /// <param name="found">
-    /// Gets the problems: of values, and of watches and entries, which count only if there is none of the former.
+    /// The first list receives errors in values. The second receives errors in watches and config entries, which are
+    /// reported only if the first list is empty.
     /// </param>
     private static AgentConfig ReadParts(
         RawConfig raw,
@@ -118,7 +117,7 @@ internal static class ConfigBuild
         };
     }
 
-    /// <summary>All durations and the like that cannot be read, as the one text that Consul makes of them.</summary>
+    /// <summary>Reports all values that cannot be parsed, such as durations, in one message as Consul does.</summary>
     private static void CheckEachKey(RawConfig raw, List<ConfigProblem> problems)
     {
         var wrong = new List<string>();
@@ -175,7 +174,9 @@ internal static class ConfigBuild
         };
     }
 
-    /// <summary>Handing out certificates needs the mesh.</summary>
+    /// <summary>
+    /// Enables the service mesh if <c>auto_encrypt.allow_tls</c> is set, because issuing certificates needs it.
+    /// </summary>
     private static ConnectConfig Connect(ConfigReader read)
     {
         var connect = ConnectConfig.Read(read);

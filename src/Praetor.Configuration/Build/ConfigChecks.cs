@@ -6,7 +6,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold between keys. All are looked at; the order is Consul's, which stops at the first.</summary>
+/// <summary>
+/// Validates the relationships between keys. It reports all errors, in Consul's order. Consul stops at the first.
+/// </summary>
 internal static partial class ConfigChecks
 {
     public static IEnumerable<ConfigProblem> All(AgentConfig config) =>
@@ -118,7 +120,7 @@ internal static partial class ConfigChecks
             yield return new("'bootstrap_expect > 0' requires 'server = true'", "bootstrap_expect");
         }
 
-        // One expected server is the same as bootstrap = true, which goes with both.
+        // bootstrap_expect = 1 means bootstrap = true, so the next two checks allow it.
         if (expect > 1 && config.DevMode)
         {
             yield return new("'bootstrap_expect > 0' not allowed in dev mode", "bootstrap_expect");
@@ -179,7 +181,7 @@ internal static partial class ConfigChecks
         }
     }
 
-    /// <summary>Refuses a name that is empty, or has other characters than that of a datacenter may have.</summary>
+    /// <summary>Rejects a name that is empty or has characters that a datacenter name may not have.</summary>
     public static IEnumerable<ConfigProblem> BasicName(string key, string value)
     {
         if (value.Length == 0)

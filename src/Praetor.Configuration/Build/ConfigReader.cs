@@ -3,8 +3,8 @@ using Praetor.Configuration.Schema;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// Reads built values for the records of components: what was set, else the default of the mode. Expands templates,
-/// and collects what cannot be built.
+/// Reads the parsed value of each key, or its default for the agent's mode. It also expands templates and collects
+/// errors.
 /// </summary>
 internal sealed class ConfigReader
 {
@@ -25,10 +25,10 @@ internal sealed class ConfigReader
 
     public bool DevMode { get; }
 
-    /// <summary>What could not be built, in the order in which it was read.</summary>
+    /// <summary>The errors for invalid values, in the order in which they were read.</summary>
     public IReadOnlyList<string> Errors => _errors;
 
-    /// <summary>One for each template that yields nothing, so that its key has its default.</summary>
+    /// <summary>A warning for each template that yields no address.</summary>
     public IEnumerable<string> Warnings => _warnings.Distinct(StringComparer.Ordinal);
 
     /// <summary>Whether a file or flag sets the key. Always false for keys whose value is ignored.</summary>

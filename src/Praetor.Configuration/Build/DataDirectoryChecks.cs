@@ -3,7 +3,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of the data directory before an agent writes there. It need not exist yet.</summary>
+/// <summary>Validates the data directory, which need not exist yet.</summary>
 internal static class DataDirectoryChecks
 {
     /// <summary>Where Consul before 0.6 kept its log, in a format that no later version reads.</summary>

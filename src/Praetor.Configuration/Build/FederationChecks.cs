@@ -1,6 +1,6 @@
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold for the federation through mesh gateways, in Consul's words.</summary>
+/// <summary>Validates the settings for WAN federation through mesh gateways, with Consul's messages.</summary>
 internal static class FederationChecks
 {
     private const string Key = "connect.enable_mesh_gateway_wan_federation";

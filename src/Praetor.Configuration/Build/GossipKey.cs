@@ -10,7 +10,7 @@ internal static class GossipKey
     /// <summary>Go's error text for an invalid key, or null.</summary>
     public static string? FaultOf(string text)
     {
-        // Go skips line ends, but counts them.
+        // Go skips line breaks, but counts them in error positions.
         var at = text.AsSpan().IndexOfAnyExcept(Alphabet + "\r\n");
         var length = text.Count(character => character is not ('\r' or '\n'));
         if (at >= 0 && (text[at] != '=' || !IsPadding(text, at)))

@@ -4,12 +4,13 @@ using Praetor.Configuration.Schema;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// Warns of every key that is set and that this agent does not obey. The warnings follow from the declarations of the
-/// keys, so a new key is warned of until it is declared to have an effect.
+/// Warns about every key that is set but that this agent ignores. The warnings are derived from the key declarations,
+/// so a new key causes a warning until it is declared to have an effect.
 /// </summary>
 internal static class IgnoredKeys
 {
-    // The other tokens are missing: an agent without access control still sends them to servers that have it.
+    // The other tokens are not listed, because an agent without ACLs still sends them to servers that have ACLs
+    // enabled.
     private static readonly ConfigKey[] OnlyWithAcl =
     [
         AclKeys.DownPolicy,
@@ -22,11 +23,11 @@ internal static class IgnoredKeys
         AclKeys.AgentRecovery,
     ];
 
-    /// <summary>Of the keys that no agent obeys.</summary>
+    /// <summary>Warns about the keys that all agents ignore.</summary>
     public static IEnumerable<string> Warnings(RawConfig raw) =>
         Among(AgentKeys.Schema.Keys, raw).Select(static it => it.Text);
 
-    /// <summary>The same without the keys that disable something that Praetor never does.</summary>
+    /// <summary>Like <c>Warnings</c>, but omits the keys that disable something that Praetor never does.</summary>
     public static IEnumerable<ConfigProblem> Unfulfilled(RawConfig raw) =>
         Among(
             AgentKeys.Schema.Keys.Where(static key =>
@@ -50,13 +51,13 @@ internal static class IgnoredKeys
             KeyStanding.Internal => $"{key.Path} has no effect: as in Consul, the key cannot be set",
             KeyStanding.Ordinary when key.Effect != KeyEffect.Yes && SettingOf(key, raw) is { } setting =>
                 $"{setting} has no effect in this version of Praetor",
-            // A deprecated key has a warning of its own, and its value is judged under the key that replaces it.
+            // A deprecated key has its own warning, and its value is checked under the key that replaces it.
             _ => null,
         }
         where warning is not null
         select new ConfigProblem(warning, key.Path);
 
-    /// <summary>Of those among some keys that only the other kind of agent obeys.</summary>
+    /// <summary>Warns about server keys on a client agent, and about client keys on a server.</summary>
     public static IEnumerable<string> OfOtherRole(IEnumerable<ConfigKey> keys, AgentConfig config) =>
         from key in keys
         where key.Effect == KeyEffect.Yes && key.Side == (config.Node.Server ? ConfigSide.Client : ConfigSide.Server)
@@ -64,21 +65,23 @@ internal static class IgnoredKeys
         where setting is not null
         select $"{setting} has no effect when {(config.Node.Server ? "" : "not ")}running in server mode";
 
-    /// <summary>Of the keys of access control that differ from their defaults while it is off.</summary>
+    /// <summary>Warns about ACL keys that differ from their defaults while ACLs are disabled.</summary>
     public static IEnumerable<string> WithoutAcl(AgentConfig config) =>
         from key in OnlyWithAcl
         where !config.Acl.Enabled && config.Raw.Find(key) is { } set && !key.Same(set.Value, null, config.DevMode)
         select $"{key.Path} has no effect without acl.enabled";
 
-    /// <summary>How a warning names what is set; null if nothing is asked for.</summary>
+    /// <summary>
+    /// Describes a setting for a warning. Returns null if the key is unset or its value changes nothing.
+    /// </summary>
     private static string? SettingOf(ConfigKey key, RawConfig raw) =>
         raw.Find(key) is not { Value: var value } || IsNoOp(key, value) ? null
         : value is true ? $"{key.Path} = true"
         : key.Path;
 
     /// <summary>
-    /// Whether the value turns off what is off by default. Generated files are full of such values, and the agent does
-    /// what they say.
+    /// Whether the value disables something that is disabled by default. Generated files have many such values, and the
+    /// agent already behaves as they request.
     /// </summary>
     private static bool IsNoOp(ConfigKey key, object value) =>
         value is false or "" or -1 or IReadOnlyCollection<object> { Count: 0 } && key.Same(value, null, devMode: false);

@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of ports and addresses.</summary>
+/// <summary>Validates ports and addresses.</summary>
 internal static class ListenChecks
 {
     public static IEnumerable<ConfigProblem> All(AgentConfig config)
@@ -133,7 +133,7 @@ internal static class ListenChecks
         }
     }
 
-    /// <summary>Where others connect to; empty for a port that is off or refused by itself.</summary>
+    /// <summary>Returns the advertised endpoint, or an empty list if the port is disabled or invalid.</summary>
     private static IReadOnlyList<ListenAddress> Advertised(IPAddress address, int port) =>
         port is > 0 and <= IPEndPoint.MaxPort ? [ListenAddress.On(address, port)] : [];
 }

@@ -5,7 +5,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of versions, sizes and modes.</summary>
+/// <summary>Validates protocol versions, sizes and modes.</summary>
 internal static class ProtocolChecks
 {
     private const int RaftMultiplierMax = 10;

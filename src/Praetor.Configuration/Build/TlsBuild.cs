@@ -23,16 +23,16 @@ internal static class TlsBuild
             Grpc = Protocol(read, TlsKeys.Grpc) with { VerifiesOutgoing = false },
         };
 
-    /// <summary>The suites of a list with commas between.</summary>
-    /// <param name="text">The names; they are Go's.</param>
-    /// <param name="unknown">The first name that is no known cipher suite; empty if all are known.</param>
+    /// <summary>Parses a comma-separated list of cipher suites.</summary>
+    /// <param name="text">The list, with Go's names for the suites.</param>
+    /// <param name="unknown">The first name that is not a known cipher suite; empty if all are known.</param>
     public static IReadOnlyList<TlsCipherSuite> CipherSuites(string text, out string unknown)
     {
         var suites = new List<TlsCipherSuite>();
         foreach (var name in text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
             var full = name.EndsWith(ShortEnd, StringComparison.Ordinal) ? name + "_SHA256" : name;
-            // A number is no name, though the framework reads it as one.
+            // The prefix check rejects numbers, which Enum.TryParse would accept.
             if (
                 !full.StartsWith("TLS_", StringComparison.Ordinal)
                 || !Enum.TryParse<TlsCipherSuite>(full, out var suite)
@@ -67,7 +67,8 @@ internal static class TlsBuild
             Versions = VersionsFrom(Value(static stanza => stanza.MinVersion)),
             CipherSuites = CipherSuites(Value(static stanza => stanza.CipherSuites), out _),
             VerifiesIncoming = Value(static stanza => stanza.VerifyIncoming),
-            // A name can only be verified in a certificate. An agent that asks for its own sends a secret first.
+            // Verifying the server's name requires a verified certificate. An agent that requests its certificate from
+            // the servers must verify them too, because it sends a secret.
             VerifiesOutgoing =
                 verifiesName || (isEnrolled && own == TlsKeys.Rpc) || Value(static stanza => stanza.VerifyOutgoing),
             VerifiesServerName = verifiesName,

@@ -3,9 +3,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>
-/// What must hold of the keys under <c>tls</c>. Whether the files can be used is found out when they are loaded.
-/// </summary>
+/// <summary>Validates the keys under <c>tls</c>. The files are checked later, when they are loaded.</summary>
 internal static class TlsChecks
 {
     public static IEnumerable<ConfigProblem> All(AgentConfig config)

@@ -4,7 +4,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of the keys under <c>ui_config</c>.</summary>
+/// <summary>Validates the keys under <c>ui_config</c>.</summary>
 internal static partial class UiChecks
 {
     public static IEnumerable<ConfigProblem> All(AgentConfig config)
@@ -79,7 +79,7 @@ internal static partial class UiChecks
                 };
             }
 
-            // Only the scheme is looked at: a template is no URL before its placeholders are replaced.
+            // Only the scheme is checked, because a template is not a valid URL until its placeholders are replaced.
             if (template.Split(':')[0].ToLowerInvariant() is not ("http" or "https"))
             {
                 yield return new(

@@ -7,7 +7,7 @@ namespace Praetor.Configuration.Definitions;
 /// <summary>Reads the <c>config_entries.bootstrap</c> of files.</summary>
 internal static class BootstrapEntries
 {
-    /// <summary>The entries as they are stored. Invalid ones are left out and added to the problems.</summary>
+    /// <summary>Returns the normalized config entries. Invalid ones are omitted and added to the problems.</summary>
     public static IReadOnlyList<ConfigEntry> Read(IReadOnlyList<ObjectNode> texts, List<ConfigProblem> problems)
     {
         var entries = new List<ConfigEntry>();

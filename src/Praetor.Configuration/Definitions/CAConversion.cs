@@ -10,7 +10,7 @@ namespace Praetor.Configuration.Definitions;
 /// </summary>
 internal static class CAConversion
 {
-    /// <summary>The keys of the providers get the spelling of the API. The leader checks the values.</summary>
+    /// <summary>Renames the provider's keys to their spelling in the API. The leader validates the values.</summary>
     public static CAConfiguration Of(string provider, ObjectNode given)
     {
         var config = new SortedList<string, object?>(StringComparer.Ordinal)

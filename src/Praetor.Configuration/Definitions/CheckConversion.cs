@@ -64,9 +64,7 @@ internal static class CheckConversion
         };
     }
 
-    /// <summary>
-    /// The status that a check begins with, however it is capitalized; empty if there is none, or no known one.
-    /// </summary>
+    /// <summary>Returns the initial status in lower case, or an empty string if it is missing or unknown.</summary>
     public static string StatusOf(RawConfig raw) =>
         raw.Get(CheckDefinitionKeys.Status).ToLowerInvariant() is var status && HealthStatus.IsValid(status)
             ? status

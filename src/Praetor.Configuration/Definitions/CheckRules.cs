@@ -2,7 +2,7 @@ using Praetor.Model.Services;
 
 namespace Praetor.Configuration.Definitions;
 
-/// <summary>What must hold of a check, whether a file or a client of the API defines it, in Consul's words.</summary>
+/// <summary>Validates a check from a file or from the API, with Consul's messages.</summary>
 public static class CheckRules
 {
     /// <summary>What is wrong with the check, or null.</summary>

@@ -7,10 +7,12 @@ using Praetor.Model.Services;
 
 namespace Praetor.Configuration.Definitions;
 
-/// <summary>Services and checks of files, and what is wrong with them.</summary>
+/// <summary>Validates the services and checks in configuration files.</summary>
 internal static class DefinitionBuild
 {
-    /// <summary>What cannot be built, such as durations, in the words that Consul collects into one text.</summary>
+    /// <summary>
+    /// Returns errors for invalid values such as durations. Consul combines these errors into one message.
+    /// </summary>
     public static IEnumerable<string> Unbuildable(RawConfig raw)
     {
         foreach (var check in raw.Get(DefinitionKeys.Checks))
@@ -62,7 +64,7 @@ internal static class DefinitionBuild
         }
     }
 
-    /// <summary>What must hold of the definitions of a configuration.</summary>
+    /// <summary>Validates the service and check definitions of a built configuration.</summary>
     public static IEnumerable<ConfigProblem> Refusals(AgentConfig config)
     {
         foreach (var check in config.RawChecks.Select(CheckConversion.ToType))
@@ -87,7 +89,9 @@ internal static class DefinitionBuild
         }
     }
 
-    /// <summary>Consul starts with any text as the status of a check in a file.</summary>
+    /// <summary>
+    /// Warns about an unknown check status. It is not an error, because Consul accepts any status in a file.
+    /// </summary>
     public static IEnumerable<string> Warnings(AgentConfig config) =>
         from check in config.RawChecks.Concat(config.Raw.Get(DefinitionKeys.Services).SelectMany(ChecksOf))
         let status = check.Get(CheckDefinitionKeys.Status)

@@ -9,8 +9,8 @@ namespace Praetor.Configuration.Definitions;
 internal static class ServiceConversion
 {
     /// <summary>
-    /// In the order in which Consul numbers those of a file, whatever the order of the keys. Its API puts <c>check</c>
-    /// first.
+    /// Returns <c>checks</c> before <c>check</c>, which is how Consul numbers the checks in a file. Consul's API puts
+    /// <c>check</c> first.
     /// </summary>
     public static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
         service.Get(ServiceDefinitionKeys.Checks).Concat(service.Get(ServiceDefinitionKeys.Check));

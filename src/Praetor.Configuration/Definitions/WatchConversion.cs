@@ -10,8 +10,7 @@ namespace Praetor.Configuration.Definitions;
 internal static class WatchConversion
 {
     /// <summary>
-    /// The definitions of all watches. Invalid ones are left out and added to the problems, those that cannot run to
-    /// the warnings.
+    /// Converts the usable watches. An invalid watch adds a problem, and a watch that cannot run adds a warning.
     /// </summary>
     public static IReadOnlyList<WatchDefinition> ToDefinitions(
         IReadOnlyList<ObjectNode> watches,
@@ -41,7 +40,7 @@ internal static class WatchConversion
         return definitions;
     }
 
-    /// <summary>Why a watch that Consul starts with can never call its handler; null if it can.</summary>
+    /// <summary>Returns why a watch can never call its handler although Consul accepts it, or null.</summary>
     private static string? FaultOfHandler(WatchDefinition watch) =>
         watch switch
         {
@@ -135,7 +134,7 @@ internal static class WatchConversion
         return webhook with
         {
             Method = method.Length > 0 ? method : webhook.Method,
-            // As in Consul, 0 is the default too.
+            // As in Consul, 0 selects the default.
             Timeout =
                 GoDuration.TryParse(timeout, out var given, out _) && given > GoDuration.Zero
                     ? given.ToTimeout()

@@ -164,6 +164,5 @@ internal static class AclKeys
         )
         .Enterprise();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

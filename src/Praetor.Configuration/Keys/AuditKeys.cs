@@ -37,6 +37,5 @@ internal static class AuditKeys
         )
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -177,6 +177,5 @@ internal static class AutoConfigKeys
         .ServerOnly()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -37,6 +37,5 @@ internal static class AutoEncryptKeys
         .ServerOnly()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

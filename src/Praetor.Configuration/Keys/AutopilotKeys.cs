@@ -3,7 +3,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>The keys under <c>autopilot</c>: they seed the first state, the API changes it later.</summary>
+/// <summary>
+/// The keys under <c>autopilot</c>. They set the initial configuration, which the API can change later.
+/// </summary>
 internal static class AutopilotKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -69,6 +71,5 @@ internal static class AutopilotKeys
         )
         .Enterprise();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

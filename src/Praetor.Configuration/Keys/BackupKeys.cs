@@ -93,7 +93,6 @@ internal static class BackupKeys
         Keys.Text("backups.s3.secret_access_key", "", "The secret of the AWS access key.").Secret()
     );
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 
     private static ConfigKey<T> OfServers<T>(ConfigKey<T> key) => key.ServerOnly().HasEffect();

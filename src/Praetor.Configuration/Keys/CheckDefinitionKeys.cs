@@ -238,6 +238,5 @@ internal static class CheckDefinitionKeys
         )
         .HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 }

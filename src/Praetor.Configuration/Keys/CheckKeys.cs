@@ -3,7 +3,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>What all checks have in common.</summary>
+/// <summary>The keys that apply to all health checks.</summary>
 internal static class CheckKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -73,6 +73,5 @@ internal static class CheckKeys
         .Internal()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -4,7 +4,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>The mesh, peering and first configuration entries.</summary>
+/// <summary>The keys for the service mesh, cluster peering and the initial config entries.</summary>
 internal static class ConnectKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -77,6 +77,5 @@ internal static class ConnectKeys
         )
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

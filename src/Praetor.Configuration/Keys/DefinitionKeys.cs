@@ -33,6 +33,5 @@ internal static class DefinitionKeys
         .Reloads(ReloadPart.Watches)
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

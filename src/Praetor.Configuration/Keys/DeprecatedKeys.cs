@@ -53,7 +53,6 @@ internal static class DeprecatedKeys
         Truth("raft_boltdb.NoFreelistSync", RaftKeys.NoFreelistSync),
     ];
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 
     /// <summary>Each key with the path of the one that takes its value; empty when it is ignored.</summary>
@@ -61,7 +60,8 @@ internal static class DeprecatedKeys
         All.Select(deprecation => (deprecation.Key, deprecation.Replacement?.Path ?? ""));
 
     /// <summary>
-    /// Moves the values to their replacements within one source, unless it sets both, and returns the warnings.
+    /// Copies the deprecated values of one source to their replacements, and returns the warnings. If the source sets
+    /// both keys, lists are merged, and otherwise the replacement wins.
     /// </summary>
     public static IReadOnlyList<string> Apply(RawConfig raw)
     {

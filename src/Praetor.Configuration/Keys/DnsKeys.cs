@@ -173,6 +173,5 @@ internal static class DnsKeys
         )
         .Enterprise();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

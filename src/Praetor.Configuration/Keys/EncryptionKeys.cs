@@ -47,6 +47,5 @@ internal static class EncryptionKeys
         )
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -31,6 +31,5 @@ internal static class ExposePathKeys
         )
         .HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 }

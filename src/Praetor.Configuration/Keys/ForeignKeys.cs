@@ -3,7 +3,7 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>Keys of Consul Enterprise and of HashiCorp Cloud: read, and then of no use here.</summary>
+/// <summary>The keys of Consul Enterprise and HashiCorp Cloud, which Praetor parses but does not implement.</summary>
 internal static class ForeignKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -125,6 +125,5 @@ internal static class ForeignKeys
         "Ignored. Praetor does not support the HashiCorp Cloud Platform."
     );
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

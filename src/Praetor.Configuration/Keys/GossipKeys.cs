@@ -108,6 +108,5 @@ internal static class GossipKeys
         .ServerOnly()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

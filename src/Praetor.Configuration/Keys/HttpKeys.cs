@@ -111,6 +111,5 @@ internal static class HttpKeys
         )
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

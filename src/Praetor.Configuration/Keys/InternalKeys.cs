@@ -130,6 +130,5 @@ internal static class InternalKeys
         )
         .Internal();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

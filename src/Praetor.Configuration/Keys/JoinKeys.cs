@@ -3,7 +3,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>How the agent finds others.</summary>
+/// <summary>The keys for joining a cluster.</summary>
 internal static class JoinKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -102,6 +102,5 @@ internal static class JoinKeys
         .Flag("rejoin")
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

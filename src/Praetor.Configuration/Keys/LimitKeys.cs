@@ -167,6 +167,5 @@ internal static class LimitKeys
         .ServerOnly()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

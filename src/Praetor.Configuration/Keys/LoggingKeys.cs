@@ -3,7 +3,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>Where logs go and how much.</summary>
+/// <summary>The keys for the log level and the log destinations.</summary>
 internal static class LoggingKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -69,6 +69,5 @@ internal static class LoggingKeys
         )
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

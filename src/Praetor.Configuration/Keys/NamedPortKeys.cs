@@ -23,6 +23,5 @@ internal static class NamedPortKeys
         )
         .HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 }

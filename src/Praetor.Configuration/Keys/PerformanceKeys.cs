@@ -91,6 +91,5 @@ internal static class PerformanceKeys
         .ServerOnly()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

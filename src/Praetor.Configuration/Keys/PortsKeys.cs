@@ -115,6 +115,5 @@ internal static class PortsKeys
         )
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

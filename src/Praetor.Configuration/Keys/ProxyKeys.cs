@@ -150,6 +150,5 @@ internal static class ProxyKeys
         )
         .HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 }

@@ -3,7 +3,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>The log and its snapshots.</summary>
+/// <summary>The keys for the Raft log and its snapshots.</summary>
 internal static class RaftKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -95,6 +95,5 @@ internal static class RaftKeys
         .ServerOnly()
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

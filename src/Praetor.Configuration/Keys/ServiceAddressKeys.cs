@@ -2,7 +2,7 @@ using Praetor.Configuration.Schema;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>The keys of one of the further addresses of a service in a file.</summary>
+/// <summary>The keys of a service's tagged address in a file.</summary>
 internal static class ServiceAddressKeys
 {
     private static readonly KeyGroup Keys = new();
@@ -16,6 +16,5 @@ internal static class ServiceAddressKeys
 
     public static readonly ConfigKey<int> Port = Keys.Integer("port", 0, "The port of the tagged address.").HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 }

@@ -149,7 +149,6 @@ internal static class ServiceDefinitionKeys
         )
         .HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 
     private static ConfigSchema Self() => Schema;

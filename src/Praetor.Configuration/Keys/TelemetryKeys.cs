@@ -176,6 +176,5 @@ internal static class TelemetryKeys
         "Ignored. You cannot configure the metrics about certificates in Praetor."
     );
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -15,6 +15,5 @@ internal static class TlsKeys
 
     public static readonly TlsStanza Grpc = new(Keys, "tls.grpc", "gRPC");
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

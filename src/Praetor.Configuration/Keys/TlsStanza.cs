@@ -3,16 +3,17 @@ using Praetor.Configuration.Schema;
 namespace Praetor.Configuration.Keys;
 
 /// <summary>
-/// The keys of one stanza under <c>tls</c>. All stanzas have the same ones; some are refused in some.
+/// The keys of one stanza under <c>tls</c>. All stanzas declare the same keys, but validation rejects some keys in some
+/// stanzas.
 /// </summary>
 internal sealed class TlsStanza
 {
     public const string DefaultsPath = "tls.defaults";
     public const string RpcPath = "tls.internal_rpc";
 
-    /// <param name="keys">Where they are declared.</param>
+    /// <param name="keys">The group that receives the keys.</param>
     /// <param name="path">The path of the stanza.</param>
-    /// <param name="purpose">What it is for, as the end of a sentence.</param>
+    /// <param name="purpose">Names the protocol in the help texts.</param>
     public TlsStanza(KeyGroup keys, string path, string purpose)
     {
         static ConfigKey<T> Key<T>(ConfigKey<T> key) => key.Reloads(ReloadPart.Tls).HasEffect();

@@ -86,6 +86,5 @@ internal static class UiKeys
         .Reloads(ReloadPart.Ui)
         .HasEffect();
 
-    /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -99,6 +99,5 @@ internal static class UpstreamKeys
         )
         .HasEffect();
 
-    /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);
 }

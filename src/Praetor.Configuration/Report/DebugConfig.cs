@@ -20,7 +20,7 @@ public sealed partial class DebugConfig
 
     private readonly AgentConfig _config;
 
-    // For the keys that no part of the agent has a setting for, and those whose default Consul shows as zero.
+    // Reads the keys that AgentConfig has no property for, and the keys whose default Consul shows as zero.
     private readonly ConfigReader _read;
 
     private DebugConfig(AgentConfig config)
@@ -124,7 +124,7 @@ public sealed partial class DebugConfig
             ("HTTPSAddrs", Urls("tcp", _config.Addresses.Https)),
             // Nomad reads these to find the DNS server for its transparent proxy.
             ("DNSAddrs", Urls("tcp", _config.Addresses.Dns).Concat(Urls("udp", _config.Addresses.Dns))),
-            // Nomad places the jobs of the mesh where a port is named.
+            // Nomad schedules mesh jobs only on nodes that report a gRPC port.
             ("GRPCPort", _config.Ports.Grpc),
             ("GRPCTLSPort", _config.Ports.GrpcTls),
             ("GRPCAddrs", Urls("tcp", _config.Addresses.Grpc)),

@@ -7,10 +7,10 @@ using Praetor.Model.Json;
 namespace Praetor.Configuration.Report;
 
 /// <summary>
-/// Writes the values of <see cref="DebugConfig"/>, and hides secrets by Consul's rule: every text, also an empty one,
-/// whose name has <c>key</c>, <c>token</c> or <c>secret</c> in it. The rule also covers the names in maps and in
-/// definitions, which no declaration knows. In all other texts the <see cref="UrlSecrets"/> are hidden, which Consul
-/// shows.
+/// Writes the values of <see cref="DebugConfig"/> and hides secrets. As in Consul, a string is hidden, even if empty,
+/// when its name contains <c>key</c>, <c>token</c> or <c>secret</c>. The same applies to <c>password</c>, and to
+/// undeclared names in maps and definitions. Unlike Consul, it also hides the <see cref="UrlSecrets"/> in all other
+/// strings.
 /// </summary>
 internal static class DebugJson
 {
@@ -32,11 +32,9 @@ internal static class DebugJson
         return GoJson.DecodeDynamic(buffer.WrittenSpan);
     }
 
-    /// <param name="json">Where to.</param>
-    /// <param name="value">
-    /// A map, a list, a truth value, a number or null. Anything else is written as its text.
-    /// </param>
-    /// <param name="hides">Whether its texts are secret.</param>
+    /// <param name="json">The output.</param>
+    /// <param name="value">A map, a list, a boolean, a number or null. Anything else is written as its text.</param>
+    /// <param name="hides">Whether to hide all strings in the value.</param>
     public static void Write(Utf8JsonWriter json, object? value, bool hides)
     {
         switch (value)
@@ -71,7 +69,7 @@ internal static class DebugJson
         foreach (var (name, value) in map)
         {
             json.WritePropertyName(name);
-            // The headers of checks and watches are hidden too, which Consul shows: they often hold credentials.
+            // Unlike Consul, also hide the headers of checks and watches, because they often contain credentials.
             Write(
                 json,
                 value,

@@ -3,7 +3,7 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Configuration.Schema;
 
-/// <summary>A list of texts; those of several sources add up.</summary>
+/// <summary>A list of strings. Lists from several sources are concatenated.</summary>
 internal sealed class ListKind : ValueKind<IReadOnlyList<string>>
 {
     public override string Name => "list of strings";
@@ -24,7 +24,7 @@ internal sealed class ListKind : ValueKind<IReadOnlyList<string>>
         ValueKinds.Strings(node, path, errors);
 }
 
-/// <summary>A map of texts; those of several sources add up, the later winning by name.</summary>
+/// <summary>A map of strings. Maps from several sources are merged, and the last value of a key wins.</summary>
 internal sealed class MapKind : ValueKind<IReadOnlyDictionary<string, string>>
 {
     public override string Name => "map of strings";
@@ -75,7 +75,7 @@ internal sealed class MapKind : ValueKind<IReadOnlyDictionary<string, string>>
     }
 }
 
-/// <summary>A map of lists of texts, such as HTTP headers.</summary>
+/// <summary>A map of lists of strings, such as HTTP headers.</summary>
 internal sealed class ListsKind : ValueKind<IReadOnlyDictionary<string, IReadOnlyList<string>>>
 {
     public override string Name => "map of lists of strings";
@@ -114,7 +114,7 @@ internal sealed class OpaqueKind : ValueKind<ObjectNode>
         ValueKinds.ObjectOf(node, path, errors);
 }
 
-/// <summary>A list of objects whose keys are not declared; those of several sources add up.</summary>
+/// <summary>A list of objects with undeclared keys. Lists from several sources are concatenated.</summary>
 internal sealed class OpaqueListKind : ValueKind<IReadOnlyList<ObjectNode>>
 {
     public override string Name => "list of objects";

@@ -4,8 +4,8 @@ using Praetor.Foundation.Hcl;
 namespace Praetor.Configuration.Schema;
 
 /// <summary>
-/// One configuration key, declared once with all that is known of it: the decoder, the flags, the reference page and
-/// the reload all derive from this.
+/// The single declaration of a configuration key. The decoder, the flags, the reference page and reloading all derive
+/// from it.
 /// </summary>
 internal abstract class ConfigKey
 {
@@ -17,7 +17,7 @@ internal abstract class ConfigKey
         Help = help;
     }
 
-    /// <summary>The names from the root, with dots between.</summary>
+    /// <summary>The full dotted path, such as <c>acl.tokens.agent</c>.</summary>
     public string Path { get; }
 
     /// <summary>The type as the reference page names it.</summary>
@@ -29,10 +29,10 @@ internal abstract class ConfigKey
     /// <summary>One or two sentences.</summary>
     public string Help { get; }
 
-    /// <summary>The command-line flag that sets the same, without dash, or null.</summary>
+    /// <summary>The equivalent command-line flag without its dash, or null.</summary>
     public string? FlagName { get; private protected set; }
 
-    /// <summary>What a reload that changes this key concerns.</summary>
+    /// <summary>The part of the agent that is reloaded when this key changes.</summary>
     public ReloadPart Reload { get; private protected set; }
 
     /// <summary>Which agents use this key.</summary>
@@ -53,7 +53,9 @@ internal abstract class ConfigKey
     /// <summary>Whether setting it changes what the agent does.</summary>
     public KeyEffect Effect { get; private protected set; }
 
-    /// <summary>Whether several sources add up (lists and maps) rather than the last one winning.</summary>
+    /// <summary>
+    /// Whether values from several sources are merged, as for lists and maps. Otherwise the last value wins.
+    /// </summary>
     public abstract bool Collects { get; }
 
     /// <summary>Converts the value of a file to the raw value; null if it is absent or wrong.</summary>
@@ -62,14 +64,14 @@ internal abstract class ConfigKey
     /// <summary>Converts the text of a flag to the raw value.</summary>
     public abstract object? DecodeFlag(string text, DecodeErrors errors);
 
-    /// <summary>The raw value of two sources, the later after the earlier.</summary>
+    /// <summary>Merges the raw values of two sources.</summary>
     public abstract object Merge(object earlier, object later);
 
-    /// <summary>What is wrong with a raw value that only building finds, or null.</summary>
+    /// <summary>Parses a raw value, and returns the error or null.</summary>
     public abstract string? FaultOf(object raw);
 
     /// <summary>
-    /// Whether two raw values mean the same; null means that the key is absent: the default of the mode applies.
+    /// Whether two raw values are equivalent. Null means an unset key, which has the default for the mode.
     /// </summary>
     public abstract bool Same(object? one, object? other, bool devMode);
 }
@@ -150,7 +152,7 @@ internal sealed class ConfigKey<T> : ConfigKey
         return this;
     }
 
-    /// <summary>For a key that is known only so that a check can refuse it with Consul's text.</summary>
+    /// <summary>Marks a key that is declared only so that validation can reject it with Consul's message.</summary>
     public ConfigKey<T> Refused()
     {
         Effect = KeyEffect.None;
@@ -175,7 +177,7 @@ internal sealed class ConfigKey<T> : ConfigKey
         return this;
     }
 
-    /// <summary>The built value of a raw one.</summary>
+    /// <summary>Converts a raw value to the key's type.</summary>
     public T Parse(object raw, out string? error) => _kind.Parse(raw, out error);
 
     public override object? Decode(ValueNode node, string path, DecodeErrors errors) =>
@@ -193,7 +195,7 @@ internal sealed class ConfigKey<T> : ConfigKey
 
     public override bool Same(object? one, object? other, bool devMode)
     {
-        // Also where the recursion of objects within objects of the same kind ends.
+        // This also ends the recursion for schemas that contain themselves.
         if (one is null && other is null)
         {
             return true;

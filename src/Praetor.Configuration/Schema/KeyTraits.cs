@@ -6,10 +6,10 @@ internal enum ConfigSide
     /// <summary>Servers and client agents alike.</summary>
     Both,
 
-    /// <summary>Servers; a client warns that it has no effect.</summary>
+    /// <summary>Only servers. A client agent warns that the key has no effect.</summary>
     Server,
 
-    /// <summary>Clients; a server refuses it, or warns that it has no effect.</summary>
+    /// <summary>Only client agents. A server rejects the key, or warns that it has no effect.</summary>
     Client,
 }
 
@@ -33,8 +33,8 @@ internal enum KeyStanding
 internal enum KeyEffect
 {
     /// <summary>
-    /// Not yet, which holds for every key that declares nothing else. The agent warns;
-    /// docs/compatibility/configuration.md lists these keys.
+    /// Not implemented yet. This is the default for a new key. The agent warns about these keys, and
+    /// docs/compatibility/configuration.md lists them.
     /// </summary>
     Missing,
 

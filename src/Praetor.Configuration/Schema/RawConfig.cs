@@ -1,8 +1,8 @@
 namespace Praetor.Configuration.Schema;
 
 /// <summary>
-/// The values of one or several sources, by key. Keys that are not set are absent. Merging follows the rules of each
-/// key: lists add up, maps by name, the rest is replaced.
+/// The values of one or several sources, by key. Keys that are not set are absent. Merging concatenates lists, combines
+/// maps by key, and replaces other values.
 /// </summary>
 internal sealed class RawConfig
 {
@@ -30,18 +30,18 @@ internal sealed class RawConfig
 
     public void Set(ConfigKey key, object value, string source) => _values[key.Path] = new RawValue(value, source);
 
-    /// <summary>Adds a value after those already there, by the rules of the key.</summary>
+    /// <summary>Merges a value into the existing value, following the key's rules.</summary>
     public void Add(ConfigKey key, object value, string source) =>
         Set(key, Find(key) is { } before ? key.Merge(before.Value, value) : value, source);
 
-    /// <summary>Lays a later source over this one.</summary>
+    /// <summary>Merges a source with higher precedence into this one.</summary>
     public void Merge(RawConfig later, ConfigSchema schema)
     {
         foreach (var key in schema.Keys)
         {
             if (later.Find(key) is { } value)
             {
-                // A fault in a collected value need not come from the last source.
+                // A merged value has no source, because an error in it need not come from the last source.
                 Add(key, value.Value, key.Collects && Has(key) ? "" : value.Source);
             }
         }

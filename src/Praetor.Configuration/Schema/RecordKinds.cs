@@ -4,7 +4,7 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Configuration.Schema;
 
-/// <summary>An object whose own keys are declared; not merged with that of another source but replaced by it.</summary>
+/// <summary>An object with declared keys. A later source replaces the whole object.</summary>
 internal sealed class RecordKind(Func<ConfigSchema> element) : ValueKind<RawConfig>
 {
     public override string Name => "object";
@@ -19,7 +19,7 @@ internal sealed class RecordKind(Func<ConfigSchema> element) : ValueKind<RawConf
             : element().Decode(value, path + ".", "", errors);
 }
 
-/// <summary>A list of objects whose own keys are declared; those of several sources add up.</summary>
+/// <summary>A list of objects with declared keys. Lists from several sources are concatenated.</summary>
 internal sealed class RecordsKind(Func<ConfigSchema> element) : ValueKind<IReadOnlyList<RawConfig>>
 {
     public override string Name => "list of objects";

@@ -20,7 +20,6 @@ internal sealed class BoolKind : ValueKind<bool>
         node is TruthNode truth ? truth.Value : Unconvertible(node, "bool", path, errors);
 }
 
-/// <summary>A whole number of 32 bits.</summary>
 internal sealed class IntegerKind : ValueKind<int>
 {
     public override string Name => "int";
@@ -42,7 +41,6 @@ internal sealed class IntegerKind : ValueKind<int>
         : ValueKinds.Overflow(number, "int", path, errors);
 }
 
-/// <summary>A whole number of 64 bits.</summary>
 internal sealed class LongKind : ValueKind<long>
 {
     public override string Name => "int";
@@ -57,7 +55,6 @@ internal sealed class LongKind : ValueKind<long>
         node is NumberNode number ? ValueKinds.Whole(number) : Unconvertible(node, "int", path, errors);
 }
 
-/// <summary>A whole number that is not negative.</summary>
 internal sealed class UnsignedKind : ValueKind<ulong>
 {
     public override string Name => "uint";
@@ -68,7 +65,6 @@ internal sealed class UnsignedKind : ValueKind<ulong>
         : ValueKinds.Overflow(number, "uint", path, errors);
 }
 
-/// <summary>A number with a fraction.</summary>
 internal sealed class FractionKind : ValueKind<double>
 {
     public override string Name => "float";
@@ -85,7 +81,7 @@ internal sealed class TextKind : ValueKind<string>
         node is TextNode text ? text.Text : Unconvertible(node, "string", path, errors);
 }
 
-/// <summary>Decoded as a text; whether it is a duration is found when the whole is built, as in Consul.</summary>
+/// <summary>Decoded as a string. As in Consul, the duration is parsed later, when the configuration is built.</summary>
 internal sealed class DurationKind : ValueKind<GoDuration>
 {
     public override string Name => "duration";

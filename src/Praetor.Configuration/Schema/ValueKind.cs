@@ -5,15 +5,15 @@ namespace Praetor.Configuration.Schema;
 
 /// <summary>How values of one type are read, merged, built and compared.</summary>
 /// <remarks>
-/// Types are taken strictly, as Consul takes them: a number in quotes is refused. A list with one element counts as
-/// that element, which is what HCL makes of a block.
+/// As in Consul, types are strict, so a quoted number is rejected. A list with one element counts as that element,
+/// because HCL wraps each block in a list.
 /// </remarks>
 internal abstract class ValueKind<T>
 {
     /// <summary>The name for the reference page.</summary>
     public abstract string Name { get; }
 
-    /// <summary>Whether values of several sources add up.</summary>
+    /// <summary>Whether values of several sources are merged.</summary>
     public virtual bool Collects => false;
 
     public object? Decode(ValueNode node, string path, DecodeErrors errors) =>
@@ -25,12 +25,12 @@ internal abstract class ValueKind<T>
             _ => Take(node, path, errors),
         };
 
-    /// <summary>Reads a flag's text; what cannot be read is an error in <paramref name="errors"/>.</summary>
+    /// <summary>Decodes a flag's value, and adds any error to <paramref name="errors"/>.</summary>
     public virtual object? DecodeFlag(string text, DecodeErrors errors) => text;
 
     public virtual object Merge(object earlier, object later) => later;
 
-    /// <summary>Builds the value; what only building finds goes to <paramref name="error"/>.</summary>
+    /// <summary>Converts a raw value to its final type, and reports a failure in <paramref name="error"/>.</summary>
     public virtual T Parse(object raw, out string? error)
     {
         error = null;
@@ -39,7 +39,7 @@ internal abstract class ValueKind<T>
 
     public virtual bool Same(T one, T other) => EqualityComparer<T>.Default.Equals(one, other);
 
-    /// <summary>Whether a list is a value of this type rather than a wrapping.</summary>
+    /// <summary>Whether the type decodes lists itself. Otherwise a list with one element is unwrapped.</summary>
     protected virtual bool TakesLists => false;
 
     protected abstract object? Take(ValueNode node, string path, DecodeErrors errors);

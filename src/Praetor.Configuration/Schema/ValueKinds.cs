@@ -59,7 +59,7 @@ internal static class ValueKinds
         return objects;
     }
 
-    /// <summary>The texts of a list.</summary>
+    /// <summary>Decodes a list of strings.</summary>
     public static List<string>? Strings(ValueNode node, string path, DecodeErrors errors)
     {
         if (node is not ListNode list)
@@ -89,7 +89,7 @@ internal static class ValueKinds
         return null;
     }
 
-    /// <summary>Notes the error, and that there is no value.</summary>
+    /// <summary>Records the error and returns null.</summary>
     public static object? Refused(string error, DecodeErrors errors)
     {
         errors.Add(error);
@@ -99,7 +99,7 @@ internal static class ValueKinds
     /// <summary>A fraction is cut off, as Consul's decoder does.</summary>
     public static long Whole(NumberNode number) => number.Whole ?? (long)number.Value;
 
-    /// <summary>Notes that the number is too large, and that there is no value.</summary>
+    /// <summary>Records an overflow error and returns null.</summary>
     public static object? Overflow(NumberNode number, string goType, string path, DecodeErrors errors)
     {
         errors.Add($"cannot parse '{path}', {GoValue.Show(number)} overflows {goType}");

@@ -21,7 +21,7 @@ public sealed class AgentFlags
 
     private readonly GoFlag<bool> _dev;
 
-    // Both flags for paths take files and folders, and their order among each other counts.
+    // -config-file and -config-dir share this list, because both accept files and directories and their order matters.
     private readonly List<string> _paths = [];
     private readonly GoFlag<string> _format;
     private readonly GoFlag<IReadOnlyList<string>> _fragments;

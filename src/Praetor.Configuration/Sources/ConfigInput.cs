@@ -9,20 +9,22 @@ public sealed record ConfigInput
     /// <summary>The error text for an unknown format. The missing quote is missing in Consul too.</summary>
     internal const string UnknownFormat = "-config-format must be either 'hcl' or 'json";
 
-    /// <summary>Whether to run as for development (<c>-dev</c>).</summary>
+    /// <summary>Whether the agent runs in development mode (<c>-dev</c>).</summary>
     public bool DevMode { get; init; }
 
-    /// <summary>Files and folders in the order given (<c>-config-file</c>, <c>-config-dir</c>).</summary>
+    /// <summary>Files and directories in the order given (<c>-config-file</c>, <c>-config-dir</c>).</summary>
     public IReadOnlyList<string> Paths { get; init; } = [];
 
-    /// <summary><c>hcl</c> or <c>json</c> for every file (<c>-config-format</c>); empty to go by the name.</summary>
+    /// <summary>
+    /// <c>hcl</c> or <c>json</c> for every file (<c>-config-format</c>); empty to use each file's extension.
+    /// </summary>
     public string Format { get; init; } = "";
 
     /// <summary>Pieces of HCL in the order given (<c>-hcl</c>).</summary>
     public IReadOnlyList<string> Fragments { get; init; } = [];
 
     /// <summary>
-    /// What the servers have given a client with <c>auto_config</c>; null before their answer, and without it.
+    /// The values from <c>auto_config</c>. Null if it is disabled or the servers have not responded yet.
     /// </summary>
     public AutoConfigValues? FromServers { get; init; }
 
@@ -32,9 +34,9 @@ public sealed record ConfigInput
     /// <summary>Flags with one value: they win over files.</summary>
     internal RawConfig Scalars { get; init; } = RawConfig.Empty;
 
-    /// <summary>One for each deprecated flag that is used.</summary>
+    /// <summary>A warning for each deprecated flag that is used.</summary>
     internal IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>Whether files can have this format; empty: the file's name decides.</summary>
+    /// <summary>Whether the format is valid. An empty format means that the file's extension decides.</summary>
     internal static bool IsKnownFormat(string format) => format is "" or "hcl" or "json";
 }

@@ -49,8 +49,8 @@ internal static class ServerValues
     }
 
     /// <summary>
-    /// Not what the agent has in <c>tls.defaults</c>, which the stanza for RPC would override. Servers never turn a
-    /// check off.
+    /// Omits the settings that the agent has in <c>tls.defaults</c>, because the RPC stanza would override them.
+    /// Servers can enable verification, but never disable it.
     /// </summary>
     private static IEnumerable<(ConfigKey, string?)> Of(AutoConfigTls? tls, RawConfig raw)
     {

@@ -7,7 +7,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Sources;
 
-/// <summary>Reads configuration files and folders; errors and warnings go to the given lists.</summary>
+/// <summary>Reads configuration files and directories; errors and warnings go to the given lists.</summary>
 internal sealed class SourceReader(
     IConfigFiles files,
     string format,
@@ -15,7 +15,7 @@ internal sealed class SourceReader(
     List<string> warnings
 )
 {
-    /// <summary>The configuration of the file, or of each file of the folder in byte order of the names.</summary>
+    /// <summary>The configuration of the file, or of each file of the directory in byte order of the names.</summary>
     public IEnumerable<RawConfig> Read(string path)
     {
         switch (files.Examine(path, out var error))
@@ -41,7 +41,7 @@ internal sealed class SourceReader(
     /// <summary>The configuration in a text, or null if it cannot be parsed.</summary>
     public RawConfig? Parse(string source, string text, bool json)
     {
-        // An empty file configures nothing, also where JSON would need an object.
+        // An empty file is valid and sets nothing, even in JSON format.
         var read =
             json && !string.IsNullOrWhiteSpace(text)
                 ? JsonTree.TryRead(text, out var node, out var error)
