@@ -10,8 +10,8 @@ using Praetor.RestClient;
 namespace Praetor.Renderer;
 
 /// <summary>
-/// The command <c>template</c>, which stands in for consul-template: reads the settings, runs a render loop, and
-/// handles signals.
+/// The command <c>template</c>, which replaces consul-template: reads the settings, runs a render loop, and handles
+/// signals.
 /// </summary>
 /// <param name="standardOutput">Not buffered: commands share it.</param>
 /// <param name="standardError">Gets the log; not buffered either.</param>
@@ -38,7 +38,7 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
 
     /// <summary>Runs until it is done, fails, or gets its kill signal. Gives the exit code.</summary>
     /// <param name="arguments">What follows the command's name.</param>
-    /// <param name="cancellationToken">Ends it as the kill signal does, but with an exception.</param>
+    /// <param name="cancellationToken">Stops the program like the kill signal, but with an exception.</param>
     public async Task<int> RunAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
         using var log = new RendererLog(standardError, time);

@@ -13,15 +13,15 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
     /// <summary>A line of several words runs in a shell; one word and a list run directly.</summary>
     public bool UsesShell => Words is [var line] && line.Any(char.IsWhiteSpace);
 
-    /// <summary>Null if the words are no command.</summary>
+    /// <summary>Returns null if the command is empty.</summary>
     public static CommandSettings? Of(string[] words, TimeSpan timeout, SettingValues block) =>
         words.Length == 0 || string.IsNullOrWhiteSpace(words[0])
             ? null
             : new([words[0].Trim(), .. words[1..]], timeout, block);
 
-    /// <summary>Turns the inherited variables into those of the command.</summary>
-    /// <param name="variables">Those of this process.</param>
-    /// <param name="exported">Those that tell the command of Consul and Vault.</param>
+    /// <summary>Builds the command's environment from the inherited variables.</summary>
+    /// <param name="variables">The inherited variables, which are modified in place.</param>
+    /// <param name="exported">The variables that tell the command how to reach Consul and Vault.</param>
     public void Apply(IDictionary<string, string?> variables, IReadOnlyDictionary<string, string> exported)
     {
         var (allowed, denied) = (Block.List("exec.env.allowlist"), Block.List("exec.env.denylist"));

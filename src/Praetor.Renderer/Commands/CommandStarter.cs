@@ -41,7 +41,8 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
     }
 
     /// <summary>
-    /// Runs a command to its end, or only starts it if it has no timeout. Gives why it failed, or null.
+    /// Runs a command and waits for it to exit. A command without a timeout is only started. Returns an error message,
+    /// or null.
     /// </summary>
     public async Task<string?> RunAsync(CommandSettings command)
     {

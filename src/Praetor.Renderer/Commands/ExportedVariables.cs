@@ -4,7 +4,8 @@ using Praetor.RestClient;
 namespace Praetor.Renderer.Commands;
 
 /// <summary>
-/// The environment variables by which commands, and the function <c>env</c>, learn of this process's Consul and Vault.
+/// The environment variables that pass this process's Consul and Vault settings to commands and to the <c>env</c>
+/// function.
 /// </summary>
 internal static class ExportedVariables
 {

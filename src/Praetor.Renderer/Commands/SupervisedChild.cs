@@ -17,7 +17,7 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
     private Process? _process;
 
     /// <summary>
-    /// Completes when the present process has ended, with false if it exceeded its timeout; null before the start.
+    /// Completes when the current process exits, with false if it timed out. Null if no process has been started.
     /// </summary>
     public Task<bool>? Ended { get; private set; }
 
@@ -46,8 +46,9 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
     }
 
     /// <summary>
-    /// The command line, after a trap for the signals that notify a program: they would end the shell that waits for
-    /// it, and so this process. A trap with a command, unlike an empty one, is not inherited by the program.
+    /// Prefixes the command line with a trap for notification signals. These signals would otherwise kill the waiting
+    /// shell, and this process would then exit too. The trap has a command, because the program would inherit an empty
+    /// trap.
     /// </summary>
     private CommandSettings WithTraps()
     {
@@ -77,7 +78,7 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
         : await Ended ? _process?.ExitCode
         : throw new RendererException($"child: {CommandStarter.OverdueText(command)}");
 
-    /// <summary>Sends the kill signal, and kills the program if it does not end in time.</summary>
+    /// <summary>Sends the kill signal, and kills the program if it does not exit in time.</summary>
     public async Task StopAsync()
     {
         if (_process is { HasExited: false })

@@ -114,7 +114,7 @@ internal static class CatalogFunctions
             IsShared = true,
         };
 
-    /// <summary>Those of a JSON list of datacenters that answer a consistent read.</summary>
+    /// <summary>Filters a JSON list of datacenters to those that respond to a consistent read.</summary>
     private static async Task<byte[]> ReachableAsync(Servers servers, byte[] all, CancellationToken cancellationToken)
     {
         var reachable = new List<string>();

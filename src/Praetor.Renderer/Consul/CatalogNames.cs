@@ -3,11 +3,11 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Renderer.Consul;
 
 /// <summary>
-/// Knows which strings are service names that <c>services</c> has returned. <c>service</c> looks such a name up as it
-/// is, and does not read <c>v1.api</c> as a tag and a name. From any thread.
+/// Remembers which strings <c>services</c> has returned. <c>service</c> looks these names up literally, instead of
+/// splitting <c>v1.api</c> into a tag and a name. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The strings are known by their identity. If they were compared by their text, anyone could redirect a template's
+/// The strings are compared by reference. If they were compared by their text, anyone could redirect a template's
 /// <c>service "primary.db"</c> by registering a service with that name.
 /// </remarks>
 internal static class CatalogNames

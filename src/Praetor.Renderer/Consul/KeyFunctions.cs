@@ -8,7 +8,7 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Consul;
 
-/// <summary>The functions that read the key-value store.</summary>
+/// <summary>The functions that read the KV store.</summary>
 internal static class KeyFunctions
 {
     private static readonly GoList NoPairs = new(ConsulTypes.Pairs, []);

@@ -5,8 +5,8 @@ using Praetor.Templates;
 namespace Praetor.Renderer.Consul;
 
 /// <summary>
-/// The argument of a query's function, taken apart: <c>[TAG.]NAME[?PARAMETERS][@DC][~NEAR][|STATES]</c>, of which each
-/// function takes some parts. A part that is absent is empty. Pure.
+/// Parses the argument of a query function: <c>[TAG.]NAME[?PARAMETERS][@DC][~NEAR][|STATES]</c>. Each function accepts
+/// some of these parts. A missing part is empty. Pure.
 /// </summary>
 internal sealed partial class QueryText
 {
@@ -23,7 +23,7 @@ internal sealed partial class QueryText
     /// <param name="kind">The first part of the query's name, for errors.</param>
     /// <param name="grammar">One of this type's expressions.</param>
     /// <param name="text">The argument.</param>
-    /// <exception cref="TemplateException">The text does not fit.</exception>
+    /// <exception cref="TemplateException">The text has an invalid format or an unknown parameter.</exception>
     public QueryText(string kind, Regex grammar, string text)
     {
         _parts = grammar.Match(text) is { Success: true } match
@@ -76,7 +76,7 @@ internal sealed partial class QueryText
     /// <summary>A part by the name of its group in the grammar.</summary>
     public string this[string part] => _parts[part].Value;
 
-    /// <summary>Empty if the text is.</summary>
+    /// <summary>Adds the prefix, unless the text is empty.</summary>
     public static string Prefixed(string prefix, string text) => text.Length == 0 ? "" : prefix + text;
 
     public string Option(string name) => _options.GetValueOrDefault(name, "");

@@ -21,7 +21,9 @@ internal static class EffectFunctions
 {
     private static readonly TimeSpan PluginTimeMax = TimeSpan.FromSeconds(30);
 
-    /// <param name="library">Has the functions that make the texts of <c>spew_dump</c> and <c>spew_printf</c>.</param>
+    /// <param name="library">
+    /// Finds the library functions that format the output of <c>spew_dump</c> and <c>spew_printf</c>.
+    /// </param>
     public static IEnumerable<TemplateFunction> All(
         Func<string, TemplateFunction> library,
         Stream standardOutput,
@@ -171,7 +173,8 @@ internal static class EffectFunctions
     }
 
     /// <summary>
-    /// By a link, the owner of the folder could have any file overwritten. .NET cannot ask the kernel to refuse one.
+    /// Rejects symbolic links, with which the directory's owner could make this process overwrite any file. .NET cannot
+    /// ask the kernel not to follow a link.
     /// </summary>
     private static FileStream OpenUnlessLink(string path, FileMode mode)
     {

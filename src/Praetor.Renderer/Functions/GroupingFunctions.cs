@@ -13,7 +13,7 @@ namespace Praetor.Renderer.Functions;
 /// <summary>The functions that arrange the results of queries in maps. Pure.</summary>
 internal static class GroupingFunctions
 {
-    /// <param name="functions">Gets them.</param>
+    /// <param name="functions">The set to add the functions to.</param>
     /// <param name="explodeMap">The library's function of that name.</param>
     public static FunctionSet AddTo(FunctionSet functions, TemplateFunction explodeMap) =>
         functions

@@ -8,7 +8,7 @@ using Praetor.Templates.Library;
 namespace Praetor.Renderer.Functions;
 
 /// <summary>
-/// The functions that read the environment, the clock and the interfaces of this machine. A change of these causes no
+/// The functions that read the host's environment, clock and network interfaces. Changes to these do not trigger a
 /// pass.
 /// </summary>
 internal static class MachineFunctions

@@ -17,8 +17,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Functions;
 
 /// <summary>
-/// Puts together the functions of each template: those that all have alike, and those that use the template's queries
-/// or settings.
+/// Builds each template's function set from the shared functions and from the functions that use its queries or
+/// settings.
 /// </summary>
 internal sealed class RendererFunctions
 {
@@ -28,7 +28,7 @@ internal sealed class RendererFunctions
     /// <param name="values">The global settings.</param>
     /// <param name="variable">Gives an environment variable, or null.</param>
     /// <param name="standardOutput">
-    /// Null where nothing may change: then the functions with effects return an empty string and do nothing.
+    /// Null disables side effects. The functions with effects then do nothing and return an empty string.
     /// </param>
     /// <param name="time">For the functions that read the clock.</param>
     public RendererFunctions(

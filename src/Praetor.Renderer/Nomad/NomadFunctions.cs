@@ -12,8 +12,8 @@ using static Praetor.Renderer.Queries.JsonRecords;
 namespace Praetor.Renderer.Nomad;
 
 /// <summary>The functions that read Nomad's services and variables.</summary>
-/// <param name="queries">Those of the template that calls them.</param>
-/// <param name="defaultNamespace">Of queries that name none; empty for Nomad's default.</param>
+/// <param name="queries">The queries of the calling template.</param>
+/// <param name="defaultNamespace">The namespace for queries that specify none. Empty selects Nomad's default.</param>
 internal sealed partial class NomadFunctions(TemplateQueries queries, string defaultNamespace)
 {
     private const string Word = "A-Za-z0-9_";

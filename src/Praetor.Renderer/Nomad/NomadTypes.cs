@@ -17,7 +17,7 @@ internal static class NomadTypes
         .. Fields(TimeValues.TimeType, "CreateTime ModifyTime"),
     ];
 
-    // The variable that a map of items belongs to, which its methods return. A map has no room for it.
+    // Maps the items to their variable, for the methods Parent and Metadata. A GoMap has no field for it.
     private static readonly ConditionalWeakTable<GoMap, GoStruct> Parents = [];
 
     public static GoType Service { get; } =

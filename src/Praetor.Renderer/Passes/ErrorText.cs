@@ -8,15 +8,14 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Passes;
 
 /// <summary>
-/// The message for an error of a template: consul-template's line, and below it the place with the template's text.
-/// Pure.
+/// Formats a template error: consul-template's message, followed by the position and the source line. Pure.
 /// </summary>
 internal static partial class ErrorText
 {
     // Generated templates can be one long line. The message has the expression in any case.
     private const int LineLengthMax = 200;
 
-    // Of the structs that secret queries return, these fields hold secrets. All values of maps do.
+    // The struct fields that hold secrets in the results of secret queries. All map values are secret too.
     private static readonly string[] SecretFields =
     [
         "Data",
@@ -34,7 +33,8 @@ internal static partial class ErrorText
     /// <param name="secrets">The values of the secret queries that the template has used.</param>
     public static string Of(string source, string stage, TemplateException failure, IEnumerable<object?> secrets)
     {
-        // Only the cause can show a value. A secret such as "1" would otherwise make the line's number unreadable.
+        // Only the cause can contain a value, so only the cause is redacted. Otherwise a secret such as "1" would hide
+        // the line number.
         var causeAt = failure.Message.IndexOf(">: ", StringComparison.Ordinal) + 1;
         var texts = secrets.SelectMany(TextsOf).Where(static it => it.Length > 0).ToList();
         var (expression, cause) = (failure.Message[..causeAt], failure.Message[causeAt..]);
@@ -48,7 +48,7 @@ internal static partial class ErrorText
     }
 
     /// <summary>
-    /// Where the cause shows a secret as it is, which can be anywhere, or a value that a function may have made of one.
+    /// Finds the literal secrets in the cause, and the values that a function may have derived from a secret.
     /// </summary>
     private static IEnumerable<Range> SecretRanges(string cause, string expression, List<string> secrets)
     {
@@ -63,7 +63,7 @@ internal static partial class ErrorText
 
         foreach (var value in ShownValue().Matches(cause).Select(static it => it.Groups["value"]))
         {
-            // What the expression itself says is no secret.
+            // Text that appears in the expression itself is not secret.
             if (secrets.Count > 0 && !expression.Contains(value.Value, StringComparison.Ordinal))
             {
                 yield return value.Index..(value.Index + value.Length);
@@ -97,7 +97,7 @@ internal static partial class ErrorText
         {
             string text => [text],
             GoList list => list.Items.SelectMany(TextsOf),
-            // Numbers and times of a version's metadata are no secrets, and would hide the digits of the cause.
+            // A version's metadata is not secret, and redacting its numbers would hide digits in the cause.
             GoMap map => map
                 .Entries.Where(it => it.Key is not "metadata" || !map.Entries.ContainsKey("data"))
                 .SelectMany(static it => TextsOf(it.Value)),
@@ -111,7 +111,7 @@ internal static partial class ErrorText
             _ => [],
         };
 
-    /// <summary>How causes show values: in quotes, or at the end.</summary>
+    /// <summary>Matches a value in an error's cause: in quotes, or after "iterate over".</summary>
     [GeneratedRegex(@"""(?<value>(?:[^""\\]|\\.)*)""|(?<=iterate over )(?<value>.+)", RegexOptions.Singleline)]
     private static partial Regex ShownValue();
 }

@@ -6,8 +6,8 @@ using Praetor.Templates;
 namespace Praetor.Renderer.Passes;
 
 /// <summary>
-/// A template with its functions and queries. It is parsed at its first execution, so that an error there counts as any
-/// other.
+/// A template with its functions and queries. It is parsed at its first execution, so that parse errors are handled
+/// like execution errors.
 /// </summary>
 internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table, RendererFunctions functions)
 {
@@ -18,12 +18,10 @@ internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table
     public TemplateQueries Queries { get; } = new(table);
 
     /// <summary>
-    /// Executes it with the answers that there are. Gives the output, or null if a query has no answer yet.
+    /// Executes the template with the available responses. Returns the output, or null if a query has no response yet.
     /// </summary>
     /// <param name="timeout">Zero for none.</param>
-    /// <exception cref="RendererException">
-    /// The template is wrong, fails with these answers, or takes too long.
-    /// </exception>
+    /// <exception cref="RendererException">The template is invalid, fails with this data, or times out.</exception>
     public string? Execute(TimeSpan timeout, TimeProvider time, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(

@@ -2,7 +2,7 @@ using Praetor.Renderer.Queries;
 
 namespace Praetor.Renderer.Passes;
 
-/// <summary>A query that templates use, with its latest answer.</summary>
+/// <summary>A query that templates use, with its latest response.</summary>
 internal sealed class LiveQuery(Query query)
 {
     public Query Query => query;
@@ -11,12 +11,12 @@ internal sealed class LiveQuery(Query query)
 
     public object? Value { get; set; }
 
-    /// <summary>What the value was made of, if deduplication needs it; otherwise null.</summary>
+    /// <summary>The raw response if deduplication needs it, and otherwise null.</summary>
     public byte[]? Body { get; set; }
 }
 
 /// <summary>
-/// The queries that live: those that any template used in its last execution. Equal queries are one. Pure.
+/// Holds the live queries, which any template used in its last execution. Queries with the same name are shared. Pure.
 /// </summary>
 internal sealed class QueryTable
 {
@@ -25,20 +25,20 @@ internal sealed class QueryTable
 
     public int Count => _byName.Count;
 
-    /// <summary>Whether every query has had an answer.</summary>
+    /// <summary>Whether every query has had a response.</summary>
     public bool HasAllResponses => _byName.Values.All(static it => it.HasResponse);
 
     public bool Has(string name) => _byName.ContainsKey(name);
 
-    /// <summary>The live query of that name, which is the given one if there was none.</summary>
+    /// <summary>Returns the live query with the same name, or adds the given query.</summary>
     public LiveQuery Use(Query query) =>
         _byName.GetValueOrDefault(query.Name) ?? (_byName[query.Name] = new LiveQuery(query));
 
-    /// <summary>Null if the query was stopped, also if another of the same name lives by now.</summary>
+    /// <summary>Returns null if the query was stopped, even if a new query has the same name.</summary>
     public LiveQuery? Find(Query query) =>
         _byName.GetValueOrDefault(query.Name) is { } live && live.Query == query ? live : null;
 
-    /// <summary>Stores an answer; false if it is the late one of a query that was stopped.</summary>
+    /// <summary>Stores a response. Returns false if the query has already been stopped.</summary>
     public bool Accept(Query query, object? value, byte[]? body)
     {
         if (Find(query) is not { } live)
@@ -51,8 +51,7 @@ internal sealed class QueryTable
     }
 
     /// <summary>
-    /// Ends a pass: forgets the queries that are not used, with their answers, and says which to start and which to
-    /// stop.
+    /// Finishes a pass. Removes the unused queries with their responses, and returns the queries to start and to stop.
     /// </summary>
     public (List<Query> Started, List<Query> Stopped) Settle(IEnumerable<LiveQuery> used)
     {

@@ -1,7 +1,7 @@
 namespace Praetor.Renderer.Passes;
 
 /// <summary>
-/// Ends an execution before it uses a value that is missing, and starts it again. The function that throws it must give
-/// another value then.
+/// Aborts and restarts an execution before it uses a missing value. The function that throws it must return a different
+/// value in the next execution.
 /// </summary>
 internal sealed class RepeatExecutionException : Exception;

@@ -5,7 +5,7 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Passes;
 
 /// <summary>
-/// Gives one template's functions their answers, and notes which queries an execution uses and which it lacks. Pure.
+/// Provides query results to one template's functions, and tracks which queries an execution uses and waits for. Pure.
 /// </summary>
 internal sealed class TemplateQueries(QueryTable table)
 {
@@ -14,22 +14,22 @@ internal sealed class TemplateQueries(QueryTable table)
     private HashSet<LiveQuery> _usedWithoutError = [];
 
     /// <summary>
-    /// Makes the query of the <see cref="SharedResponses"/> that another process publishes; null if this process asks
-    /// everything itself.
+    /// Creates the query for the <see cref="SharedResponses"/> that another process publishes. Null if this process
+    /// runs all queries itself.
     /// </summary>
     public Func<Query>? SharedSource { get; set; }
 
     /// <summary>
-    /// What the last execution used. After an error also what the last one without an error used, so that new data is
-    /// tried.
+    /// The queries of the last execution. After an error it also has those of the last successful execution, so that
+    /// new data triggers a retry.
     /// </summary>
     public IEnumerable<LiveQuery> Used => _used.Union(_usedWithoutError);
 
-    /// <summary>The names of the queries without whose answers the last execution's output is incomplete.</summary>
+    /// <summary>The names of the queries that the last execution still needs for a complete output.</summary>
     public IReadOnlyCollection<string> Awaited => _awaited;
 
     /// <summary>
-    /// Those of them that have an answer which is not enough, such as an empty one for <c>safeLs</c>.
+    /// The awaited queries whose response is not sufficient, such as an empty list for <c>safeLs</c>.
     /// </summary>
     public IEnumerable<Query> AwaitedAgain =>
         _used.Where(it => it.HasResponse && _awaited.Contains(it.Query.Name)).Select(static it => it.Query);
@@ -43,14 +43,16 @@ internal sealed class TemplateQueries(QueryTable table)
     /// <summary>Called after an execution without an error.</summary>
     public void EndExecution() => _usedWithoutError = _used;
 
-    /// <summary>Lets go of all queries, because the template is not executed again.</summary>
+    /// <summary>Releases all queries of a template that will not be executed again.</summary>
     public void Release()
     {
         BeginExecution();
         EndExecution();
     }
 
-    /// <summary>The query's value; null if it has no answer yet, and the function returns a placeholder.</summary>
+    /// <summary>
+    /// Returns the query's value. If there is no response yet, it returns null and the function uses a placeholder.
+    /// </summary>
     public object? Fetch(Query query)
     {
         if (query.IsShared && SharedSource is { } source)
@@ -61,7 +63,8 @@ internal sealed class TemplateQueries(QueryTable table)
                 return null;
             }
 
-            // The other process does not ask it if its template takes another branch, as with another environment.
+            // The other process may lack this query if its template takes another branch, for example because its
+            // environment differs.
             if (shared.TryGet(query, out var value))
             {
                 return value;
@@ -71,12 +74,12 @@ internal sealed class TemplateQueries(QueryTable table)
         return Use(query);
     }
 
-    /// <summary>The same for a query whose value is a list of that type; the placeholder is an empty one.</summary>
+    /// <summary>Like <c>Fetch</c>, for a list. The placeholder is an empty list of the given type.</summary>
     public GoList FetchList(Query query, GoType type) => Fetch(query) as GoList ?? new GoList(type, []);
 
     /// <summary>
-    /// Like <see cref="Fetch"/>, for a query that must not start with placeholders in its arguments: it starts only in
-    /// an execution that has had all answers so far.
+    /// Like <see cref="Fetch"/>, for a query that must not start with placeholders in its arguments. The query starts
+    /// only if all earlier queries of the execution had responses.
     /// </summary>
     public object? FetchWithFinalArguments(Query query)
     {
@@ -89,7 +92,7 @@ internal sealed class TemplateQueries(QueryTable table)
         return null;
     }
 
-    /// <summary>Makes the output incomplete, although the query has an answer.</summary>
+    /// <summary>Marks the output as incomplete, even if the query has a response.</summary>
     public void WaitFor(Query query) => _awaited.Add(query.Name);
 
     private object? Use(Query query)

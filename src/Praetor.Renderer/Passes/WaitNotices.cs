@@ -7,7 +7,7 @@ internal sealed class WaitNotices
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
 
-    // When the notice of each template that waits is due; null after it was given.
+    // When the notice for each waiting template is due. Null after it has been logged.
     private readonly Dictionary<TemplateQueries, TimeSpan?> _due = [];
 
     /// <summary>Null if no notice is pending.</summary>

@@ -8,7 +8,7 @@ internal sealed record TemplateOutput(TemplateSettings Template, string Text);
 
 /// <summary>
 /// Decides when outputs are written (quiescence): at once until every template has been rendered, and from then on by
-/// each template's <see cref="WaitRange"/>. Times count from any beginning. Pure.
+/// each template's <see cref="WaitRange"/>. Times are relative to an arbitrary origin. Pure.
 /// </summary>
 internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
 {
@@ -18,7 +18,7 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
     private readonly Dictionary<TemplateSettings, int> _failures = [];
     private readonly HashSet<TemplateSettings> _rendered = [];
 
-    /// <summary>Whether the file of every template has had its output.</summary>
+    /// <summary>Whether every template has been rendered to its file at least once.</summary>
     public bool IsAllRendered => _rendered.Count == templates.Count;
 
     /// <summary>When the next output is due; null if none is held.</summary>
@@ -32,7 +32,7 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
     public void Offer(TemplateSettings template, string? text, TimeSpan now)
     {
         var wait = IsAllRendered ? template.Wait : default;
-        // Also an incomplete output keeps the deadline: data that changes all the time must not put off the maximum.
+        // An incomplete output keeps the deadline too, so that constantly changing data cannot extend the maximum wait.
         var deadline = _held.GetValueOrDefault(template)?.Deadline ?? now + wait.Max;
         if (text is not null || _held.ContainsKey(template))
         {
@@ -56,7 +56,7 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
         return due;
     }
 
-    /// <summary>Notes that these templates' files have their outputs now.</summary>
+    /// <summary>Records that the files of these templates are up to date.</summary>
     public void Confirm(IEnumerable<TemplateSettings> written)
     {
         foreach (var template in written)
@@ -67,7 +67,7 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
     }
 
     /// <summary>
-    /// Holds outputs again whose write or validation has failed, for a pause that grows. A newer output replaces them.
+    /// Reschedules outputs whose write or validation failed, with exponential backoff. A newer output replaces them.
     /// </summary>
     public void Retry(IEnumerable<TemplateOutput> unwritten, TimeSpan now)
     {

@@ -8,18 +8,18 @@ namespace Praetor.Renderer.Queries;
 /// <summary>A blocking query of Consul or Nomad.</summary>
 /// <param name="name">See <see cref="Query"/>.</param>
 /// <param name="server">Consul or Nomad.</param>
-/// <param name="path">Escaped, from <c>/v1</c> on.</param>
-/// <param name="decode">Makes the value of the answer's JSON.</param>
+/// <param name="path">The escaped path, starting with <c>/v1</c>.</param>
+/// <param name="decode">Converts the response's JSON to the query's value.</param>
 internal class BlockingQuery(string name, ServerKind server, string path, Func<JsonElement, object?> decode)
     : Query(name, server)
 {
-    // Consul and Nomad hold no request longer, and hold one without a time for half of it.
+    // The longest time for which Consul and Nomad block a request. Without a wait parameter they block for half of it.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
     /// <summary>Further parameters of the request; those with empty values are left out.</summary>
     public IReadOnlyList<(string Name, string Value)> Parameters { get; init; } = [];
 
-    /// <summary>The status that says that there is nothing, and is decoded as JSON's null.</summary>
+    /// <summary>The status that means an empty result. Such a response is decoded as JSON null.</summary>
     public HttpStatusCode? EmptyStatus { get; init; }
 
     /// <summary>Replaces <see cref="Servers.Blocking"/>.</summary>

@@ -2,10 +2,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Queries;
 
-/// <summary>Reads a stream that may have no end, up to the length of the longest string of a template.</summary>
+/// <summary>Reads a possibly endless stream, up to the maximum length of a string in a template.</summary>
 internal static class BoundedBytes
 {
-    /// <exception cref="IOException">The stream fails, or is longer.</exception>
+    /// <exception cref="IOException">Reading fails, or the stream exceeds the limit.</exception>
     public static async Task<byte[]> ToEndAsync(Stream stream, CancellationToken cancellationToken)
     {
         var (bytes, buffer) = (new MemoryStream(), new byte[16 * 1024]);

@@ -5,8 +5,10 @@ using Praetor.RestClient;
 namespace Praetor.Renderer.Queries;
 
 /// <summary>The content of a local file, which is read again when its size or time has changed.</summary>
-/// <param name="path">As the template names it.</param>
-/// <param name="sandbox">The folder below which it must be, at each reading; empty for none.</param>
+/// <param name="path">The path as the template gives it.</param>
+/// <param name="sandbox">
+/// The directory that must contain the file, checked at each read. Empty for no restriction.
+/// </param>
 internal sealed class FileQuery(string path, string sandbox)
     : Query(sandbox.Length == 0 ? $"file({path})" : $"file({path}) in {sandbox}", ServerKind.None)
 {
@@ -14,7 +16,9 @@ internal sealed class FileQuery(string path, string sandbox)
 
     private (long Length, DateTime Written)? _seen;
 
-    /// <summary>The path to open: with a sandbox, the one without links that was compared with it.</summary>
+    /// <summary>
+    /// Returns the path to open. With a sandbox, this is the checked path with its symbolic links resolved.
+    /// </summary>
     /// <exception cref="ApiException">The file is not below the sandbox, or one of the two does not exist.</exception>
     public string CheckedPath()
     {
@@ -35,7 +39,7 @@ internal sealed class FileQuery(string path, string sandbox)
             await using var file = NonBlockingFile.OpenRead(CheckedPath());
             if (sandbox.Length > 0 && FileLinks.PathOf(file.SafeFileHandle) is { } opened)
             {
-                // A part of the path may have become a link since it was compared.
+                // A part of the path may have become a link since it was checked.
                 InSandbox(opened);
             }
 

@@ -9,8 +9,7 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Queries;
 
 /// <summary>
-/// Makes the values of templates from the JSON of answers, guided by their Go types. A missing member gives the zero
-/// value.
+/// Converts JSON responses to template values, guided by their Go types. A missing member becomes the zero value.
 /// </summary>
 internal static class JsonRecords
 {
@@ -28,8 +27,9 @@ internal static class JsonRecords
     /// <summary>The order of Go's strings, by bytes.</summary>
     public static readonly IComparer<string> ByteOrder = Comparer<string>.Create(GoString.Compare);
 
-    // Instances repeat their node's names, addresses, meta and checks. The latest value for each hash of a short JSON
-    // text is kept, so that equal texts share it, in at most 2 MiB. Any thread replaces a slot as a whole.
+    // Instances repeat their node's names, addresses, metadata and checks. This cache of at most 2 MiB keeps the latest
+    // value for each hash of a short JSON text, so that equal texts share a value. Slots are replaced atomically, so it
+    // is thread-safe.
     private const int SharedBytesMax = 512;
     private static readonly SharedValue?[] Shared = new SharedValue?[4096];
 
@@ -48,7 +48,7 @@ internal static class JsonRecords
     public static IEnumerable<(string, GoType)> Strings(string names) => Fields(GoType.String, names);
 
     /// <summary>Reads a body; an empty one counts as null.</summary>
-    /// <exception cref="ApiException">It is no JSON, or not of the expected shape.</exception>
+    /// <exception cref="ApiException">The body is not JSON, or has an unexpected shape.</exception>
     public static T Parse<T>(byte[] body, Func<JsonElement, T> read)
     {
         try
@@ -86,7 +86,9 @@ internal static class JsonRecords
             ? typed
             : throw new InvalidOperationException($"{record.Type} has no field {name}");
 
-    /// <summary>A struct whose fields are the JSON's members of the same names, but for the given ones.</summary>
+    /// <summary>
+    /// Creates a struct from the JSON members with the same names as its fields. The given values override them.
+    /// </summary>
     /// <param name="given">A value, or the <see cref="JsonElement"/> to read it from.</param>
     public static GoStruct Record(
         GoType type,
@@ -123,7 +125,7 @@ internal static class JsonRecords
     public static object? Read(GoType type, JsonElement json)
     {
         var text = json.IsAbsent() ? [] : JsonMarshal.GetRawUtf8Value(json);
-        // Functions can change a map of anything, and no other value.
+        // Untyped maps are not shared, because they are the only values that template functions can modify.
         if (text.Length > SharedBytesMax || type == GoType.AnyMap)
         {
             return Build(type, json);

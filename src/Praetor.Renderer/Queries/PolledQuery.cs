@@ -2,11 +2,11 @@ using System.Text.Json;
 
 namespace Praetor.Renderer.Queries;
 
-/// <summary>A query of something that has no index, and is therefore asked for again after a time.</summary>
+/// <summary>A query that is polled, because its endpoint has no index to block on.</summary>
 /// <param name="name">See <see cref="Query"/>.</param>
-/// <param name="server">The server that it asks.</param>
+/// <param name="server">The server that receives the requests.</param>
 /// <param name="read">Gives the JSON, and the time until the next request.</param>
-/// <param name="decode">Makes the value of that JSON.</param>
+/// <param name="decode">Converts the JSON to the query's value.</param>
 internal sealed class PolledQuery(
     string name,
     ServerKind server,

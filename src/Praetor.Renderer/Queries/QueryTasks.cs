@@ -11,24 +11,24 @@ using Praetor.RestClient;
 namespace Praetor.Renderer.Queries;
 
 /// <summary>
-/// Runs a <see cref="QueryFollower"/> for each query that lives, and sends new values to the render loop, which alone
-/// calls it.
+/// Runs a <see cref="QueryFollower"/> for each live query, and sends new values to the render loop. Only the render
+/// loop may call it.
 /// </summary>
 internal sealed class QueryTasks(Servers servers, Background background, ChannelWriter<RenderEvent> inbox, ILogger log)
 {
-    // An agent takes 200 connections from one address by default. This leaves most of them to the commands and to other
-    // programs.
+    // An agent accepts 200 connections from one address by default. This leaves most of them to the commands and to
+    // other programs.
     private const int FirstRequestsMax = 64;
 
     private readonly Dictionary<Query, (CancellationTokenSource Stopping, Progress Progress)> _running = [];
     private readonly AsyncSlots _firstRequests = new(FirstRequestsMax);
 
-    /// <summary>Whether answers come with their bodies, which deduplication passes on.</summary>
+    /// <summary>Whether results include the raw bodies, which deduplication publishes.</summary>
     public bool KeepsBodies { get; init; }
 
     /// <summary>
-    /// For <c>-once</c>: blocking queries take turns for their first requests, and wait for <see cref="Resume"/> after
-    /// their first answers. So their number is not limited by the connections that the agent takes.
+    /// Set for <c>-once</c>. The first requests of blocking queries have a concurrency limit, and each query then waits
+    /// for <see cref="Resume"/>. The agent's connection limit therefore does not limit the number of queries.
     /// </summary>
     public bool FetchesOnce { get; init; }
 
@@ -39,7 +39,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         background.Run(query.Name, token => FollowAsync(query, progress, token), stopping.Token);
     }
 
-    /// <summary>Has a running query follow changes despite <see cref="FetchesOnce"/>.</summary>
+    /// <summary>Makes a running query follow changes despite <see cref="FetchesOnce"/>.</summary>
     public void Resume(Query query) => _running[query].Progress.Resumed.TrySetResult();
 
     public void Stop(Query query)
@@ -76,8 +76,8 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
         try
         {
-            // No jitter: the operator configures the pauses, and the log announces them. An agent that returns may have
-            // lower indexes.
+            // There is no jitter, because the operator configures the pauses and the log announces them. A restarted
+            // agent may have lower indexes.
             await new QueryFollower(backoff, jitter: null, servers.Time).RunAsync(RequestAsync, stopping);
         }
         catch (Exception last) when (last is ApiException or RendererException)
@@ -145,7 +145,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
         if (index > 0)
         {
-            // It blocks, and would keep the others from their turns.
+            // A blocking request takes no slot, because it would hold up the other queries.
             return await query.ReadAsync(servers, index, cancellationToken);
         }
 
@@ -178,14 +178,14 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
     /// <summary>What a query's task remembers between its requests.</summary>
     private sealed class Progress
     {
-        /// <summary>Of the last body: an equal one causes no pass.</summary>
+        /// <summary>The hash of the last body. An unchanged body triggers no pass.</summary>
         public byte[] Digest { get; set; } = [];
 
         public TimeSpan Pause { get; set; }
 
         public bool HasResponse { get; set; }
 
-        /// <summary>Of the last reading: the warning is logged only when it changes.</summary>
+        /// <summary>The last warning about ACL filtering. The warning is logged only when it changes.</summary>
         public string? Filtering { get; set; }
 
         /// <summary>The only member that the render loop uses.</summary>

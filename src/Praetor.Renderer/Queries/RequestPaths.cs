@@ -17,7 +17,8 @@ internal static class RequestPaths
         name.Split('/').Contains("..") ? throw Refusal(name, "..") : GoUrl.Path(GoString.ToBytes(name));
 
     /// <summary>
-    /// The escaped name of a node or a service. Unlike a key, it is no path, in which <c>.</c> would mean the folder.
+    /// Escapes the name of a node or a service. Unlike a KV key, such a name may not have a <c>.</c> segment, which a
+    /// path would read as the current directory.
     /// </summary>
     /// <exception cref="TemplateException">It has the segment <c>.</c> or <c>..</c>.</exception>
     public static string OfName(string name) => name.Split('/').Contains(".") ? throw Refusal(name, ".") : Of(name);

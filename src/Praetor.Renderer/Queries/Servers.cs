@@ -5,14 +5,14 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.Renderer.Queries;
 
-/// <summary>The clients and the settings with which queries ask. Any number of queries use it at once.</summary>
+/// <summary>The clients and the settings that queries use. Many queries may use it concurrently.</summary>
 internal sealed class Servers : IDisposable
 {
-    // Beyond the time for which a server may hold a request. Without a limit, a server that hangs would look like one
-    // without news.
+    // The timeout in addition to the blocking time. Without it, a hanging server would look like a server without
+    // changes.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromMinutes(1);
 
-    /// <param name="before">Those of the settings before a reload; null at the start.</param>
+    /// <param name="before">The instance from before a reload, or null at startup.</param>
     /// <exception cref="ApiException">
     /// An address is wrong, or a file with a token or a certificate cannot be read.
     /// </exception>
@@ -38,9 +38,9 @@ internal sealed class Servers : IDisposable
     /// <summary>The settings <c>max_stale</c> and <c>block_query_wait</c>.</summary>
     public (TimeSpan StaleMax, TimeSpan Wait) Blocking { get; }
 
-    /// <summary>Sends a request, and gives the answer whatever its status.</summary>
+    /// <summary>Sends a request, and returns the response whatever its status.</summary>
     /// <param name="wait">How long the server may hold the request, without its jitter.</param>
-    /// <exception cref="ApiException">There is no answer in time.</exception>
+    /// <exception cref="ApiException">The request fails or times out.</exception>
     public static async Task<ApiResponse> SendAsync(
         ApiTransport transport,
         ApiRequest request,
@@ -61,8 +61,8 @@ internal sealed class Servers : IDisposable
         }
     }
 
-    /// <summary>Sends a request that does not block to Consul.</summary>
-    /// <exception cref="ApiException">There is no answer in time.</exception>
+    /// <summary>Sends a non-blocking request to Consul.</summary>
+    /// <exception cref="ApiException">The request fails or times out.</exception>
     public Task<ApiResponse> QueryConsulAsync(ApiRequest request, CancellationToken cancellationToken) =>
         SendAsync(Consul.Transport, request, TimeSpan.Zero, Time, cancellationToken);
 

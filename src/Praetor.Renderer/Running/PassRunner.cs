@@ -12,11 +12,11 @@ namespace Praetor.Renderer.Running;
 /// </summary>
 internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, QueryTasks tasks, ILogger log)
 {
-    // An agent takes 200 connections from one address by default, and each query has one.
+    // By default an agent accepts 200 connections from one address, and each query needs one.
     private const int QueriesWithoutWarning = 128;
 
-    // While queries lack their first answers, a pass would be thrown away. It waits at least this long for them, and
-    // leaves most of the processor's time to their decoding.
+    // A pass is wasted while queries lack their first responses. The next pass therefore waits at least this long for
+    // them, which leaves most of the CPU time for decoding.
     private static readonly TimeSpan GatheringMin = TimeSpan.FromMilliseconds(25);
     private const int GatheringPerPassTime = 3;
 
@@ -32,16 +32,14 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
         : setup.Queries.HasAllResponses ? TimeSpan.Zero
         : _gatheredAt;
 
-    /// <summary>
-    /// Whether every template has been rendered, or has an error that no outstanding answer can mend.
-    /// </summary>
+    /// <summary>Whether every template has been rendered, or has an error that no pending response can fix.</summary>
     public bool IsFinished =>
         setup.Templates.All(it =>
             schedule.IsRendered(it.Settings) || (_failed.Contains(it.Settings) && it.Queries.Awaited.Count == 0)
         );
 
     /// <summary>
-    /// Makes the templates follow the answers of their locks' holders, until this process holds a lock itself.
+    /// Makes each template use the responses of its lock's holder, until this process acquires the lock.
     /// </summary>
     public List<TemplateLock> Share(Servers servers)
     {
@@ -113,7 +111,7 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
             _failed.Add(template.Settings);
         }
 
-        // Also after an error: the other processes then report it too, instead of waiting.
+        // Publish even after an error, so that the other processes report it too instead of waiting.
         if (template.Queries is { Awaited.Count: 0, SharedSource: null } queries)
         {
             _locks.GetValueOrDefault(queries)?.Publish(queries.Used);

@@ -11,14 +11,13 @@ using Praetor.Renderer.Writing;
 namespace Praetor.Renderer.Running;
 
 /// <summary>
-/// The driver of one configuration. Each round 1. takes the events that have come, so that answers which arrive
-/// together make one pass;
-/// 2. runs a pass if one is due; 3. writes the outputs that are due, and runs their commands; 4. starts or reloads the
-///    child; 5. waits.
+/// The driver of one configuration. Each round 1. takes the events from the inbox, so that responses which arrive
+/// together cause one pass; 2. runs a pass if one is due; 3. writes the outputs that are due, and runs their commands;
+/// 4. starts or reloads the child; 5. waits.
 /// </summary>
 internal sealed class RenderLoop
 {
-    // Queries wait when it is full, which takes a command that runs while thousands of answers change.
+    // Queries wait when the inbox is full. That happens only if thousands of results change while a command runs.
     private const int InboxMax = 4096;
     private const int AwaitedNamesMax = 10;
 
@@ -61,11 +60,12 @@ internal sealed class RenderLoop
 
     private TimeSpan Now => _setup.Time.GetElapsedTime(0);
 
-    /// <summary>Has a signal passed to the child. From any thread.</summary>
+    /// <summary>Queues a signal for the child process. Thread-safe.</summary>
     public void Forward(int signal) => _inbox.Writer.TryWrite(new RenderEvent.Signalled(signal));
 
     /// <summary>
-    /// Gives the exit code. However it ends, the child, the queries and the sessions have ended before.
+    /// Runs the loop and returns the exit code. It always stops the child, the queries and the sessions first, even
+    /// after an error.
     /// </summary>
     /// <exception cref="RendererException">A template, a write, a command or a query has failed.</exception>
     public async Task<int> RunAsync(CancellationToken stopping)
@@ -108,7 +108,7 @@ internal sealed class RenderLoop
         }
     }
 
-    /// <summary>The exit code, or null to go on.</summary>
+    /// <summary>Returns the exit code, or null to continue.</summary>
     private async Task<int?> RunRoundAsync(CancellationToken stopping)
     {
         for (var taken = 0; taken < InboxMax && _inbox.Reader.TryRead(out var next); taken++)
@@ -219,7 +219,7 @@ internal sealed class RenderLoop
     private async Task WaitAsync(CancellationToken stopping)
     {
         var due = new[] { _passes.NextDue, _schedule.NextDue, _notices.NextDue }.Min();
-        // Timers count whole milliseconds, and end at once for less.
+        // Round up, because a timer of less than one millisecond fires immediately.
         var timeout = due is { } at
             ? TimeSpan.FromMilliseconds(Math.Clamp(Math.Ceiling((at - Now).TotalMilliseconds), 0, int.MaxValue))
             : Timeout.InfiniteTimeSpan;

@@ -8,7 +8,8 @@ using Praetor.RestClient;
 namespace Praetor.Renderer.Running;
 
 /// <summary>
-/// What follows from the flags and the settings before any server is asked. A reload makes a new one.
+/// Everything that is derived from the flags and the settings without contacting a server. Each reload creates a new
+/// instance.
 /// </summary>
 internal sealed class RenderSetup
 {

@@ -7,7 +7,7 @@ using Praetor.Renderer.Settings;
 namespace Praetor.Renderer.Running;
 
 /// <summary>
-/// The lines of the log. Each begins with the part's name in consul-template, which operators' filters know.
+/// The log messages. Each starts with consul-template's component name, which operators' log filters rely on.
 /// </summary>
 internal static partial class RendererEvents
 {

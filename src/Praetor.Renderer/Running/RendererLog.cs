@@ -11,8 +11,7 @@ using Praetor.Renderer.Settings;
 namespace Praetor.Renderer.Running;
 
 /// <summary>
-/// Writes lines in consul-template's format to standard error, and to the file and syslog of the settings. From any
-/// thread.
+/// Writes lines in consul-template's format to standard error, and to the file and syslog of the settings. Thread-safe.
 /// </summary>
 internal sealed partial class RendererLog(Stream standardError, TimeProvider time) : ILogger<Background>, IDisposable
 {
@@ -26,7 +25,7 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
     private LogFile? _file;
     private Syslog? _syslog;
 
-    /// <summary>Replaces level and outputs, while no other task logs.</summary>
+    /// <summary>Replaces the level and the outputs. No other task may log during this call.</summary>
     /// <exception cref="RendererException">A setting is wrong, or the file cannot be opened.</exception>
     public void Configure(SettingValues values)
     {
@@ -77,7 +76,7 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
     }
 
     /// <summary>
-    /// Names and tags in a message come from other users. They must not pass for a line of the log, or control a
+    /// Escapes a message, because its names and tags come from other users. They must not forge a log line or control a
     /// terminal.
     /// </summary>
     /// <remarks>

@@ -21,7 +21,7 @@ internal sealed class SignalInbox : IDisposable
         "SIGWINCH",
     ];
 
-    // More signals than this at once are lost, as the kernel merges equal ones.
+    // Further pending signals are dropped, much as the kernel merges identical signals.
     private readonly Channel<int> _received = Channel.CreateBounded<int>(64);
     private readonly Dictionary<int, PosixSignalRegistration> _caught = [];
 
@@ -34,8 +34,8 @@ internal sealed class SignalInbox : IDisposable
 
     public ChannelReader<int> Received => _received.Reader;
 
-    /// <summary>Receives a further signal; nothing for 0.</summary>
-    /// <exception cref="RendererException">The system lets no process catch it.</exception>
+    /// <summary>Starts catching another signal. Does nothing for 0.</summary>
+    /// <exception cref="RendererException">The signal cannot be caught.</exception>
     public void Catch(int number)
     {
         // Windows has only these four, and only under .NET's names.

@@ -75,7 +75,7 @@ internal sealed partial class RendererFlags
 
     public IReadOnlyList<GoFlag> All => _set.Flags;
 
-    /// <summary>The settings and templates that the line gives.</summary>
+    /// <summary>The settings and templates from the command line.</summary>
     public SettingValues Values { get; } = new(SettingTable.Global);
 
     public IReadOnlyList<string> ConfigPaths => _configPaths.Value;
@@ -93,7 +93,7 @@ internal sealed partial class RendererFlags
     public bool ShowsVersion => _version.Any(static flag => flag.Value);
 
     /// <summary>Reads the line; to be called once.</summary>
-    /// <exception cref="RendererException">A flag is wrong, or a word is no flag.</exception>
+    /// <exception cref="RendererException">A flag is invalid, or there is a positional argument.</exception>
     public void Parse(IReadOnlyList<string> line)
     {
         if (_set.Parse(line) != FlagOutcome.Parsed)
@@ -158,7 +158,7 @@ internal sealed partial class RendererFlags
         Values.Set("consul.auth.password", parts.Length > 1 ? parts[1] : "");
     }
 
-    // One letter before a colon is a drive of Windows.
+    // A single letter before a colon is a Windows drive.
     [GeneratedRegex("^((?:[A-Za-z]:)?[^:]*):?((?:[A-Za-z]:)?[^:]*):?(.*)", RegexOptions.Singleline)]
     private static partial Regex TemplateParts();
 }

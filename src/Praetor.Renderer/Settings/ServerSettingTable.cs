@@ -173,7 +173,7 @@ internal static class ServerSettingTable
             .. Connection("nomad").Select(static it => it with { Flags = "" }),
         ];
 
-    /// <summary>The blocks that Consul, Vault and Nomad have alike.</summary>
+    /// <summary>The blocks that Consul, Vault and Nomad have in common.</summary>
     private static IEnumerable<Setting> Connection(string server)
     {
         // Consul's variables do not turn TLS on; ClientEnvironment reads them.

@@ -7,7 +7,7 @@ internal static class ServerSettings
 {
     /// <param name="values">The global settings.</param>
     /// <param name="inherited">
-    /// What the variables of Consul's own client say; the block replaces it setting by setting.
+    /// The settings from the Consul client's environment variables. The block overrides them one by one.
     /// </param>
     public static ClientSettings OfConsul(SettingValues values, ClientSettings inherited) =>
         Of("consul", values, inherited) with
@@ -20,7 +20,7 @@ internal static class ServerSettings
                 : inherited.Credentials,
         };
 
-    /// <summary>Without a token, which can change and goes with each request.</summary>
+    /// <summary>Omits the token, which can change and is therefore set on each request.</summary>
     public static ClientSettings OfVault(SettingValues values)
     {
         (string Name, string Value)[] headers =
@@ -84,7 +84,7 @@ internal static class ServerSettings
         var open = dial + (usesTls ? values.Duration($"{block}.tls_handshake_timeout") : TimeSpan.Zero);
         return new ConnectionSettings
         {
-            // .NET takes no timeout above 24 days.
+            // .NET accepts no timeout above 24 days.
             OpenTimeout = dial > TimeSpan.Zero && open.TotalDays < 24 ? open : Timeout.InfiniteTimeSpan,
             KeepAlive = values.Duration($"{block}.dial_keep_alive"),
             IdleTimeout = values.Truth($"{block}.disable_keep_alives")

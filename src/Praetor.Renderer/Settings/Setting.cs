@@ -44,7 +44,7 @@ internal enum SettingKind
 /// </summary>
 /// <param name="Key">The path in a configuration file, with dots between the blocks.</param>
 /// <param name="Kind">Decides how values are read.</param>
-/// <param name="Default">As it would follow a flag; empty for the kind's zero.</param>
+/// <param name="Default">The default in flag syntax. Empty means the kind's zero value.</param>
 /// <param name="Help">One or more sentences.</param>
 internal sealed record Setting(string Key, SettingKind Kind, string Default, string Help)
 {
@@ -57,7 +57,7 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
     /// <summary>An older name of the last part of the key; empty if there is none.</summary>
     public string OldName { get; init; } = "";
 
-    /// <summary>Whether it is only accepted, with a warning.</summary>
+    /// <summary>Whether the setting is ignored with a warning.</summary>
     public bool HasNoEffect { get; init; }
 
     /// <summary>The value where no source gives one.</summary>
@@ -67,7 +67,7 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
         : Parse("0");
 
     /// <summary>The value of a flag, of an environment variable, or of a string in a file.</summary>
-    /// <exception cref="FormatException">The text is no such value.</exception>
+    /// <exception cref="FormatException">The text is not a valid value of this kind.</exception>
     public object Parse(string text) =>
         Kind switch
         {
@@ -82,7 +82,7 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
             _ => text,
         };
 
-    /// <exception cref="FormatException">The text is no duration of Go.</exception>
+    /// <exception cref="FormatException">The text is not a Go duration.</exception>
     public static TimeSpan DurationOf(string text)
     {
         if (!GoDuration.TryParse(text, out var duration, out var error))
@@ -93,7 +93,7 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
         return duration < GoDuration.Zero ? TimeSpan.Zero : duration.ToTimeout();
     }
 
-    /// <exception cref="FormatException">The text is no octal number.</exception>
+    /// <exception cref="FormatException">The text is not an octal number.</exception>
     public static UnixFileMode ModeOf(string text) =>
         (UnixFileMode)(Checked("ParseUint", text, GoNumber.ParseUnsigned(text, 8, out var bits), bits) & 0xfff);
 

@@ -4,7 +4,7 @@ using Praetor.Foundation.Hcl;
 namespace Praetor.Renderer.Settings;
 
 /// <summary>
-/// Decodes one configuration text, HCL or JSON. Types are strict, and the errors have consul-template's words.
+/// Decodes one configuration text, HCL or JSON. Types are strict, and the errors match consul-template's.
 /// </summary>
 internal sealed class SettingFile
 {
@@ -25,7 +25,7 @@ internal sealed class SettingFile
         return file._errors.WrongValuesText is { Length: > 0 } errors ? throw new FormatException(errors) : values;
     }
 
-    /// <param name="prefix">How the keys of the block's settings begin.</param>
+    /// <param name="prefix">The key prefix of the block's settings.</param>
     /// <param name="place">The block's name in errors.</param>
     private void ReadBlock(ObjectNode block, SettingValues values, string prefix, string place)
     {

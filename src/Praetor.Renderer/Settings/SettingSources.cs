@@ -88,7 +88,7 @@ internal static class SettingSources
                     .. Directory
                         .GetFiles(path, "*", SearchOption.AllDirectories)
                         .OrderBy(
-                            // The files of a folder come where the folder's name does.
+                            // Sort a subdirectory's files at the position of the subdirectory's name.
                             static file =>
                                 file.Replace(Path.DirectorySeparatorChar, '\0'),
                             StringComparer.Ordinal

@@ -28,7 +28,7 @@ internal sealed class SettingValues(IReadOnlyList<Setting> declared)
         Templates.AddRange(later.Templates);
     }
 
-    /// <summary>Whether any source has given it.</summary>
+    /// <summary>Whether any source has set the key.</summary>
     public bool Has(string key) => _given.ContainsKey(Find(key).Key);
 
     /// <summary>

@@ -39,7 +39,7 @@ internal static class SignalNames
         ("SIGSYS", 31, 12),
     ];
 
-    /// <summary>The number of a name in any case; 0 for an empty one.</summary>
+    /// <summary>Returns the signal's number, ignoring case. An empty name gives 0.</summary>
     /// <exception cref="FormatException">There is no such signal.</exception>
     public static int NumberOf(string name)
     {

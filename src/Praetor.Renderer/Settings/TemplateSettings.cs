@@ -5,14 +5,14 @@ using Praetor.Templates;
 
 namespace Praetor.Renderer.Settings;
 
-/// <summary>
-/// One <c>template</c> block, with the global settings where it gives none, and with the text of its source.
-/// </summary>
+/// <summary>One <c>template</c> block, with the global settings as defaults and with its source text loaded.</summary>
 internal sealed class TemplateSettings
 {
     /// <param name="own">The block.</param>
     /// <param name="global">The global settings.</param>
-    /// <exception cref="RendererException">It has no text, or two.</exception>
+    /// <exception cref="RendererException">
+    /// The block does not have exactly one of <c>source</c> and <c>contents</c>, or the source cannot be read.
+    /// </exception>
     public TemplateSettings(SettingValues own, SettingValues global)
     {
         Name = own.Text("source") is { Length: > 0 } source ? source : "(dynamic)";
@@ -37,7 +37,7 @@ internal sealed class TemplateSettings
         Command = own.Truth("exec.enabled")
             ? CommandSettings.Of(own.Get("exec.command", own.List("command")), timeout, own)
             : null;
-        // A validation that is not waited for would decide nothing.
+        // A validation always needs a timeout, because a command without one is not awaited.
         Validation = CommandSettings.Of(
             own.Get("validate_command", global.List("validate_command")),
             timeout > TimeSpan.Zero ? timeout : TimeSpan.FromSeconds(30),
@@ -73,7 +73,7 @@ internal sealed class TemplateSettings
 
     public IReadOnlyList<string> DeniedFunctions { get; }
 
-    /// <summary>The folder below which <c>file</c> reads; empty for no limit.</summary>
+    /// <summary>The directory to which the <c>file</c> function is restricted. Empty for no restriction.</summary>
     public string Sandbox { get; }
 
     /// <summary>Runs after the file has changed; null for none.</summary>

@@ -7,7 +7,7 @@ namespace Praetor.Renderer.Settings;
 internal readonly record struct WaitRange(TimeSpan Min, TimeSpan Max)
 {
     /// <summary>Reads <c>min[:max]</c>; the maximum is four times the minimum unless it is given.</summary>
-    /// <exception cref="FormatException">The text is no such range.</exception>
+    /// <exception cref="FormatException">The text is not a valid range.</exception>
     public static WaitRange Parse(string text)
     {
         var range = text.Split(':', StringSplitOptions.TrimEntries) switch

@@ -3,9 +3,9 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Renderer.Sharing;
 
 /// <summary>
-/// Decides which answers the holder of a lock publishes, and how long it pauses afterwards. They are one value,
-/// deflated as a whole because answers repeat each other, so each publication costs as much as all answers. Answers
-/// that come in a pause replace each other. Pure.
+/// Decides which responses a lock holder publishes, and how long it pauses afterwards. All responses are compressed as
+/// one value, because they repeat each other. Each publication therefore encodes all of them. Of the updates during a
+/// pause, only the latest is published. Pure.
 /// </summary>
 internal sealed class PublishPace
 {
@@ -20,11 +20,12 @@ internal sealed class PublishPace
     private (string Name, byte[] Body)[]? _last;
     private int _refusals;
 
-    /// <summary>Whether the last value was too large, so that the entry has no answers.</summary>
+    /// <summary>Whether the last value was too large, so that the entry has no responses.</summary>
     public bool IsRefused => _refusals > 0;
 
     /// <summary>
-    /// Whether these answers differ from the last ones. A query keeps the same array until its answer changes.
+    /// Stores the responses, and returns whether they differ from the previous ones. Bodies are compared by reference,
+    /// because a query keeps its array until the response changes.
     /// </summary>
     public bool Takes((string Name, byte[] Body)[] responses)
     {

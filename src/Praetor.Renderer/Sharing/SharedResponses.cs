@@ -13,13 +13,15 @@ namespace Praetor.Renderer.Sharing;
 /// </summary>
 internal sealed class SharedResponses
 {
-    // Deflate cannot compress more, so a length above this is damage, and is not allocated.
+    // Deflate's maximum compression ratio. A larger length indicates corruption, and is not allocated.
     private const int InflationMax = 1032;
 
     private readonly Dictionary<string, byte[]> _bodies = new(StringComparer.Ordinal);
     private readonly Dictionary<string, object?> _values = new(StringComparer.Ordinal);
 
-    /// <summary>The value of the lock's entry until its holder has all answers; consul-template's.</summary>
+    /// <summary>
+    /// The value of the lock's KV entry until the holder has all responses. consul-template uses the same value.
+    /// </summary>
     public static ReadOnlySpan<byte> NotYet => "__NO_DATA__"u8;
 
     private static ReadOnlySpan<byte> Mark => "praetor-template-1\n"u8;
@@ -43,8 +45,8 @@ internal sealed class SharedResponses
     }
 
     /// <summary>
-    /// Null while the holder has no answers. A value of another program, or a damaged one, has none to offer: the
-    /// reader asks itself.
+    /// Returns null while the holder has no responses. A corrupt value, or a value from another program, gives an empty
+    /// set, so this process runs the queries itself.
     /// </summary>
     public static SharedResponses? Decode(byte[] value)
     {
@@ -66,7 +68,7 @@ internal sealed class SharedResponses
     }
 
     /// <summary>
-    /// The value of a query; false if it is not among the answers, or its body is not what the query expects.
+    /// The value of a query; false if it is not among the responses, or its body is not what the query expects.
     /// </summary>
     public bool TryGet(Query query, out object? value)
     {
@@ -81,7 +83,7 @@ internal sealed class SharedResponses
         }
         catch (ApiException)
         {
-            // The reader asks itself, as for a damaged value.
+            // This process runs the query itself, as it does for a corrupt value.
             _bodies.Remove(query.Name);
             value = null;
             return false;

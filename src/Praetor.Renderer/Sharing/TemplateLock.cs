@@ -15,18 +15,18 @@ using Praetor.RestClient.Locks;
 namespace Praetor.Renderer.Sharing;
 
 /// <summary>
-/// Deduplication of one template's text: competes for its lock, and while it holds the lock, writes the answers of the
-/// template's queries into the lock's entry. The other processes follow that entry as a query.
+/// Deduplicates the queries of one template text. It competes for the template's lock, and the holder writes its query
+/// responses to the lock's KV entry. The other processes watch that entry.
 /// </summary>
 internal sealed class TemplateLock(string text, Servers servers, ILogger log)
 {
-    // The servers take no shorter one, and a session without one would keep the lock of a process that has died.
+    // The servers reject a shorter TTL, and a session without a TTL would keep the lock of a dead process.
     private static readonly TimeSpan TtlMin = TimeSpan.FromSeconds(10);
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(15));
 
     private readonly string _key = KeyOf(servers.Settings.Text("deduplicate.prefix"), text);
 
-    // Only the latest answers matter.
+    // Only the latest responses matter.
     private readonly Channel<(string, byte[])[]> _responses = Channel.CreateBounded<(string, byte[])[]>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
@@ -39,7 +39,7 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
             $"dedup({_key})",
             ServerKind.Consul,
             KeyFunctions.PathOf(_key),
-            // No process keeps an entry without a session up to date.
+            // Ignore an entry without a session, because no process keeps it up to date.
             static json =>
                 json.Items()
                     .Select(static it =>
@@ -56,7 +56,8 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         };
 
     /// <summary>
-    /// Has the answers of a complete execution written, if this process holds the lock. Does not wait.
+    /// Queues the responses of a complete execution, without waiting. They are written only if this process holds the
+    /// lock.
     /// </summary>
     public void Publish(IEnumerable<LiveQuery> used) =>
         _responses.Writer.TryWrite([
@@ -66,7 +67,7 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         ]);
 
     /// <summary>
-    /// Takes the lock whenever it is free, and tells the render loop each time that it has or loses it.
+    /// Acquires the lock whenever it is free, and notifies the render loop when it acquires or loses the lock.
     /// </summary>
     public async Task RunAsync(ChannelWriter<RenderEvent> inbox, CancellationToken stopping)
     {
@@ -157,7 +158,8 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         }
         catch (ApiException tooLarge) when (tooLarge.Status == HttpStatusCode.RequestEntityTooLarge)
         {
-            // Without answers each process asks for itself; with the old ones it would never see a change.
+            // Publish an empty set, so that each process runs its own queries. With the old responses they would never
+            // see a change.
             log.LogResponsesTooLarge(_key, value.Length);
             return pace.IsRefused || await held.WriteAsync(SharedResponses.Encode([]), cancellationToken)
                 ? pace.AfterRefusal()

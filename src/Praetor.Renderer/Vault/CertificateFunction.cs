@@ -8,9 +8,9 @@ namespace Praetor.Renderer.Vault;
 /// <summary>
 /// <c>pkiCert</c> of one template. Its first certificate may come from the template's destination, which has only the
 /// parts that the template prints. When the template reads another part, as for <c>writeToFile</c>, the execution is
-/// repeated with a query that Vault must answer.
+/// repeated with a query that requests a new certificate from Vault.
 /// </summary>
-/// <param name="queries">Those of the template.</param>
+/// <param name="queries">The template's queries.</param>
 /// <param name="destination">The template's file.</param>
 internal sealed class CertificateFunction(TemplateQueries queries, string destination)
 {
@@ -46,8 +46,8 @@ internal sealed class CertificateFunction(TemplateQueries queries, string destin
     }
 
     /// <summary>
-    /// Sees each field that the template reads, by its name or by printing the struct. The text of a template would not
-    /// tell.
+    /// Detects each field that the template reads, by name or by printing the struct. The template's text does not
+    /// reveal this.
     /// </summary>
     private sealed class GuardedParts(IReadOnlyList<object?> parts, CertificateFunction function)
         : IReadOnlyList<object?>

@@ -9,10 +9,10 @@ using static Praetor.Renderer.Queries.JsonRecords;
 
 namespace Praetor.Renderer.Vault;
 
-/// <summary>The certificate of <c>pkiCert</c>, which is replaced before it ends. Its body is PEM text.</summary>
+/// <summary>The certificate of <c>pkiCert</c>, which is replaced before it expires. Its body is PEM text.</summary>
 /// <param name="name">See <see cref="Query"/>.</param>
-/// <param name="path">Where Vault issues it.</param>
-/// <param name="pairs">The request.</param>
+/// <param name="path">The Vault path that issues the certificate.</param>
+/// <param name="pairs">The parameters of the request.</param>
 internal sealed class CertificateQuery(string name, string path, JsonObject pairs) : Query(name, ServerKind.Vault)
 {
     private static readonly GoType Parts = Struct(
@@ -25,8 +25,8 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     private bool _isIssued;
 
     /// <summary>
-    /// A file whose certificate is the first answer if it is young enough, so that a restart issues none. Empty for
-    /// none.
+    /// A file whose certificate is reused if it is fresh enough, so that a restart does not issue a new one. May be
+    /// empty.
     /// </summary>
     public required string Source { get; init; }
 
@@ -55,7 +55,8 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     }
 
     /// <summary>
-    /// A part that the file lacks is null; one that Vault has not given, as the key of a signed request, is empty.
+    /// A part that is missing from the file is null. A part that Vault did not return, such as the key for a signed
+    /// request, is empty.
     /// </summary>
     public override object? Decode(byte[] body)
     {

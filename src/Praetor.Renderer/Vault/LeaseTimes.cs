@@ -15,15 +15,15 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PauseMax = TimeSpan.FromDays(48);
 
-    /// <summary>The lease of an answer, or that of the token in it; zero if there is none.</summary>
+    /// <summary>The lease duration of a response, or of the token in it. Zero if there is no lease.</summary>
     public static TimeSpan LeaseOf(JsonElement secret) => SecondsOf(HolderOf(secret).At("lease_duration"));
 
-    /// <summary>Whether the answer's lease, or the token in it, can be renewed.</summary>
+    /// <summary>Whether the response's lease, or the token in it, can be renewed.</summary>
     public static bool IsRenewable(JsonElement secret) =>
         HolderOf(secret).At("renewable").ValueKind == JsonValueKind.True && LeaseOf(secret) > TimeSpan.Zero;
 
     /// <summary>
-    /// Whether a renewal has given less than was asked for, which Vault does when the lease's maximum is near.
+    /// Whether Vault granted less than the requested duration, which means that the lease is near its maximum TTL.
     /// </summary>
     public static bool IsEnding(TimeSpan requested, TimeSpan granted) =>
         granted <= TimeSpan.Zero || granted < requested - PauseMin;
@@ -69,19 +69,18 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     }
 
     /// <summary>
-    /// The threshold's share of a lease, give or take 5 %, so that processes which started together do not ask
-    /// together.
+    /// Returns the threshold's fraction of the lease, with 5% jitter so that processes do not all read at once.
     /// </summary>
     public TimeSpan UntilReading(TimeSpan lease, double chance) =>
         Bounded(lease * Math.Clamp(Threshold + ((chance - 0.5) / 10), 0, 0.99));
 
     /// <summary>
-    /// The time until the threshold's share of a certificate's life has passed; not above zero if it has.
+    /// The time until the threshold's fraction of a certificate's lifetime has passed. Zero or negative after that.
     /// </summary>
     public TimeSpan UntilReplacement(DateTimeOffset notBefore, DateTimeOffset notAfter, DateTimeOffset now) =>
         notBefore + ((notAfter - notBefore) * Math.Clamp(Threshold, 0, 1)) - now;
 
-    /// <summary>A pause that neither floods Vault nor exceeds a timer.</summary>
+    /// <summary>Clamps a pause, so that it neither floods Vault nor exceeds the range of a timer.</summary>
     public static TimeSpan Bounded(TimeSpan pause) =>
         TimeSpan.FromTicks(Math.Clamp(pause.Ticks, PauseMin.Ticks, PauseMax.Ticks));
 

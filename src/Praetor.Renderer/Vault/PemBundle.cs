@@ -8,7 +8,9 @@ namespace Praetor.Renderer.Vault;
 /// The certificates and the private key that a text holds anywhere, each as PEM with a final newline and no
 /// indentation. Pure.
 /// </summary>
-/// <param name="Certificates">Each once, those of authorities last; none if one cannot be read.</param>
+/// <param name="Certificates">
+/// The distinct certificates, with CA certificates last. Empty if any of them is invalid.
+/// </param>
 /// <param name="Key">Null if there is none.</param>
 internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Certificates, string? Key)
 {
@@ -29,8 +31,8 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
     }
 
     /// <summary>
-    /// Whether it has one certificate beside those of authorities, with this common name. Among several, the key could
-    /// be another's.
+    /// Whether there is exactly one leaf certificate, and it has this common name. With several, the key could belong
+    /// to another certificate.
     /// </summary>
     /// <param name="commonName">Null for any.</param>
     public bool IsIssuedTo(string? commonName) =>
@@ -38,7 +40,8 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
         && leaf.CommonName.Equals(commonName ?? leaf.CommonName, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
-    /// The blocks whose labels end so. PemEncoding finds only those between white space, and none in quotes or in JSON.
+    /// Finds the blocks whose label ends with <c>label</c>. PemEncoding alone finds only blocks that are surrounded by
+    /// whitespace, and misses those in quotes or JSON.
     /// </summary>
     private static IEnumerable<string> BlocksOf(string text, string label)
     {

@@ -64,8 +64,8 @@ internal sealed class SecretQuery : Query
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(pairs.ToJsonString())), 0, 8);
 
     /// <summary>
-    /// A path of a key-value store of version 2, with the folder after its mount unless it has one of the store's
-    /// folders there.
+    /// Converts a path for KV version 2 by inserting <c>folder</c> after the mount. The path is unchanged if it already
+    /// has <c>data</c>, <c>metadata</c> or <c>subkeys</c> there.
     /// </summary>
     public static string VersionedPath(string path, string mount, string folder)
     {
@@ -108,8 +108,8 @@ internal sealed class SecretQuery : Query
     public override object? Decode(byte[] body) => Parse(body, static json => RecordOf(Secret, json));
 
     /// <summary>
-    /// The new lease; zero if Vault refuses. Without an answer it throws, and the secret is fetched anew when Vault is
-    /// back.
+    /// Returns the new lease duration, or zero if Vault rejects the renewal. If Vault does not respond, it throws, and
+    /// the retry fetches the secret again.
     /// </summary>
     private static async Task<TimeSpan> RenewAsync(VaultAccess vault, Lease lease, CancellationToken cancellationToken)
     {
@@ -157,6 +157,6 @@ internal sealed class SecretQuery : Query
 
     /// <param name="Id">Empty if the secret is a token.</param>
     /// <param name="Token">The token that is the secret; empty otherwise.</param>
-    /// <param name="Duration">What Vault gave at first, and each renewal asks for.</param>
+    /// <param name="Duration">The initial lease duration, which each renewal requests again.</param>
     private sealed record Lease(string Id, string Token, TimeSpan Duration);
 }

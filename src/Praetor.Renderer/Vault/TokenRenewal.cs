@@ -7,8 +7,8 @@ using Praetor.Renderer.Settings;
 namespace Praetor.Renderer.Vault;
 
 /// <summary>
-/// Keeps this process's token alive, and logs in again if a token from a login ends. It is a query without a value, so
-/// that it has the retries of Vault's other queries.
+/// Renews this process's Vault token, and logs in again before a token from a login expires. It is a query without a
+/// value, so that it gets the same retries as other Vault queries.
 /// </summary>
 internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKind.Vault)
 {

@@ -11,16 +11,16 @@ using Praetor.RestClient.Requests;
 namespace Praetor.Renderer.Vault;
 
 /// <summary>
-/// Sends requests to Vault, and finds the token for them: in the file of Vault's agent, the settings or the home
-/// folder, or by a login. Any number of queries use it at once. Every method throws <see cref="ApiException"/> if there
-/// is no answer, or no token can be had.
+/// Sends requests to Vault. The token comes from Vault Agent's file, the settings, the home directory or a login. Many
+/// queries may use it concurrently. Methods throw <see cref="ApiException"/> if Vault does not respond or the token
+/// cannot be obtained.
 /// </summary>
-/// <param name="before">That of the settings before a reload; null at the start.</param>
+/// <param name="before">The instance from before a reload, or null at startup.</param>
 internal sealed class VaultAccess(SettingValues values, TimeProvider time, VaultAccess? before) : IDisposable
 {
     private readonly ApiTransport _transport = new(ServerSettings.OfVault(values), handler: null);
 
-    // Guards _token, also during a request: a wrapped token can be unwrapped once only.
+    // Guards _token, and is held during the request, because a wrapped token can be unwrapped only once.
     private readonly AsyncSlots _turn = new(1);
     private (string Given, string Usable)? _token = before?.Unwrapped;
 
@@ -36,7 +36,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
 
     private string Role => values.Text("vault.k8s_auth_role_name");
 
-    /// <summary>The body of an answer without an error.</summary>
+    /// <summary>Returns the body of a successful response, and throws for any other status.</summary>
     public static byte[] BodyOf(ApiResponse response, string path) =>
         response.Status is HttpStatusCode.OK or HttpStatusCode.NoContent
             ? response.Body
@@ -44,10 +44,10 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
                 $"Error making API request to /v1/{path}. Code: {(int)response.Status}. Errors: {ErrorsOf(response)}"
             );
 
-    /// <summary>Reads a path, or writes to it if there is a body. The answer may have any status.</summary>
+    /// <summary>Reads a path, or writes to it if there is a body. The response may have any status.</summary>
     /// <param name="path">Not escaped, after <c>/v1/</c>. Its parameters follow a <c>?</c>.</param>
     /// <param name="body">Null to read.</param>
-    /// <param name="token">Null for this process's own.</param>
+    /// <param name="token">Null uses this process's own token.</param>
     public async Task<ApiResponse> SendAsync(
         string path,
         JsonObject? body,
@@ -73,7 +73,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     }
 
     /// <summary>
-    /// Where a path is mounted, with a final slash, if that is a key-value store of version 2; otherwise null.
+    /// Returns the path's mount with a trailing slash if it is a KV version 2 engine, and otherwise null.
     /// </summary>
     public async Task<string?> VersionedMountAsync(string path, CancellationToken cancellationToken)
     {
@@ -164,7 +164,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         );
     }
 
-    // Not cancelled with the query that needs the token first: all others need it too.
+    // The query that started the exchange cannot cancel it, because all other queries need the token too.
     private async Task<string> ExchangeAsync(string path, JsonObject body, string token) =>
         JsonRecords.Parse(
             BodyOf(await SendAsync(path, body, token, CancellationToken.None), path),

@@ -9,7 +9,7 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Vault;
 
-/// <summary>The functions that read Vault's secrets and have it issue certificates.</summary>
+/// <summary>The functions that read secrets and request certificates from Vault.</summary>
 internal static class VaultFunctions
 {
     public static FunctionSet AddTo(FunctionSet functions, TemplateQueries queries, CertificateFunction certificates) =>
@@ -43,7 +43,7 @@ internal static class VaultFunctions
             ? path
             : throw new TemplateException($"{kind}: invalid format: {GoQuote.Quote(text)}");
 
-    /// <summary>In the order of the keys, so that equal pairs make one query.</summary>
+    /// <summary>Sorts the pairs by key, so that equal sets of pairs share one query.</summary>
     private static JsonObject PairsOf(string[] texts)
     {
         var pairs = new SortedList<string, JsonNode?>(StringComparer.Ordinal);

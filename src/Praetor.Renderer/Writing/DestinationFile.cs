@@ -9,9 +9,9 @@ using Praetor.RestClient;
 namespace Praetor.Renderer.Writing;
 
 /// <summary>
-/// Replaces the destination of a template. A reader sees the old file or the new one, also after a crash, and the new
+/// Replaces the destination of a template. A reader sees the old file or the new one, even after a crash, and the new
 /// one has its mode and owner before it has its name. Only a mounted file, which cannot be replaced, is written in
-/// place. Every method throws <see cref="RendererException"/> if the file system refuses.
+/// place. Every method throws <see cref="RendererException"/> if a file operation fails.
 /// </summary>
 internal sealed class DestinationFile(TemplateSettings settings)
 {
@@ -19,7 +19,8 @@ internal sealed class DestinationFile(TemplateSettings settings)
     private const UnixFileMode FolderMode =
         DefaultMode | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    // The owner of the folder could otherwise have a set-ID file made for another user, by a link to such a file.
+    // Otherwise the directory's owner could link to a set-ID file, and obtain a new set-ID file that belongs to another
+    // user.
     private const UnixFileMode NotInherited = UnixFileMode.SetUser | UnixFileMode.SetGroup;
 
     // EBUSY and EROFS, which .NET passes on as the HResult. Linux, macOS and the BSDs use the same numbers.
@@ -31,7 +32,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
     private string Folder => Path.GetDirectoryName(Path.GetFullPath(Target)) ?? "/"; // Only the root has no folder.
 
     /// <summary>
-    /// The second name of the old file until the new one is validated. It is always the same, so that a later process
+    /// Where the old file is kept until the new one is validated. The name is deterministic, so that a later process
     /// finds it.
     /// </summary>
     private string Previous =>
@@ -40,7 +41,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
             $".praetor-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Path.GetFileName(Target))))}"
         );
 
-    /// <summary>Creates a folder and its parents, with the mode 0755.</summary>
+    /// <summary>Creates a directory and its parents, with the mode 0755.</summary>
     public static void CreateFolder(string path) =>
         _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, FolderMode);
 
@@ -127,10 +128,12 @@ internal sealed class DestinationFile(TemplateSettings settings)
             DurableWrites.SyncDirectory(Folder);
         });
 
-    /// <summary>Forgets the old file, after the new one was accepted.</summary>
+    /// <summary>Deletes the old file after the new one has been accepted.</summary>
     public void Keep() => Change(() => File.Delete(Previous));
 
-    /// <summary>Undoes <see cref="Replace"/>: the old file returns, or there is none again.</summary>
+    /// <summary>
+    /// Undoes <see cref="Replace"/>. It restores the old file, or deletes the new file if there was no old one.
+    /// </summary>
     public void PutBack() =>
         Change(() =>
         {
@@ -202,7 +205,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
         {
             KeepOwner(file);
             wanted.Give(file.SafeFileHandle);
-            // After the owner, whose change clears the set-ID bits.
+            // Set the mode last, because changing the owner clears the set-ID bits.
             File.SetUnixFileMode(
                 file.SafeFileHandle,
                 settings.Mode ?? (replacesFile ? File.GetUnixFileMode(Target) & ~NotInherited : DefaultMode)

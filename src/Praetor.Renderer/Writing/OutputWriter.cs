@@ -7,7 +7,7 @@ using Praetor.Renderer.Settings;
 
 namespace Praetor.Renderer.Writing;
 
-/// <summary>What became of the outputs that were due together.</summary>
+/// <summary>The result of writing one batch of outputs.</summary>
 /// <param name="HasChanges">Whether a file has changed, or would have with <c>-dry</c>.</param>
 /// <param name="Failed">
 /// The outputs whose files stay as they were, because a write or a validation has failed and that is not fatal.
@@ -15,15 +15,14 @@ namespace Praetor.Renderer.Writing;
 internal sealed record WriteOutcome(bool HasChanges, IReadOnlyList<TemplateOutput> Failed);
 
 /// <summary>
-/// Brings outputs to the disk: 1. replaces the files that differ; 2. runs their validations, and puts back the files of
-/// those that fail;
-/// 3. runs the commands of the others. It is never cancelled, because a later pass would find the files unchanged and
-///    run no command.
+/// Writes outputs in three steps: 1. replaces the changed files; 2. validates them, and restores the old files on
+/// failure; 3. runs the commands of the accepted files. It is never cancelled, because a later pass would find the
+/// files unchanged and run no command.
 /// </summary>
 internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, Stream standardOutput, ILogger log)
 {
-    // The templates whose last replacement has failed. If only the sync of the folder failed, the file is new, but its
-    // command has not run.
+    // The templates whose last replacement has failed. If only the sync of the directory failed, the file is new, but
+    // its command has not run.
     private readonly HashSet<TemplateSettings> _unfinished = [];
 
     /// <exception cref="RendererException">
@@ -128,7 +127,8 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
         }
         else if (fault is not null)
         {
-            // The validation does not tell which file is wrong, and that one must not hold up the others.
+            // The validation does not say which file is invalid. Validate each file alone, so that one cannot block the
+            // others.
             foreach (var change in changed)
             {
                 await ValidateAsync(WriteAll([change.Output], faults), faults);
