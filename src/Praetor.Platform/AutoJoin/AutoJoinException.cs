@@ -1,6 +1,6 @@
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Addresses to join cannot be found: the entry is wrong, or the provider refuses or does not answer.
+/// Cloud auto-join has failed, because the entry is invalid or the provider returned an error or no response.
 /// </summary>
 public sealed class AutoJoinException(string message, Exception? cause = null) : IOException(message, cause);

@@ -7,20 +7,22 @@ namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
 /// Finds credentials with the AWS SDK, in the order of AWS's own programs: keys in the environment, a web identity, a
-/// profile, the role of the container, the role of the machine. The SDK's default chain is not used: it keeps timers
-/// and file watchers until the process ends, and calls STS with the framework's trust in certificates.
+/// profile, the role of the container, the role of the instance. The SDK's default chain is not used: it keeps timers
+/// and file watchers until the process ends, and calls STS with .NET's own certificate validation.
 /// </summary>
 /// <param name="environment">
-/// Gives a variable, or null. The SDK reads those of containers and machines from the process.
+/// Returns an environment variable, or null. The SDK reads the variables for container and instance roles directly from
+/// the process.
 /// </param>
 internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, string?> environment)
 {
-    // As for other calls of a provider; the SDK gives up on an absent metadata service after about half of it.
+    // The same timeout as for other provider calls. The SDK gives up on a missing metadata service after about half of
+    // it.
     private static readonly TimeSpan SearchTimeMax = TimeSpan.FromSeconds(30);
 
-    // The SDK reads ~/.aws for its own settings. After a line that it refuses, such as `[default] # mine`, all its
-    // clients fail until the process ends, so it is then told to look elsewhere. Profiles are read by AwsProfiles.
-    // Every user of the SDK makes a source before a client.
+    // The SDK reads its own settings from ~/.aws. If it rejects a line, such as `[default] # mine`, all of its clients
+    // fail until the process exits. In that case it is pointed to another location. AwsProfiles still reads the
+    // profiles. Every user of the SDK creates this class before it creates a client.
     static AwsCredentialSource()
     {
         try
@@ -33,7 +35,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         }
     }
 
-    /// <exception cref="AutoJoinException">There are none.</exception>
+    /// <exception cref="AutoJoinException">No credentials were found.</exception>
     public async Task<AwsCredentials> FindAsync(CancellationToken cancellationToken)
     {
         if (Variable("AWS_ACCESS_KEY_ID") is { } id)
@@ -49,14 +51,14 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         slow.CancelAfter(SearchTimeMax);
         try
         {
-            // The SDK's calls of containers, machines and programs take no token.
+            // The SDK's calls for container, instance and process credentials take no cancellation token.
             var source = WebIdentity() ?? Profile() ?? Container() ?? await MachineAsync().WaitAsync(slow.Token);
             var keys = await (await ResolveAsync(source, slow.Token)).GetCredentialsAsync().WaitAsync(slow.Token);
             return new(keys.AccessKey, keys.SecretKey, keys.Token);
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
-            // The SDK has no common type for its failures, and none of them may end the agent.
+            // The SDK has no common type for its failures, and none of them may crash the agent.
             throw new AutoJoinException($"no AWS credentials: {ReasonOf(failure, "STS")}");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -66,7 +68,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     }
 
     /// <summary>Describes a failure of the SDK without a secret.</summary>
-    /// <param name="service">Whom the SDK has asked.</param>
+    /// <param name="service">The AWS service that the SDK called.</param>
     public static string ReasonOf(Exception failure, string service) =>
         failure.GetBaseException() switch
         {
@@ -90,7 +92,8 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     }
 
     /// <summary>
-    /// The SDK takes no handler for these services, so it would decide itself which certificate to trust.
+    /// Allows only plain HTTP. The SDK accepts no handler for these services, so it would decide by itself which
+    /// certificates to trust.
     /// </summary>
     private static void RefuseHttps(string? url)
     {
@@ -131,17 +134,18 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
 
         if (profile.Options is { SsoAccountId: not null } or { LoginSession: not null })
         {
-            // The SDK would ask for further packages.
+            // The SDK needs additional packages for these profiles.
             throw new AutoJoinException("profiles that sign in with a browser are not supported");
         }
 
         if (profile.Options.RoleArn is not null)
         {
-            // The source of the role may be the machine, which the SDK asks as soon as it has read the profile.
+            // The role's source may be the instance. The SDK then calls the metadata service as soon as it has read the
+            // profile.
             RefuseHttps(EC2InstanceMetadata.ServiceEndpoint);
         }
 
-        // A profile with half of a way to credentials is an error: going on would take the role of the machine instead.
+        // An incomplete profile is an error, because continuing would use the instance's role instead.
         if (profile.CanCreateAWSCredentials)
         {
             return AWSCredentialsFactory.GetAWSCredentials(profile, files, nonCallbackOnly: true);
@@ -161,8 +165,8 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             : new();
 
     /// <summary>
-    /// Takes the roles that a source names, so that the SDK needs no client of its own for them. The SDK has refused
-    /// cycles.
+    /// Assumes the roles that a source names, so that the SDK needs no STS client of its own. The SDK has already
+    /// rejected cycles.
     /// </summary>
     private async Task<AWSCredentials> ResolveAsync(AWSCredentials source, CancellationToken cancellationToken)
     {

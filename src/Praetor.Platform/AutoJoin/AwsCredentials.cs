@@ -3,9 +3,9 @@ using Amazon.Runtime;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>What requests to AWS are signed with.</summary>
-/// <param name="KeyId">The name of the key.</param>
-/// <param name="Secret">The key.</param>
-/// <param name="SessionToken">Sent along for keys that expire; empty for others.</param>
+/// <param name="KeyId">The access key ID.</param>
+/// <param name="Secret">The secret access key.</param>
+/// <param name="SessionToken">Set only for temporary credentials, and otherwise empty.</param>
 internal sealed record AwsCredentials(string KeyId, string Secret, string SessionToken)
 {
     /// <summary>The same keys, for a client of the SDK.</summary>

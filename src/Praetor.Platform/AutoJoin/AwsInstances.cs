@@ -34,7 +34,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or AutoJoinException))
         {
-            // The SDK has no common type for its failures, and none of them may end the agent.
+            // The SDK has no common type for its failures, and none of them may crash the agent.
             throw new AutoJoinException(
                 $"discover-aws: {CloudApi.Beginning(AwsCredentialSource.ReasonOf(failure, "EC2"))}"
             );
@@ -99,7 +99,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         return config;
     }
 
-    /// <summary>The SDK can ask for it only by blocking a thread.</summary>
+    /// <summary>Reads the region from the metadata service directly, because the SDK would block a thread.</summary>
     private async Task<string> RegionOfMachineAsync(CancellationToken cancellationToken)
     {
         using var forToken = new HttpRequestMessage(HttpMethod.Put, Metadata + "api/token");

@@ -3,24 +3,23 @@ using Amazon.Runtime.CredentialManagement;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// The profiles of AWS's two shared files, read as the AWS command reads them:
-/// https://docs.aws.amazon.com/sdkref/latest/guide/file-format.html. The SDK's own reader refuses or skips profiles
-/// that the command takes, and the search would then go on to another identity.
+/// Reads the profiles in AWS's two shared files as the AWS CLI does:
+/// https://docs.aws.amazon.com/sdkref/latest/guide/file-format.html. The SDK's reader rejects or skips some profiles
+/// that the CLI accepts, and the search would then continue with another identity.
 /// </summary>
 internal sealed class AwsProfiles : ICredentialProfileSource
 {
-    // Added to the name of a profile that is the source of its own role, for its keys alone. No section has a bracket
-    // in its name.
+    // If a profile is the source of its own role, this suffix selects only its access keys. A real section name cannot
+    // contain a bracket.
     private const string OwnKeys = "]keys";
 
     private readonly Dictionary<(string Profile, string Key), string> _settings = [];
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Reads both files; a setting among the credentials wins. A file that is missing or cannot be read has no
-    /// profiles.
+    /// Reads both files. The credentials file takes precedence. A missing or unreadable file has no profiles.
     /// </summary>
-    /// <exception cref="AutoJoinException">A line is no section, setting or comment.</exception>
+    /// <exception cref="AutoJoinException">A line is not a section, setting or comment.</exception>
     public AwsProfiles(string configFile, string credentialsFile)
     {
         Read(
@@ -44,7 +43,8 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     }
 
     /// <summary>
-    /// Only the settings of one way to credentials: the SDK knows a kind of profile by exactly those.
+    /// Returns the settings of only one credential source, because the SDK infers a profile's type from its exact set
+    /// of settings.
     /// </summary>
     private CredentialProfileOptions OptionsOf(string name, bool mayBeRole)
     {
@@ -116,7 +116,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
         }
         catch (Exception absent) when (absent is IOException or UnauthorizedAccessException)
         {
-            // As AWS's programs do: a service often has the HOME of another user.
+            // The AWS tools ignore such a file too. A service often runs with another user's HOME.
             return [];
         }
     }

@@ -13,7 +13,7 @@ namespace Praetor.Platform.AutoJoin;
 /// <param name="endpoint">The URL of STS; null for that of the region.</param>
 internal sealed class AwsTokenService(HttpMessageInvoker network, string region, Uri? endpoint = null)
 {
-    // An answer has a few kilobytes.
+    // A response has only a few kilobytes.
     private const int ResponseBytesMax = 1 << 20;
 
     public async Task<AWSCredentials> AssumeAsync(

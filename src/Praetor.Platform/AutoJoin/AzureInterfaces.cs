@@ -4,8 +4,7 @@ namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
 /// Network interfaces with a tag, <c>provider=azure tag_name=... tag_value=... subscription_id=...</c>, or those of a
-/// scale set, <c>resource_group=... vm_scale_set=...</c>. Without a client's secret, the identity of the machine is
-/// used.
+/// scale set, <c>resource_group=... vm_scale_set=...</c>. Without a client secret, it uses the host's managed identity.
 /// </summary>
 /// <param name="api">Sends the requests.</param>
 /// <param name="tokenOf">

@@ -5,15 +5,14 @@ using Azure.Identity;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Gets access tokens from Microsoft Entra ID: for the client with a secret that an entry names, or else for the
-/// identity of the machine.
+/// Gets access tokens from Microsoft Entra ID. It uses the entry's client secret, or else the host's managed identity.
 /// </summary>
 /// <param name="network">Sends the requests.</param>
 internal sealed class AzureTokens(HttpMessageInvoker network)
 {
     /// <summary>A token for the API at an address.</summary>
     /// <exception cref="AutoJoinException">
-    /// A parameter is missing or malformed, there is no answer, or it is a refusal.
+    /// A parameter is missing or malformed, or the request fails or is denied.
     /// </exception>
     public async Task<string> GetAsync(JoinQuery query, string api, CancellationToken cancellationToken)
     {

@@ -4,17 +4,17 @@ using System.Text.Json;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Calls the APIs of providers. Each answer is bounded in time and size.</summary>
+/// <summary>Calls the APIs of cloud providers, with a timeout and a size limit for each response.</summary>
 /// <param name="network">Sends the requests.</param>
 internal sealed class CloudApi(HttpMessageInvoker network)
 {
-    // A page of a thousand machines, with all their attributes, stays below.
+    // Enough for a page of 1,000 instances with all of their attributes.
     public const int ResponseBytesMax = 32 << 20;
     private const int ErrorLengthMax = 300;
     public static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>The body of an answer.</summary>
-    /// <exception cref="AutoJoinException">There is no answer, or it is an error.</exception>
+    /// <summary>Sends a request and returns the response body.</summary>
+    /// <exception cref="AutoJoinException">The request fails, or the status is not 200.</exception>
     public async Task<byte[]> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -41,8 +41,10 @@ internal sealed class CloudApi(HttpMessageInvoker network)
         }
     }
 
-    /// <summary>The root of a JSON answer.</summary>
-    /// <exception cref="AutoJoinException">There is no answer, or it is an error or no JSON.</exception>
+    /// <summary>Sends a request and parses the response as JSON.</summary>
+    /// <exception cref="AutoJoinException">
+    /// The request fails, the status is not 200, or the body is not JSON.
+    /// </exception>
     public async Task<JsonElement> JsonAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var body = await SendAsync(request, cancellationToken);

@@ -7,7 +7,8 @@ using System.Text.Json;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Access tokens for Google Cloud: of the service account in <c>credentials_file</c>, or of the machine's own.
+/// Gets Google Cloud access tokens for the service account in <c>credentials_file</c>, or else for the instance's
+/// service account.
 /// </summary>
 internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
 {
@@ -24,7 +25,7 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
         return (await api.JsonAsync(request, cancellationToken)).TextAt("access_token");
     }
 
-    /// <summary>The project that the machine belongs to.</summary>
+    /// <summary>The project that the instance belongs to.</summary>
     public async Task<string> ProjectAsync(CancellationToken cancellationToken)
     {
         using var request = OfMachine("project/project-id");
@@ -52,7 +53,7 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
     }
 
     /// <summary>
-    /// The account proves itself with a signed text:
+    /// Authenticates the service account with a signed JWT:
     /// https://developers.google.com/identity/protocols/oauth2/service-account.
     /// </summary>
     private HttpRequestMessage OfAccount(JsonElement account)

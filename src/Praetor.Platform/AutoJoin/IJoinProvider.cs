@@ -1,10 +1,12 @@
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>An API that knows the machines of a cluster.</summary>
+/// <summary>Discovers the addresses of a cluster's agents through an external API.</summary>
 public interface IJoinProvider
 {
     /// <summary>The addresses that match a query, with or without port.</summary>
-    /// <exception cref="AutoJoinException">The query is wrong, or the API refuses or does not answer.</exception>
+    /// <exception cref="AutoJoinException">
+    /// The query is invalid, or the API returns an error or no response.
+    /// </exception>
     Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken);
 
     /// <summary>

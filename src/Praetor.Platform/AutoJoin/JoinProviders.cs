@@ -9,8 +9,8 @@ public sealed class JoinProviders
 {
     private readonly SortedList<string, IJoinProvider> _providers;
 
-    /// <param name="seams">The world around it.</param>
-    /// <param name="others">Providers that are not here, by name.</param>
+    /// <param name="seams">The providers' external dependencies.</param>
+    /// <param name="others">Additional providers, by name.</param>
     public JoinProviders(AutoJoinSeams seams, params IEnumerable<(string Name, IJoinProvider Provider)> others)
     {
         var api = new CloudApi(seams.Network);
@@ -27,8 +27,8 @@ public sealed class JoinProviders
         }
     }
 
-    /// <summary>The addresses of the machines that match an entry now.</summary>
-    /// <exception cref="AutoJoinException">They cannot be found; the message is for the operator.</exception>
+    /// <summary>The addresses of the hosts that match an entry now.</summary>
+    /// <exception cref="AutoJoinException">The lookup has failed. The message is for the operator.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
         var query = JoinQuery.Parse(entry);
@@ -43,7 +43,7 @@ public sealed class JoinProviders
         }
         catch (Exception malformed) when (malformed is InvalidOperationException or FormatException)
         {
-            // A text in the answer is no Unicode, or the address of the next page is none.
+            // The response has a string that is not valid Unicode, or an invalid URL for the next page.
             throw new AutoJoinException($"discover-{query.Provider}: {malformed.Message}", malformed);
         }
     }

@@ -12,7 +12,7 @@ public sealed class JoinQuery
 
     public string Provider => Value("provider");
 
-    /// <exception cref="AutoJoinException">The text has another form.</exception>
+    /// <exception cref="AutoJoinException">The text is malformed or has a duplicate key.</exception>
     internal static JoinQuery Parse(string text)
     {
         var query = new JoinQuery();
@@ -39,15 +39,15 @@ public sealed class JoinQuery
     /// <summary>A value; empty if it is not given.</summary>
     public string Value(string key) => _values.GetValueOrDefault(key, "");
 
-    /// <summary>A value that must be there.</summary>
+    /// <summary>Returns a mandatory value.</summary>
     /// <exception cref="AutoJoinException">It is missing.</exception>
     public string Required(string key) =>
         Value(key) is { Length: > 0 } value
             ? value
             : throw new AutoJoinException($"discover-{Provider}: {key} is missing");
 
-    /// <summary>Whether a value is a true one; the fallback if it is not given.</summary>
-    /// <exception cref="AutoJoinException">It is no truth value.</exception>
+    /// <summary>Parses a boolean value. Returns the fallback if the key is not set.</summary>
+    /// <exception cref="AutoJoinException">The value is not a boolean.</exception>
     public bool Flag(string key, bool fallback = false) =>
         Value(key) is not { Length: > 0 } value ? fallback
         : bool.TryParse(value, out var flag) ? flag

@@ -2,9 +2,7 @@ using System.Text.Json;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>
-/// Reads members of answers that may be missing: nothing is known about a provider's answer until it is read.
-/// </summary>
+/// <summary>Reads optional members from a provider's JSON response, whose shape is not guaranteed.</summary>
 internal static class JsonAccess
 {
     /// <summary>The member at a path; an undefined element if there is none.</summary>

@@ -8,9 +8,9 @@ using YamlDotNet.Core;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>The API server of a Kubernetes cluster, and what opens it.</summary>
+/// <summary>The address and the credentials for a Kubernetes API server.</summary>
 /// <param name="Server">Its address.</param>
-/// <param name="Tls">The authorities whose certificate it must have, and our own certificate.</param>
+/// <param name="Tls">The trusted CA certificates and the client certificate.</param>
 /// <param name="Token">A bearer token; empty for none.</param>
 internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
 {
@@ -94,7 +94,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         };
         return new KubernetesAccess(server, tls, user.Token ?? "");
 
-        // A relative path starts at the folder of the kubeconfig.
+        // A relative path starts at the directory of the kubeconfig.
         string? PemOf(string? base64, string? path) =>
             base64 is { Length: > 0 } ? Encoding.ASCII.GetString(Convert.FromBase64String(base64))
             : path is { Length: > 0 } ? File.ReadAllText(Path.Combine(Path.GetDirectoryName(file) ?? "", path))

@@ -53,7 +53,7 @@ internal sealed class KubernetesPods(Func<string, string?> environment, Func<Tls
             : $"{address}:{port}";
     }
 
-    /// <summary>The port that the annotation names; null for the usual one.</summary>
+    /// <summary>The port that the annotation names; null for the default port.</summary>
     private static string? PortOf(JsonElement pod, string wanted, bool usesHost)
     {
         if (wanted.Length == 0)

@@ -1,11 +1,9 @@
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>
-/// Counts the pages of an answer. A provider whose pages always name a next one would be asked forever.
-/// </summary>
+/// <summary>Limits the pages of a listing, in case a provider always returns a link to another page.</summary>
 internal struct PageLimit
 {
-    // Providers put 500 machines or more on a page.
+    // Providers put 500 instances or more on a page.
     private const int PagesMax = 100;
 
     private int _pages;

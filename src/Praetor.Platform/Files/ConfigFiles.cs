@@ -2,12 +2,12 @@ using Praetor.Foundation.Files;
 
 namespace Praetor.Platform.Files;
 
-/// <summary>Configuration files on the machine's own disk.</summary>
+/// <summary>Reads configuration files from the local disk.</summary>
 public sealed class ConfigFiles : IConfigFiles
 {
     /// <summary>
-    /// Most bytes in one file. Far above any configuration; a device or a log given by mistake is refused instead of
-    /// read forever.
+    /// The size limit for one file, in bytes. It is far above any real configuration, and prevents endless reading of a
+    /// device or a log that was given by mistake.
     /// </summary>
     public const int SizeMax = 64 * 1024 * 1024;
 

@@ -1,18 +1,18 @@
 namespace Praetor.Platform.Files;
 
 /// <summary>
-/// Finds changes of files and folders by looking at them now and then. Notices of the kernel (inotify) would miss
-/// folders that are replaced through a symbolic link, as Kubernetes does it, and files on network disks.
+/// Detects changes of files and directories by polling. inotify would miss files on network mounts, and directories
+/// that are replaced through a symbolic link, as in Kubernetes.
 /// </summary>
-/// <param name="paths">Files, and folders whose files count, without those in folders below.</param>
+/// <param name="paths">The files and directories to watch. Subdirectories are not watched.</param>
 public sealed class FileChanges(IReadOnlyList<string> paths)
 {
     private List<Mark> _seen = Look(paths);
     private bool _isSettled = true;
 
     /// <summary>
-    /// Looks once. Several files are often replaced one after the other, so a change is reported when nothing more has
-    /// changed since the last look.
+    /// Polls once. Several files are often replaced in sequence, so a change is reported only when a later poll finds
+    /// no further change.
     /// </summary>
     public bool HaveSettled()
     {

@@ -5,17 +5,18 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Praetor.Platform.Files;
 
-/// <summary>What .NET lacks for links: making a hard one, and resolving all symbolic ones of a path.</summary>
+/// <summary>
+/// Adds the link operations that .NET lacks: creating a hard link, and resolving all symbolic links in a path.
+/// </summary>
 public static partial class FileLinks
 {
     // PATH_MAX of Linux, which is above that of macOS.
     private const int PathBytesMax = 4096;
 
     /// <summary>
-    /// Gives a file a second name, which replaces a file of that name. Where the file system has no hard links, it is a
-    /// copy.
+    /// Creates a hard link, replacing any file with that name. It copies the file if linking is not possible.
     /// </summary>
-    /// <exception cref="IOException">Neither can be made.</exception>
+    /// <exception cref="IOException">Both linking and copying have failed.</exception>
     public static void LinkOrCopy(string existing, string name)
     {
         File.Delete(name);
@@ -29,7 +30,7 @@ public static partial class FileLinks
     /// The absolute path without symbolic links, <c>.</c> and <c>..</c>, as the kernel resolves them.
     /// </summary>
     /// <exception cref="IOException">
-    /// A part of the path does not exist, may not be searched, or is no UTF-8.
+    /// A part of the path does not exist, may not be searched, or is not UTF-8.
     /// </exception>
     public static string Resolve(string path)
     {
@@ -55,7 +56,7 @@ public static partial class FileLinks
     }
 
     /// <summary>
-    /// The resolved path of an open file, whatever links led to it. Null except on Linux, which alone tells it.
+    /// Returns the resolved path of an open file. Only Linux provides it, so the result is null elsewhere.
     /// </summary>
     /// <exception cref="IOException">/proc is not mounted.</exception>
     public static string? PathOf(SafeFileHandle file) =>

@@ -5,7 +5,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Files;
 
 /// <summary>
-/// The numbers of the user and the group that own a file; null leaves one as it is. On Windows files have neither.
+/// The user ID and group ID of a file's owner. A null ID is left unchanged. Windows files have neither.
 /// </summary>
 public readonly partial record struct FileOwner(uint? User, uint? Group)
 {
@@ -28,14 +28,16 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
             : default;
     }
 
-    /// <summary>This owner, with the other's user or group where this names none.</summary>
+    /// <summary>Fills in a missing user or group from <c>other</c>.</summary>
     public FileOwner Or(FileOwner other) => new(User ?? other.User, Group ?? other.Group);
 
     /// <summary>Makes this the owner of a file.</summary>
     /// <exception cref="IOException">The process may not do that.</exception>
     public void Give(string path) => Give($"chown {path}", (user, group) => ChangeOwner(path, user, group));
 
-    /// <summary>The same for an open file, whose name another user may have given to a link since.</summary>
+    /// <summary>
+    /// Changes the owner of an open file. This is safe even if another user has replaced its name with a link.
+    /// </summary>
     /// <exception cref="IOException">The process may not do that.</exception>
     public void Give(SafeFileHandle file) => Give("chown", (user, group) => ChangeOwner(file, user, group));
 
@@ -48,7 +50,8 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
     }
 
     /// <summary>
-    /// Reads the system's own table, as Consul does: names that only a directory service knows need their number.
+    /// Looks the name up in the local file, as Consul does. A user or group from a directory service must be given by
+    /// number.
     /// </summary>
     private static uint? NumberOf(string name, string table, string kind)
     {

@@ -48,13 +48,13 @@ public static partial class NonBlockingFile
     }
 
     /// <summary>
-    /// Opens a file without a buffer. A device that has positions, such as /dev/null, is opened too; a read that would
-    /// wait fails.
+    /// Opens a file without buffering. A seekable device such as /dev/null is allowed. A read that would block fails
+    /// instead.
     /// </summary>
     /// <exception cref="IOException">
     /// It is a pipe or a terminal, or is missing (<see cref="FileNotFoundException"/>).
     /// </exception>
-    /// <exception cref="UnauthorizedAccessException">It may not be read, or is a folder.</exception>
+    /// <exception cref="UnauthorizedAccessException">It may not be read, or is a directory.</exception>
     /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
     public static FileStream OpenRead(string path)
     {
@@ -72,7 +72,7 @@ public static partial class NonBlockingFile
         }
     }
 
-    /// <summary>The content of a file, as long as it was when it was opened; a device has none.</summary>
+    /// <summary>Reads a file up to the length that it had when it was opened. A device gives no bytes.</summary>
     /// <inheritdoc cref="OpenRead"/>
     public static byte[] ReadAll(string path)
     {

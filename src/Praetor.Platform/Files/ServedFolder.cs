@@ -1,20 +1,20 @@
 namespace Praetor.Platform.Files;
 
 /// <summary>
-/// A folder whose files everybody may read by HTTP. No path leads out of it, also not through a symbolic link.
+/// A directory whose files any HTTP client may read. No path can escape from it, not even through a symbolic link.
 /// </summary>
-/// <param name="root">The folder.</param>
+/// <param name="root">The directory to serve.</param>
 public sealed class ServedFolder(string root)
 {
-    // Far above any file of a console: a log or a device that was put there by mistake does not fill the memory.
+    // Far above any file of a web UI. It keeps a misplaced log or device from filling the memory.
     private const long SizeMax = 64 * 1024 * 1024;
 
     private readonly string _root =
         Path.TrimEndingDirectorySeparator(Path.GetFullPath(root)) + Path.DirectorySeparatorChar;
 
     /// <summary>The content of a file; null if there is none that may be read.</summary>
-    /// <param name="name">Its path in the folder, from a request.</param>
-    /// <param name="cancellationToken">The client disconnected.</param>
+    /// <param name="name">The relative path from the request.</param>
+    /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
     public async ValueTask<byte[]?> ReadAsync(string name, CancellationToken cancellationToken)
     {
         try

@@ -1,13 +1,11 @@
 namespace Praetor.Platform.Files;
 
-/// <summary>
-/// Decides who may connect to a Unix socket, which the system takes from the owner and mode of its file.
-/// </summary>
+/// <summary>Sets the owner and the mode of a Unix socket, which control who may connect.</summary>
 public static class SocketFile
 {
     private const UnixFileMode ModeMax = (UnixFileMode)0xfff;
 
-    /// <summary>Sets what is not empty. Called right after the socket is bound.</summary>
+    /// <summary>Applies each setting that is not empty. Call it directly after binding the socket.</summary>
     /// <param name="path">The socket.</param>
     /// <param name="user">A name or a number.</param>
     /// <param name="group">A name or a number.</param>
@@ -22,7 +20,7 @@ public static class SocketFile
         }
 
         var owner = FileOwner.Named(user, group);
-        // Before the owner: only an owner may change the mode.
+        // Set the mode first, because only the owner may change it.
         if (mode.Length > 0)
         {
             File.SetUnixFileMode(path, ModeOf(mode));

@@ -5,9 +5,9 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Platform.Logging;
 
 /// <summary>
-/// A log file that is replaced when it is too large or too old. The current file always has the configured name; a
-/// replaced one gets the time into its name, in nanoseconds: <c>consul-1693400777323096000.log</c>. A pipe or a device
-/// is never replaced. Not thread-safe.
+/// A log file that is rotated by size or age. The current file always has the configured name. A rotated file has a
+/// timestamp in nanoseconds in its name, such as <c>consul-1693400777323096000.log</c>. A pipe or a device is never
+/// rotated. Not thread-safe.
 /// </summary>
 public sealed class LogFile : IDisposable
 {
@@ -26,7 +26,7 @@ public sealed class LogFile : IDisposable
     // The age that the file had at a timestamp of the monotonic clock.
     private (TimeSpan Value, long At) _age;
 
-    /// <summary>Opens the file, and continues one that exists.</summary>
+    /// <summary>Opens the file, and appends to it if it exists.</summary>
     /// <exception cref="IOException">It cannot be written. The message names it.</exception>
     public LogFile(LogFileSettings settings, TimeProvider time)
     {
@@ -54,7 +54,7 @@ public sealed class LogFile : IDisposable
 
     /// <summary>Appends text to the current file, as UTF-8.</summary>
     /// <exception cref="IOException">
-    /// The disk is full or fails, or the file cannot be replaced. The next write tries again.
+    /// The disk is full or fails, or the file cannot be rotated. The next write tries again.
     /// </exception>
     public void Write(string text)
     {
@@ -70,7 +70,7 @@ public sealed class LogFile : IDisposable
         }
         catch (Exception failure) when (failure is UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The second is how .NET reports EFBIG, the limit on the size of a file.
+            // .NET reports EFBIG, the file size limit, as ArgumentOutOfRangeException.
             throw new IOException(failure.Message, failure);
         }
     }
@@ -163,7 +163,8 @@ public sealed class LogFile : IDisposable
     private void Replace()
     {
         var times = Directory.EnumerateFiles(_folder).Select(TimeOf).OfType<long>().Order().ToList();
-        // Later than all others also after the clock was set back, or the newest file would be deleted first.
+        // The timestamp must be the latest even after the clock was set back. Otherwise the newest file would be
+        // deleted first.
         times.Add(Math.Max((_time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100, times.LastOrDefault() + 1));
         File.Move(_current, OldPath(times[^1]));
         Reopen();
@@ -179,7 +180,7 @@ public sealed class LogFile : IDisposable
     private string OldPath(long nanoseconds) =>
         Path.Combine(_folder, string.Create(CultureInfo.InvariantCulture, $"{_stem}-{nanoseconds:D19}{_extension}"));
 
-    /// <summary>The time in the name of a replaced file; null for other files, such as <c>consul-2.log</c>.</summary>
+    /// <summary>The time in the name of a rotated file; null for other files, such as <c>consul-2.log</c>.</summary>
     private long? TimeOf(string path) =>
         path.Length > TimeDigits + _extension.Length
         && long.TryParse(

@@ -16,15 +16,16 @@ public enum SyslogSeverity
 }
 
 /// <summary>
-/// Sends messages to the machine's syslog daemon through its socket, in the format that all of them read (RFC 3164). It
-/// never waits: what the daemon has no room for is lost. Not thread-safe.
+/// Sends messages to the local syslog daemon in the RFC 3164 format, which all daemons accept. It never blocks, so a
+/// message is lost if the daemon has no room. Not thread-safe.
 /// </summary>
 /// <param name="facility">The number of the facility, see <see cref="Foundation.Logging.SyslogFacility"/>.</param>
 /// <param name="time">The clock of the messages.</param>
 /// <param name="socketPath">The daemon's socket; null for the system's usual one.</param>
 public sealed class Syslog(int facility, TimeProvider time, string? socketPath = null) : IDisposable
 {
-    // RFC 3164 has 1,024; present daemons take at least this much, and the kernel refuses far larger datagrams.
+    // RFC 3164 allows 1,024 bytes, but current daemons accept at least this much. The kernel rejects much larger
+    // datagrams.
     private const int LengthMax = 8192;
 
     private static readonly string DefaultSocket = OperatingSystem.IsMacOS() ? "/var/run/syslog" : "/dev/log";

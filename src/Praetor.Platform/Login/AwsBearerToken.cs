@@ -18,7 +18,7 @@ public static class AwsBearerToken
     // Requests for the global endpoints are signed for this region.
     private const string GlobalRegion = "us-east-1";
 
-    /// <exception cref="IOException">There are no credentials, or STS does not say whose they are.</exception>
+    /// <exception cref="IOException">There are no credentials, or STS returns no role or user for them.</exception>
     public static async Task<string> CreateAsync(AwsLoginOptions options, CancellationToken cancellationToken)
     {
         var credentials = await CredentialsAsync(options, cancellationToken);
@@ -73,9 +73,7 @@ public static class AwsBearerToken
         return await new AwsCredentialSource(tokens, Environment.GetEnvironmentVariable).FindAsync(cancellationToken);
     }
 
-    /// <summary>
-    /// The global endpoint unless one is named, because servers use that one unless the auth method names another.
-    /// </summary>
+    /// <summary>Defaults to the global endpoint, which servers also use unless the auth method names another.</summary>
     private static (Uri Endpoint, string Region) StsOf(AwsLoginOptions options)
     {
         if (options.StsEndpoint.Length == 0)
@@ -122,7 +120,9 @@ public static class AwsBearerToken
             }
         });
 
-    /// <summary>Go finds a header only in this spelling, and a server of Consul may read the token.</summary>
+    /// <summary>
+    /// Converts a header name to Go's canonical form, because a Consul server would not find it otherwise.
+    /// </summary>
     private static string GoHeaderName(string name) =>
         string.Join(
             '-',

@@ -19,7 +19,7 @@ internal sealed class LoopPump : SynchronizationContext
     // that it holds.
     private readonly AutoResetEvent _hasWork = new(initialState: false);
 
-    // Of the loop's thread.
+    // Only the loop's thread uses these fields.
     private List<(SendOrPostCallback Callback, object? State)> _running = [];
     private PumpTimer? _timer;
 
@@ -53,7 +53,7 @@ internal sealed class LoopPump : SynchronizationContext
         return _timer = new PumpTimer(callback);
     }
 
-    /// <summary>Lets <see cref="RunUntilStopped"/> return. From any thread.</summary>
+    /// <summary>Lets <see cref="RunUntilStopped"/> return. Thread-safe.</summary>
     public void Stop()
     {
         lock (_gate)

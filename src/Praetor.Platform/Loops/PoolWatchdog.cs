@@ -2,18 +2,18 @@ namespace Praetor.Platform.Loops;
 
 /// <summary>
 /// Adds threads to the thread pool when long calls occupy all of them. .NET itself waits for seconds while the
-/// processors are busy, and no other call is answered meanwhile. More threads from the start would make short calls
+/// processors are busy, and no other call is served meanwhile. More threads from the start would make short calls
 /// slower.
 /// </summary>
 public static class PoolWatchdog
 {
-    // A stall is seen after two of these at most.
+    // A stall is detected within two intervals.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     // The added threads stay for so many intervals after the last stall.
     private const int KeptIntervals = 100;
 
-    // For each processor. The fair queue limits how many threads one client holds.
+    // Both numbers are per processor. The fair queue limits how many threads one client holds.
     private const int ThreadsAdded = 2;
     private const int ThreadsMax = 16;
 

@@ -1,14 +1,14 @@
 namespace Praetor.Platform.Loops;
 
 /// <summary>
-/// The system's clock with timers that wake the process once, and never early. Callbacks run on the thread pool. From
-/// any thread.
+/// The system's clock with timers that wake the process once, and never early. Callbacks run on the thread pool.
+/// Thread-safe.
 /// </summary>
 /// <remarks>
-/// For the server, whose loops set a timer every few seconds. The timers of .NET follow a clock with ticks of some
-/// milliseconds, so they fire early and are set again; and they wake the thread pool for timers that were changed, and
-/// to sort their lists. That was more than half of the timer wake-ups of an idle server. Unlike those, these timers do
-/// not carry the execution context.
+/// The server's loops set a timer every few seconds. .NET's timers use a clock with ticks of several milliseconds, so
+/// they fire early and must be set again. They also wake the thread pool for changed timers and to sort their lists.
+/// That caused more than half of an idle server's timer wake-ups. Unlike .NET's timers, these do not flow the execution
+/// context.
 /// </remarks>
 public sealed class PreciseClock : TimeProvider
 {

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// Records how long collections stopped the process. .NET has only their sum, so that those between two readings get
-/// their mean.
+/// Records garbage collection pauses. .NET reports only their sum, so each collection between two readings is recorded
+/// with the mean.
 /// </summary>
 internal sealed class CollectorPauses(Histogram<double> pauses, Func<TimeSpan, double> inUnit)
 {

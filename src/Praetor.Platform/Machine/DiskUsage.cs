@@ -2,7 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace Praetor.Platform.Machine;
 
-/// <summary>How full a file system is: statvfs of 64-bit Linux. The tail is room for what is not read.</summary>
+/// <summary>
+/// The usage of a file system, in the layout of statvfs on 64-bit Linux. The size includes padding for the unused
+/// fields.
+/// </summary>
 [StructLayout(LayoutKind.Sequential, Size = 128)]
 public readonly partial record struct DiskUsage(
     long BlockSize,
@@ -16,12 +19,12 @@ public readonly partial record struct DiskUsage(
 {
     public long BytesTotal => Blocks * FragmentSize;
 
-    /// <summary>What is free for others than root.</summary>
+    /// <summary>The free bytes that unprivileged users may use.</summary>
     public long BytesAvailable => BlocksAvailable * FragmentSize;
 
     public long BytesUsed => (Blocks - BlocksFree) * FragmentSize;
 
-    /// <summary>Of what is not reserved for root, as df shows it.</summary>
+    /// <summary>Excludes the blocks that are reserved for root, as df does.</summary>
     public double PercentUsed => Percent(BytesUsed, BytesUsed + BytesAvailable);
 
     public double PercentOfFiles => Percent(Files - FilesFree, Files);
@@ -32,7 +35,7 @@ public readonly partial record struct DiskUsage(
         : Find(path, out var usage) == 0 ? usage
         : null;
 
-    /// <summary>What the framework knows on every system: bytes, but no count of files.</summary>
+    /// <summary>The portable fallback, which has byte counts but no inode counts.</summary>
     private static DiskUsage? OfDrive(string path)
     {
         try

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// Measures the machine: processors, memory and the disk with the agent's data (<c>telemetry.enable_host_metrics</c>).
+/// Measures the host: processors, memory and the disk with the agent's data (<c>telemetry.enable_host_metrics</c>).
 /// </summary>
 public sealed class HostMetrics : IDisposable
 {
@@ -40,7 +40,7 @@ public sealed class HostMetrics : IDisposable
 
     private void AddKernelGauges()
     {
-        // The first of them reads the times, for the others too: gauges are read in the order in which they were
+        // The first gauge samples the CPU times for all of them. Gauges are read in the order in which they were
         // created.
         Add(
             "host.cpu.total",
@@ -97,7 +97,9 @@ public sealed class HostMetrics : IDisposable
             description
         );
 
-    /// <summary>Finds which part of the time since the last call each state had; false if no time has passed.</summary>
+    /// <summary>
+    /// Computes each CPU state's percentage since the last call. Returns false if no time has passed.
+    /// </summary>
     private bool ReadProcessors()
     {
         var now = Times();

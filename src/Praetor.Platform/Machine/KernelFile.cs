@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// Reads the files of <c>/proc</c> and <c>/etc</c> that describe the machine. What is missing is empty or zero.
+/// Reads host information from <c>/proc</c> and <c>/etc</c>. A missing value is returned as empty or zero.
 /// </summary>
 internal static class KernelFile
 {
@@ -20,7 +20,10 @@ internal static class KernelFile
         }
     }
 
-    /// <summary>The paths of what is in a folder; none if it cannot be read, as after the end of its process.</summary>
+    /// <summary>
+    /// Lists the paths in a directory. The list is empty if it cannot be read, for example after its process has
+    /// exited.
+    /// </summary>
     public static string[] Entries(string folder)
     {
         try

@@ -3,23 +3,23 @@ using System.Text;
 
 namespace Praetor.Platform.Machine;
 
-/// <summary>The UUID of this machine, which a new installation of the agent finds again.</summary>
+/// <summary>Finds the host's UUID, which stays the same when the agent is reinstalled.</summary>
 public static class MachineId
 {
-    // Of the mainboard or of the virtual machine; only root may read it.
+    // The ID of the mainboard or the virtual machine. Only root may read it.
     private const string Product = "/sys/class/dmi/id/product_uuid";
 
-    // Of the operating system's installation.
+    // The ID of the operating system's installation.
     private const string System = "/etc/machine-id";
 
     private const string Boot = "/proc/sys/kernel/random/boot_id";
 
-    /// <summary>The machine's own UUID in lower case; empty if it has none that may be read.</summary>
+    /// <summary>Returns the host's UUID in lower case, or an empty string if none can be read.</summary>
     public static string Find() => Read(Product) ?? Read(System) ?? Read(Boot) ?? "";
 
     /// <summary>
-    /// A node's ID for a machine. The machine's ID is hashed, as Consul does, because those of one manufacturer or
-    /// cloud may differ in a few bits only.
+    /// Derives a node ID from the host's ID. It hashes the ID as Consul does, because the IDs from one manufacturer or
+    /// cloud may differ in only a few bits.
     /// </summary>
     /// <param name="machineId">What <see cref="Find"/> returned.</param>
     public static string ToNodeId(string machineId) =>

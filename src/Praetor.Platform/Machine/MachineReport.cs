@@ -5,8 +5,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// What operators want to know of the machine when an agent has a problem: memory, processors, system and disk. The
-/// names are those of the Go library gopsutil, since the tools that read this know them.
+/// Reports the host's memory, processors, operating system and disk for troubleshooting. It uses the field names of the
+/// Go library gopsutil, which existing tools expect.
 /// </summary>
 public static class MachineReport
 {
@@ -14,7 +14,7 @@ public static class MachineReport
         ? Directory.GetDirectoryRoot(Environment.SystemDirectory)
         : "/";
 
-    // Those of gopsutil, with the names of /proc/meminfo, in KiB.
+    // Maps gopsutil's names to the fields of /proc/meminfo, whose values are in KiB.
     private static readonly (string Name, string Field)[] Memory =
     [
         ("active", "Active"),

@@ -6,8 +6,8 @@ using Praetor.Platform.Processes;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// The metrics that Prometheus' library for Go adds to every program, for the dashboards that show them: of the
-/// process, and of the runtime where .NET has the same number. What .NET does not have is no number.
+/// Reports the process and runtime metrics of the Prometheus client for Go, so that existing dashboards work. A metric
+/// without a .NET equivalent is NaN.
 /// </summary>
 public sealed class ProcessMetrics : IDisposable
 {
@@ -104,7 +104,7 @@ public sealed class ProcessMetrics : IDisposable
             "Threads in the .NET thread pool",
             () =>
             {
-                // Gauges are read when the metrics are: the time to look at the collector too.
+                // This gauge is read at each collection of the metrics, so it also samples the GC pauses.
                 pauses.Read();
                 return ThreadPool.ThreadCount;
             }

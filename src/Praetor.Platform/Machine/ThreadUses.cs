@@ -6,10 +6,10 @@ namespace Praetor.Platform.Machine;
 /// <summary>The threads of this process, from <c>/proc/self/task</c>; none outside of Linux.</summary>
 public static class ThreadUses
 {
-    // USER_HZ: Linux counts in these for programs, whatever the kernel's own clock does.
+    // USER_HZ, the unit of the times in /proc. It does not depend on the kernel's tick rate.
     private const int TicksPerSecond = 100;
 
-    /// <summary>All threads now; those that end meanwhile are left out.</summary>
+    /// <summary>Lists the current threads. Threads that exit during the call are omitted.</summary>
     public static IReadOnlyList<ThreadUse> Read() =>
         [
             .. KernelFile

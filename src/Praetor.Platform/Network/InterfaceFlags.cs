@@ -15,7 +15,7 @@ internal static partial class InterfaceFlags
     /// <summary>
     /// The flags by getifaddrs(3). Windows has none, so there they follow from the type of the interface.
     /// </summary>
-    /// <exception cref="NetworkInformationException">The system refuses to list the interfaces.</exception>
+    /// <exception cref="NetworkInformationException">The operating system failed to list the interfaces.</exception>
     public static Func<NetworkInterface, int> Read()
     {
         if (OperatingSystem.IsWindows())

@@ -4,7 +4,7 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>The machine's own name, interfaces and addresses.</summary>
+/// <summary>Provides the real host's name, interfaces and addresses.</summary>
 public sealed class MachineNetwork : IHostNetwork
 {
     private const string RouteTable = "/proc/net/route";
@@ -58,7 +58,9 @@ public sealed class MachineNetwork : IHostNetwork
     private static IPAddress WithoutScope(IPAddress address) =>
         address.IsIPv6LinkLocal ? new IPAddress(address.GetAddressBytes()) : address;
 
-    /// <summary>Linux's own table, since .NET names gateways of all routes; null on other systems.</summary>
+    /// <summary>
+    /// Reads Linux's routing table, because .NET reports the gateways of all routes. Returns null on other systems.
+    /// </summary>
     private static HashSet<string>? InterfacesWithDefaultRoute() =>
         !File.Exists(RouteTable)
             ? null

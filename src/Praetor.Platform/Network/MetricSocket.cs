@@ -10,18 +10,18 @@ namespace Praetor.Platform.Network;
 /// the server may start later or move to another address. One caller at a time.
 /// </summary>
 /// <param name="address">Host and port, or <c>unix://</c> and a path.</param>
-/// <param name="usesTcp">Whether it sends a stream and not packets; not for a path.</param>
+/// <param name="usesTcp">Whether to use TCP instead of UDP. Ignored for a Unix socket.</param>
 public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
 {
     private const string UnixPrefix = "unix://";
 
-    // That of statsd, statsite and DogStatsD.
+    // The default port of statsd, statsite and DogStatsD.
     private const int PortDefault = 8125;
 
     private Socket? _socket;
 
     /// <summary>Connects, if it is not connected.</summary>
-    /// <exception cref="IOException">The server's name is unknown, or the server refuses.</exception>
+    /// <exception cref="IOException">The address is invalid or unknown, or the connection fails.</exception>
     public async ValueTask ConnectAsync(CancellationToken cancellationToken)
     {
         if (_socket is not null)
@@ -43,7 +43,7 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         }
     }
 
-    /// <summary>Sends a packet; over TCP all of it, or the connection ends.</summary>
+    /// <summary>Sends a whole packet. If that fails, the connection is closed.</summary>
     /// <exception cref="IOException">The server cannot be reached.</exception>
     public async ValueTask SendAsync(ReadOnlyMemory<byte> packet, CancellationToken cancellationToken)
     {

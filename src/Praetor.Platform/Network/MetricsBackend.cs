@@ -2,10 +2,10 @@ using Praetor.Certificates.Connections;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>The HTTP client of the console's metrics proxy. It is created by the first request.</summary>
+/// <summary>The HTTP client of the web UI's metrics proxy. It is created by the first request.</summary>
 public static class MetricsBackend
 {
-    // A chart's data is some kilobytes. A larger or slower answer fails, and further requests wait for a connection.
+    // A chart's data is some kilobytes. A larger or slower response fails, and further requests wait for a connection.
     private const int ResponseBytesMax = 8 * 1024 * 1024;
     private const int ConnectionsMax = 8;
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
@@ -20,8 +20,8 @@ public static class MetricsBackend
         return new HttpClient(handler) { MaxResponseContentBufferSize = ResponseBytesMax, Timeout = ResponseTimeMax };
     });
 
-    /// <summary>Sends a GET and reads the whole answer.</summary>
-    /// <exception cref="HttpRequestException">No whole answer came within the limits.</exception>
+    /// <summary>Sends a GET and reads the whole response.</summary>
+    /// <exception cref="HttpRequestException">No complete response arrived within the limits.</exception>
     public static async Task<HttpResponseMessage> GetAsync(
         Uri url,
         IReadOnlyList<KeyValuePair<string, string>> headers,

@@ -3,8 +3,8 @@ using Praetor.Certificates.Connections;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>A collector of OpenTelemetry that takes protobuf over HTTP.</summary>
-/// <param name="address">Where it takes metrics.</param>
+/// <summary>Sends metrics to an OpenTelemetry collector as protobuf over HTTP.</summary>
+/// <param name="address">The collector's URL for metrics.</param>
 public sealed class OtlpEndpoint(Uri address) : IDisposable
 {
     private static readonly MediaTypeHeaderValue ContentType = new("application/x-protobuf");
@@ -12,7 +12,7 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
     private readonly HttpClient _http = new(TlsClient.Default.Handler());
 
     /// <summary>Sends one encoded export request to the collector.</summary>
-    /// <exception cref="IOException">The collector cannot be reached, or refuses the request.</exception>
+    /// <exception cref="IOException">The collector cannot be reached, or rejects the request.</exception>
     public async ValueTask SendAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
     {
         using var content = new ReadOnlyMemoryContent(request);

@@ -13,7 +13,9 @@ internal sealed class SocketConnection : ITransportConnection
 
     public IPEndPoint RemoteAddress { get; }
 
-    /// <summary>Takes over a socket; null if the peer has reset it already, and then the socket is closed.</summary>
+    /// <summary>
+    /// Takes ownership of a socket. If the connection has already been reset, it closes the socket and returns null.
+    /// </summary>
     public static SocketConnection? TryTake(Socket socket)
     {
         try
@@ -26,7 +28,7 @@ internal sealed class SocketConnection : ITransportConnection
         }
         catch (SocketException)
         {
-            // The system forgets the address of a side that has reset the stream.
+            // The remote address is no longer available after a reset.
         }
 
         socket.Dispose();

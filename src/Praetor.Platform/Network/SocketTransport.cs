@@ -8,14 +8,14 @@ namespace Praetor.Platform.Network;
 /// <summary>Packets over UDP and streams over TCP, on the same address and port.</summary>
 public sealed class SocketTransport : ITransport
 {
-    // As memberlist: bursts of a large pool must wait in the socket while the loop is busy.
+    // As in memberlist. The socket must buffer the bursts of a large pool while the loop is busy.
     private const int ReceiveBufferBytes = 2 * 1024 * 1024;
     private const int Backlog = 512;
 
     // After a failure to accept or receive, which is mostly a lack of descriptors or memory.
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(50);
 
-    // How late a cancellation is noticed where a firewall drops our packets to ourselves.
+    // The longest delay of a cancellation if a firewall drops the wake-up packet that the socket sends to itself.
     private static readonly TimeSpan PollMax = TimeSpan.FromSeconds(5);
     private static readonly IPEndPoint AnyV4 = new(IPAddress.Any, 0);
     private static readonly IPEndPoint AnyV6 = new(IPAddress.IPv6Any, 0);
@@ -41,13 +41,13 @@ public sealed class SocketTransport : ITransport
     public IPEndPoint LocalAddress { get; }
 
     /// <summary>Binds the UDP and the TCP socket of a pool to the same address.</summary>
-    /// <param name="address">Where; port 0 takes a free one.</param>
+    /// <param name="address">The address to bind. Port 0 selects a free port.</param>
     /// <param name="time">For the pause after a failure.</param>
-    /// <param name="descriptors">Which streams are closed because the process has too many; null for none.</param>
-    /// <exception cref="TransportException">The address is not ours, or taken.</exception>
+    /// <param name="descriptors">Closes new connections when file descriptors run low. Null for no limit.</param>
+    /// <exception cref="TransportException">The address does not belong to this host, or is in use.</exception>
     public static SocketTransport Bind(IPEndPoint address, TimeProvider time, DescriptorLimit? descriptors = null)
     {
-        // A port that is free for one kind may be taken for the other.
+        // A port that is free for TCP may be in use for UDP.
         const int Tries = 10;
         for (var left = Tries; ; left--)
         {
@@ -132,7 +132,7 @@ public sealed class SocketTransport : ITransport
         }
         catch (SocketException)
         {
-            // No route, a full buffer, a closed port on this machine: packets may be lost.
+            // Packets may be lost, for example without a route, with a full buffer or at a closed local port.
             return false;
         }
     }
@@ -201,7 +201,7 @@ public sealed class SocketTransport : ITransport
             : null;
     }
 
-    /// <summary>Makes a socket; one of IPv6 takes IPv4 as well.</summary>
+    /// <summary>Creates a socket. An IPv6 socket also accepts IPv4.</summary>
     private static Socket NewSocket(IPEndPoint address, SocketType type, ProtocolType protocol)
     {
         var socket = new Socket(address.AddressFamily, type, protocol);

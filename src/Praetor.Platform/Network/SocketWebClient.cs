@@ -13,7 +13,7 @@ namespace Praetor.Platform.Network;
 /// <param name="time">Measures the time limit.</param>
 public sealed class SocketWebClient(TimeProvider time) : IWebClient
 {
-    // The largest answers are key sets with certificate chains: some tens of kilobytes.
+    // The largest responses are key sets with certificate chains: some tens of kilobytes.
     private const int ResponseBytesMax = 1 << 20;
     private const int RedirectsMax = 5;
 
@@ -97,11 +97,11 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         {
             Content = request.Body is null ? null : new ByteArrayContent(Encoding.UTF8.GetBytes(request.Body)),
         };
-        // The firewalls of some providers refuse requests without it.
+        // The firewalls of some providers reject requests without it.
         message.Headers.TryAddWithoutValidation("User-Agent", "praetor");
         if (request.ServerName.Length > 0)
         {
-            // The handler takes the name of the handshake from this header.
+            // The handler takes the TLS server name from this header.
             message.Headers.TryAddWithoutValidation("Host", request.ServerName);
         }
 

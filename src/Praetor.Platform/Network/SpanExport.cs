@@ -33,7 +33,7 @@ public sealed class SpanExport : IDisposable
     // Some 4 MiB. Further spans are dropped and counted.
     private const int SpansMax = 4096;
 
-    // Traces are looked at while one debugs.
+    // The interval is short, because users watch traces while they debug.
     private const int IntervalMilliseconds = 1000;
 
     private readonly TimeSpan _flushTimeMax;
@@ -42,7 +42,7 @@ public sealed class SpanExport : IDisposable
     private readonly HttpClient _http;
     private readonly TracerProvider _provider;
 
-    /// <param name="resource">What the spans are of: attributes by name.</param>
+    /// <param name="resource">The resource attributes that describe the source of the spans.</param>
     /// <param name="meters">Where dropped spans are counted; null to report them as a failure.</param>
     /// <param name="failed">Gets the reason of each request that fails, on the SDK's thread.</param>
     /// <exception cref="NotSupportedException">
@@ -73,7 +73,7 @@ public sealed class SpanExport : IDisposable
             {
                 Endpoint = collector.UsesGrpc ? new Uri(collector.Address, "/") : collector.Address,
                 HttpClientFactory = () => _http,
-                // The SDK would read these from variables, which metrics do not follow.
+                // The SDK would otherwise read these from environment variables, which the export of metrics ignores.
                 Protocol = collector.UsesGrpc ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf,
                 Compression = OtlpExportCompression.None,
                 Headers = collector.Headers,

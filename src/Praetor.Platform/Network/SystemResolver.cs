@@ -5,9 +5,7 @@ using Praetor.Sockets;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>
-/// The operating system's resolver, which asks again over TCP where an answer is too long for a packet.
-/// </summary>
+/// <summary>Uses the operating system's resolver, which retries over TCP if a response is too long for UDP.</summary>
 public sealed class SystemResolver : INameResolver
 {
     /// <inheritdoc/>

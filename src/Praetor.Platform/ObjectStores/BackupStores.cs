@@ -3,7 +3,8 @@ using Praetor.Foundation.Backups;
 namespace Praetor.Platform.ObjectStores;
 
 /// <summary>
-/// Chooses the store of a place. Nothing is opened, and the AWS SDK is not started, before the store is used.
+/// Creates the store for a backup location. Nothing is opened, and the AWS SDK is not initialized, until the store is
+/// used.
 /// </summary>
 public static class BackupStores
 {

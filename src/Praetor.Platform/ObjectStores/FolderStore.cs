@@ -5,7 +5,7 @@ using Praetor.Platform.Storage;
 
 namespace Praetor.Platform.ObjectStores;
 
-/// <summary>Keeps backups in a folder of this machine, which only their owner can read.</summary>
+/// <summary>Stores backups in a local directory. Only their owner can read them.</summary>
 /// <remarks>
 /// A call to the file system cannot be cancelled, and on a network mount it can block forever. So each operation runs
 /// on its own thread, and the caller abandons an operation that hangs. The next operation waits for the abandoned one,
@@ -30,7 +30,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
         WithFilesAsync(
             (_, _) =>
-                // To .NET a file does not exist if its name is no UTF-8.
+                // .NET reports a file as missing if its name is not valid UTF-8.
                 Task.FromResult<IReadOnlyList<StoredFile>>([
                     .. new DirectoryInfo(folder)
                         .EnumerateFiles()
@@ -111,7 +111,8 @@ internal sealed class FolderStore(string folder) : IBackupStore
     }
 
     /// <summary>
-    /// In one step: another user who may write the folder could otherwise put a file of theirs in its place.
+    /// Creates and opens the file in one step. Another user with write access to the directory could otherwise
+    /// substitute a file.
     /// </summary>
     private FileStream CreatePrivately(string name)
     {
@@ -120,7 +121,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
     }
 
     /// <summary>
-    /// Runs an operation on its own thread, and gives every failure of the file system the type that the seam promises.
+    /// Runs an operation on its own thread, and converts every file system failure to an <c>IOException</c>.
     /// </summary>
     /// <param name="work">Calls its first argument when it has opened a file, which ends the timeout.</param>
     /// <param name="cancellationToken">Abandons the operation.</param>

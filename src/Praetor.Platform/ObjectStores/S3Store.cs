@@ -12,13 +12,12 @@ using Praetor.Platform.AutoJoin;
 namespace Praetor.Platform.ObjectStores;
 
 /// <summary>
-/// Keeps backups in a bucket of S3 or of a compatible store, with the AWS SDK over our connections. Each operation has
-/// a client of its own:
-/// an hour passes between two backups, in which temporary credentials end.
+/// Keeps backups in a bucket of S3 or of a compatible store, with the AWS SDK over our connections. Each operation
+/// creates a new client, because temporary credentials can expire between two backups.
 /// </summary>
 internal sealed class S3Store(BackupPlace place) : IBackupStore
 {
-    // For one request, which has at most one part: 70 KB/s.
+    // A request carries at most one part, so this timeout requires 70 KB/s.
     private static readonly TimeSpan RequestTimeMax = TimeSpan.FromMinutes(2);
 
     private string Region =>
@@ -132,7 +131,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
     }
 
     /// <summary>
-    /// The SDK has no common type for its failures, and a store can answer anything: none of it may end a server.
+    /// The SDK has no common exception type, and a store can return anything. No such failure may crash a server.
     /// </summary>
     private static bool IsOfSdk(Exception failure) =>
         failure is not (IOException or SnapshotArchiveException or InvariantException);
@@ -157,7 +156,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
             ForcePathStyle = place.ForcesPathStyle,
             HttpClientFactory = new Connections(handler),
             MaxErrorRetry = 2,
-            // Many compatible stores refuse the SDK's checksums. The signature covers each part, and the backup is read
+            // Many compatible stores reject the SDK's checksums. The signature covers each part, and the backup is read
             // back.
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
@@ -177,7 +176,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
 
         public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
 
-        // Disposing it would cancel the body of an answer that is still being read. It owns nothing.
+        // Disposing it would cancel the body of a response that is still being read. It owns nothing.
         public override bool DisposeHttpClientsAfterUse(IClientConfig clientConfig) => false;
     }
 }

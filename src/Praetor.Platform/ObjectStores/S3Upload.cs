@@ -12,15 +12,16 @@ namespace Praetor.Platform.ObjectStores;
 /// </summary>
 internal sealed class S3Upload(IAmazonS3 s3, BackupPlace place, string key)
 {
-    // S3 takes 10,000 parts, so an archive can have 80 GB. One part is all the memory that an upload takes.
+    // S3 allows 10,000 parts, so an archive can have 80 GB. An upload keeps only one part in memory.
     private const int PartBytes = 8 * 1024 * 1024;
 
-    // For the request that removes the parts of a failed upload, also when the term has ended.
+    // The timeout for removing the parts of a failed upload. The removal runs even after the leader's term has ended.
     private static readonly TimeSpan AbortTimeMax = TimeSpan.FromSeconds(2);
 
     public async Task RunAsync(Func<Stream, CancellationToken, Task> write, CancellationToken cancellationToken)
     {
-        // Before the archive is asked for: a store that is away then costs the leader no snapshot.
+        // Start the upload before requesting the archive, so that an unavailable store does not cost the leader a
+        // snapshot.
         var upload = await s3.InitiateMultipartUploadAsync(
             new InitiateMultipartUploadRequest
             {

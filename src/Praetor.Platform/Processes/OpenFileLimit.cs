@@ -19,8 +19,8 @@ public static partial class OpenFileLimit
             : null;
 
     /// <summary>
-    /// Raises the soft limit to the hard one. Called once, by the agent and the renderer of templates, before it opens
-    /// anything. Where the system refuses, the soft limit stays, and <see cref="Current"/> says so.
+    /// Raises the soft limit to the hard limit. The agent and the template renderer call it once, before they open
+    /// anything. If it fails, the old limit stays, and <see cref="Current"/> reports it.
     /// </summary>
     public static void Raise()
     {

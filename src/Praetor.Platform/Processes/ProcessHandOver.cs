@@ -6,15 +6,15 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Processes;
 
 /// <summary>
-/// Runs another program in the place of this one, with a file of secrets that other users cannot read. On Unix the
-/// program replaces this process, so it gets the signals and gives the exit code; the file has no name and is
-/// inherited. Windows cannot do either: there the program is a child, and the file is in the user's temporary folder
-/// until the child ends.
+/// Replaces this process with another program, and passes it a secret file that other users cannot read. On Unix the
+/// program is started with exec, so it receives the signals and determines the exit code. It inherits the file, which
+/// has no name. On Windows the program is a child process, and the file stays in the user's temporary directory until
+/// the child exits.
 /// </summary>
 public static partial class ProcessHandOver
 {
     /// <summary>Returns only on Windows, with the program's exit code.</summary>
-    /// <param name="commandOf">The program and its arguments, for the path of the file.</param>
+    /// <param name="commandOf">Returns the program and its arguments, given the file's path.</param>
     /// <param name="content">What the file holds.</param>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
     /// <exception cref="IOException">The file cannot be written.</exception>
@@ -38,7 +38,7 @@ public static partial class ProcessHandOver
         int descriptor;
         if (OperatingSystem.IsLinux())
         {
-            // In memory: a container may have no folder that can be written.
+            // The file is in memory, because a container may have no writable directory.
             descriptor = CreateMemoryFile("bootstrap", flags: 0);
         }
         else

@@ -2,14 +2,12 @@ using System.Globalization;
 
 namespace Praetor.Platform.Processes;
 
-/// <summary>
-/// The file in which an operator's scripts find the agent's process. It exists until the agent has ended.
-/// </summary>
+/// <summary>The PID file through which scripts find the process. Disposing it deletes the file.</summary>
 public sealed class ProcessIdFile : IDisposable
 {
     private readonly string _path;
 
-    /// <summary>Writes the file, also over one that a killed agent left behind.</summary>
+    /// <summary>Writes the file, overwriting any that a killed process has left behind.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     public ProcessIdFile(string path)
     {
@@ -32,7 +30,7 @@ public sealed class ProcessIdFile : IDisposable
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // The next start writes it anew.
+            // The next start overwrites the file.
         }
     }
 }

@@ -5,7 +5,7 @@ using Praetor.Platform.Machine;
 
 namespace Praetor.Platform.Processes;
 
-/// <summary>A process and those that it has started.</summary>
+/// <summary>Signals and terminates a process together with its descendants.</summary>
 public static partial class ProcessTree
 {
     private const int ForcedEnd = 9;
@@ -13,32 +13,30 @@ public static partial class ProcessTree
     private const int ResumeOnLinux = 18;
     private const int SuspendOnLinux = 19;
 
-    // For all processes of a tree together. A process stops as soon as it is scheduled, unless it waits for a disk or a
-    // network file system.
+    // The timeout for suspending a whole tree. A process stops as soon as it is scheduled, unless it waits for a disk
+    // or a network file system.
     private static readonly TimeSpan SuspendingMax = TimeSpan.FromSeconds(1);
 
-    // Only a parent can wait for the end of a process; the others are polled.
+    // Only a parent can wait for a process to exit, so other descendants are polled.
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>
-    /// Asks a process and its descendants to end: a shell does not forward SIGTERM to the command that it runs. Does
-    /// nothing on Windows, where no such request exists.
+    /// Sends SIGTERM to a process and its descendants, because a shell does not forward it to its command. Does nothing
+    /// on Windows, which has no such signal.
     /// </summary>
-    /// <param name="id">
-    /// The process. It must not have been waited for, or the number may be that of another one.
-    /// </param>
+    /// <param name="id">The process ID. The process must not have been reaped, or the ID may have been reused.</param>
     public static void RequestEnd(int id) => SignalSuspended(id, Terminate);
 
     /// <summary>
-    /// Asks a process and its descendants to end, and waits for all of them: a shell ends at once, while the command
-    /// that it runs may need time or ignore the request. Those that are left after the timeout are killed.
+    /// Sends SIGTERM to a process and its descendants, and waits for all of them. A shell exits immediately, but its
+    /// command may take longer or ignore the signal. Processes that remain after the timeout are killed.
     /// </summary>
     public static Task EndAsync(Process process, TimeSpan timeout) =>
         EndAsync(process, timeout, Terminate, withDescendants: true);
 
-    /// <summary>The same with a signal of the caller's choice.</summary>
+    /// <summary>Sends the given signal and waits for the process to exit. Kills it after the timeout.</summary>
     /// <param name="withDescendants">
-    /// Whether they get the signal and are waited for. After the timeout they are killed in any case.
+    /// Whether the descendants get the signal and are waited for. After the timeout they are killed in any case.
     /// </param>
     public static async Task EndAsync(Process process, TimeSpan timeout, int signal, bool withDescendants)
     {
@@ -109,11 +107,11 @@ public static partial class ProcessTree
         return ids;
     }
 
-    // Read before a signal: the children of a process that has ended are no longer known as its own.
+    // Call this before sending a signal, because the children of a process are reparented when it exits.
     private static List<int> TreeOf(int id) => [id, .. ChildrenOf(id).SelectMany(TreeOf)];
 
-    // Each thread lists the children that it has started. Linux only; elsewhere there are no such files, and just the
-    // process itself is asked.
+    // Each thread lists the children that it has started. Only Linux has these files, so elsewhere only the process
+    // itself is signalled.
     private static List<int> ChildrenOf(int id) =>
         [
             .. KernelFile

@@ -7,7 +7,7 @@ namespace Praetor.Platform.Processes;
 /// </summary>
 public static class ProgramName
 {
-    /// <summary>The name, without folder and extension.</summary>
+    /// <summary>Returns the name without its directory and extension.</summary>
     public static string Read() =>
         Path.GetFileNameWithoutExtension(
             // Unless it is compiled ahead of time, .NET replaces the first argument by the path of the assembly.

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting.WindowsServices;
 namespace Praetor.Platform.Processes;
 
 /// <summary>
-/// Reports the state of this process to the service control manager of Windows, and takes its request to stop.
+/// Reports the state of this process to the service control manager of Windows, and handles its stop request.
 /// </summary>
 [SupportedOSPlatform("windows")]
 public sealed class WindowsService : ServiceBase
@@ -27,7 +27,7 @@ public sealed class WindowsService : ServiceBase
     /// Runs a program: as a service if the service control manager started this process, and directly otherwise.
     /// </summary>
     /// <param name="program">Returns the exit code.</param>
-    /// <param name="stop">Asks the program to end; called at most once.</param>
+    /// <param name="stop">Asks the program to exit; called at most once.</param>
     public static Task<int> RunAsync(Func<Task<int>> program, Action stop) =>
         WindowsServiceHelpers.IsWindowsService() ? new WindowsService().ServeAsync(program, stop) : program();
 

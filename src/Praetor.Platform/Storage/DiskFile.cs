@@ -3,7 +3,7 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Storage;
 
-/// <summary>A real file, opened unbuffered: what is appended is with the kernel when the call returns.</summary>
+/// <summary>A real file without buffering. Appended bytes have reached the kernel when the call returns.</summary>
 internal sealed class DiskFile : IDiskFile
 {
     private static readonly byte[] Zeros = new byte[16 * 1024];
@@ -41,7 +41,8 @@ internal sealed class DiskFile : IDiskFile
         Volatile.Write(ref _length, _length + bytes.Length);
     }
 
-    // Not fallocate: the first write to each of its blocks still changes the file system's journal.
+    // Writes zeros instead of calling fallocate. After fallocate, the first write to each block still updates the file
+    // system's journal.
     public void Reserve(long length)
     {
         try
@@ -149,7 +150,7 @@ internal static class DiskFailure
     private const int WouldBlockOnMacOS = 35;
     private const int SharingViolationOnWindows = unchecked((int)0x80070020);
 
-    // ERROR_ACCESS_DENIED, which is also the answer to renaming a folder in which a file is open.
+    // ERROR_ACCESS_DENIED, which Windows also returns for renaming a directory that contains an open file.
     private const int AccessDeniedOnWindows = unchecked((int)0x80070005);
 
     // ENOSPC, ERROR_DISK_FULL, ERROR_HANDLE_DISK_FULL and EDQUOT.
@@ -158,7 +159,7 @@ internal static class DiskFailure
     private const int HandleDiskFullOnWindows = unchecked((int)0x80070027);
     private static readonly int QuotaExceeded = OperatingSystem.IsMacOS() ? 69 : 122;
 
-    /// <summary>Whether the file could not be opened because another holds its lock.</summary>
+    /// <summary>Whether the file could not be opened because it is already locked.</summary>
     public static bool IsHeldByAnother(IOException failure) =>
         failure.HResult
         == (

@@ -4,9 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Storage;
 
 /// <summary>
-/// Makes files and folders durable with the call that each system has for it. On Linux that is fdatasync for a file,
-/// which spares the write of its times. On macOS it is F_FULLFSYNC, because fsync leaves the data in the drive's cache.
-/// On Windows it is FlushFileBuffers.
+/// Makes files and directories durable with the call that each system has for it. On Linux that is fdatasync for a
+/// file, which avoids writing its timestamps. On macOS it is F_FULLFSYNC, because fsync leaves the data in the drive's
+/// cache. On Windows it is FlushFileBuffers.
 /// </summary>
 public static partial class DurableWrites
 {
@@ -16,7 +16,7 @@ public static partial class DurableWrites
     // SYNC_FILE_RANGE_WRITE. The flags that wait would consume the error that the sync has to report.
     private const uint WriteWithoutWaiting = 2;
 
-    // GENERIC_WRITE, which flushing needs, and FILE_FLAG_BACKUP_SEMANTICS, which opening a folder needs.
+    // GENERIC_WRITE, which flushing needs, and FILE_FLAG_BACKUP_SEMANTICS, which opening a directory needs.
     private const uint WriteOnWindows = 0x40000000;
     private const uint FolderOnWindows = 0x02000000;
 
@@ -26,10 +26,10 @@ public static partial class DurableWrites
     /// <exception cref="IOException">The kernel could not write all of it.</exception>
     public static void SyncFile(SafeFileHandle handle) => Flush(handle, "fdatasync", DataSync);
 
-    /// <exception cref="IOException">The folder is not there, or could not be written.</exception>
+    /// <exception cref="IOException">The directory does not exist, or could not be synced.</exception>
     public static void SyncDirectory(string fullPath)
     {
-        // The framework opens no folders.
+        // .NET cannot open a directory.
         var descriptor = OperatingSystem.IsWindows()
             ? CreateFile(
                 fullPath,
@@ -107,8 +107,8 @@ public static partial class DurableWrites
         nint template
     );
 
-    // fcntl and open get their fixed arguments only: macOS on arm64 passes the variable ones in a way that .NET does
-    // not.
+    // fcntl and open are declared without their variadic arguments, because .NET passes those incorrectly on macOS
+    // arm64.
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static partial int Control(SafeFileHandle handle, int command);
 

@@ -2,13 +2,16 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Storage;
 
-/// <summary>The real disk: files under one folder, private to their owner (folders 0700, files 0600).</summary>
+/// <summary>
+/// The real disk. All files are under one directory and private to their owner: directories have mode 0700, and files
+/// have 0600.
+/// </summary>
 public sealed class FileDisk : IDisk
 {
     private readonly string _root;
     private readonly SpareDescriptors _spares = new();
 
-    /// <param name="root">The folder; it is made with the first folder that is made in it.</param>
+    /// <param name="root">The root directory. The first call of <c>CreateDirectory</c> creates it.</param>
     public FileDisk(string root)
     {
         ArgumentException.ThrowIfNullOrEmpty(root);
@@ -84,7 +87,7 @@ public sealed class FileDisk : IDisk
 
     private static void CreatePrivateDirectory(string full)
     {
-        // One by one: the framework gives the mode to the last folder only, and the default to those above it.
+        // Create each parent separately, because .NET applies the mode only to the last directory.
         if (Path.GetDirectoryName(full) is { } above && !Directory.Exists(above))
         {
             CreatePrivateDirectory(above);
@@ -121,7 +124,7 @@ public sealed class FileDisk : IDisk
         }
         catch (DirectoryNotFoundException)
         {
-            // The folder does not exist, so the file does not either.
+            // The directory does not exist, so the file does not either.
         }
     }
 

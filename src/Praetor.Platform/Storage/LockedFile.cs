@@ -26,7 +26,7 @@ internal static partial class LockedFile
         var failure = new IOException(Marshal.GetPInvokeErrorMessage(error), error);
         if (!DiskFailure.IsHeldByAnother(failure))
         {
-            // A file system without locks, such as some of a network, is used without one.
+            // Continue without a lock if the file system has none, as on some network mounts.
             return file;
         }
 

@@ -3,13 +3,13 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Storage;
 
 /// <summary>
-/// File descriptors held back for the disk. Where the process has no more, one of them is given up and the call is made
-/// again:
-/// a burst of connections must not keep the Raft log from opening its next segment, which would end the process.
+/// Reserves file descriptors for disk operations. If the process runs out, one spare is closed and the operation is
+/// retried. Otherwise a burst of connections could keep the Raft log from opening its next segment, which would
+/// terminate the process.
 /// </summary>
 internal sealed class SpareDescriptors
 {
-    // A new segment, the folder that is synced, the durable index, a snapshot's two files; and as many again.
+    // Twice what is needed for a new segment, the synced directory, the durable index and a snapshot's two files.
     private const int Count = 10;
 
     // EMFILE: the same number on Linux and macOS.
@@ -30,7 +30,7 @@ internal sealed class SpareDescriptors
             }
             catch (IOException failure) when (failure.HResult == TooManyOpenFiles && TryGiveUpOne())
             {
-                // Another thread may have used the descriptor that was closed: then the next spare one is closed.
+                // Retry. If another thread takes the freed descriptor first, the next spare is closed.
             }
         }
     }
@@ -48,7 +48,7 @@ internal sealed class SpareDescriptors
             }
             catch (IOException)
             {
-                // There are none to be had: the next call tries again.
+                // No descriptors are available. The next call tries again.
             }
         }
     }

@@ -5,9 +5,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// Owns the agent's certificates. Everything that speaks TLS takes the current ones for each handshake, so that
-/// connections made after a reload use the new ones, and open connections stay. Files that cannot be used change
-/// nothing. The log says when a certificate is near its end, or past it.
+/// Owns the agent's certificates. Each handshake reads the current ones, so a reload affects new connections and leaves
+/// open connections alone. Unusable files do not replace the current certificates. It logs certificates that have
+/// expired or will expire soon.
 /// </summary>
 public sealed partial class AgentCertificates(
     TlsProfiles profiles,
@@ -15,7 +15,7 @@ public sealed partial class AgentCertificates(
     ILogger<AgentCertificates> logger
 )
 {
-    // Reading the few files takes microseconds. A watch by inotify would miss folders that are replaced through a
+    // Reading the few files takes microseconds. A watch by inotify would miss directories that are replaced through a
     // symbolic link.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
@@ -27,7 +27,7 @@ public sealed partial class AgentCertificates(
 
     private TlsProfiles _current = profiles;
 
-    // Only for CheckFiles: the files in the last round, and those that could not be used.
+    // Used only by CheckFiles: the fingerprints of the files from the last round, and of the last unusable files.
     private string _seen = profiles.Fingerprint;
     private string _refused = "";
 
@@ -35,16 +35,16 @@ public sealed partial class AgentCertificates(
     private string _reported = "";
     private readonly Dictionary<(ChainExpiry, CertificateAge), DateTimeOffset> _warned = [];
 
-    /// <summary>The certificates in use. From any thread.</summary>
+    /// <summary>The certificates in use. Thread-safe.</summary>
     public TlsProfiles Current => Volatile.Read(ref _current);
 
-    /// <summary>Reads the files of a new configuration, for <see cref="Use"/>. From any thread.</summary>
+    /// <summary>Reads the files of a new configuration, for <see cref="Use"/>. Thread-safe.</summary>
     /// <exception cref="TlsFileException">
-    /// They cannot be used, or a certificate that is not valid now would replace one that is.
+    /// The files are unusable, or an expired or not yet valid certificate would replace a valid one.
     /// </exception>
     public TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings));
 
-    /// <summary>Replaces the certificates in use. From any thread.</summary>
+    /// <summary>Replaces the certificates in use. Thread-safe.</summary>
     public void Use(TlsProfiles next) => Volatile.Write(ref _current, next);
 
     /// <summary>
@@ -62,7 +62,7 @@ public sealed partial class AgentCertificates(
 
     /// <summary>
     /// One round of <see cref="RunAsync"/>. A certificate and its key are replaced one after the other, so changed
-    /// files are loaded when they are the same in two rounds. Refused files are tried in every round, since a
+    /// files are loaded when they are the same in two rounds. Rejected files are tried in every round, since a
     /// certificate may become valid later.
     /// </summary>
     internal void CheckFiles()
@@ -84,8 +84,7 @@ public sealed partial class AgentCertificates(
     }
 
     /// <summary>
-    /// Logs what is wrong with the certificates in use: at once when it begins, and what concerns their validity again
-    /// each hour.
+    /// Logs each problem with the current certificates when it appears. Validity problems are logged again every hour.
     /// </summary>
     internal void Report()
     {

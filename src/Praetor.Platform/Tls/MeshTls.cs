@@ -5,9 +5,9 @@ using Praetor.Certificates.Trust;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// What the mesh's authority adds to the certificates of an agent's files, with <c>auto_encrypt</c> or
-/// <c>auto_config</c>: in a client agent its own certificate, and in a server the roots of the clients' certificates.
-/// It stays when the files are reloaded. From any thread.
+/// Holds the certificates from the mesh CA for <c>auto_encrypt</c> and <c>auto_config</c>. A client agent keeps its own
+/// certificate here, and a server keeps the root certificates that verify client agents. They survive a reload of the
+/// files. Thread-safe.
 /// </summary>
 public sealed class MeshTls
 {
@@ -21,18 +21,21 @@ public sealed class MeshTls
     /// <summary>Whether the servers have asked this agent to verify their names.</summary>
     internal bool VerifiesServerName => _own?.VerifiesServerName == true;
 
-    /// <summary>Shows this certificate in all handshakes from now on.</summary>
-    /// <exception cref="CryptographicException">It is malformed, or not for the key. Nothing has changed.</exception>
+    /// <summary>Presents this certificate in all handshakes from now on.</summary>
+    /// <exception cref="CryptographicException">
+    /// The certificate is malformed or does not match the key. Nothing has changed.
+    /// </exception>
     public void Use(string certificatePem, string keyPem, bool verifiesServerName) =>
         _own = new OwnLeaf(OwnCertificate.FromPem(certificatePem, keyPem), verifiesServerName);
 
     /// <summary>
-    /// Accepts clients of the server port under the roots that a function gives, in PEM. It is asked in each handshake.
+    /// Trusts the given root certificates for clients of the server port. The function returns PEM, and is called
+    /// during handshakes.
     /// </summary>
     public void TrustClientsOf(Func<string> roots) => _roots = roots;
 
     /// <summary>
-    /// The authorities of client agents at this moment; null for none. They never vouch for a server.
+    /// Returns the current CA certificates for client agents, or null. They are never trusted for a server.
     /// </summary>
     internal CertificateTrust? ClientTrust()
     {

@@ -13,12 +13,12 @@ using Praetor.Platform.Storage;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// Issues and renews the certificate of a server that has the key of its authority. It needs no other server, so a
-/// cluster whose certificates have all expired still starts. Certificate and key are one file, which is replaced at
-/// once; <see cref="AgentCertificates"/> then loads it.
+/// Issues and renews the certificate of a server that has its CA's key. It needs no other server, so a cluster whose
+/// certificates have all expired still starts. Certificate and key are one file, which is replaced atomically.
+/// <see cref="AgentCertificates"/> then loads it.
 /// </summary>
-/// <param name="files">Names the authority and the file to write.</param>
-/// <param name="caKey">The key of the first authority, in PEM.</param>
+/// <param name="files">Names the CA file and the file to write.</param>
+/// <param name="caKey">The key of the first CA certificate, in PEM.</param>
 /// <param name="names">The DNS names of the certificate.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets each renewal and failure.</param>
@@ -30,7 +30,7 @@ public sealed partial class ServerCertificate(
     ILogger<ServerCertificate> logger
 )
 {
-    /// <summary>A certificate begins this much earlier, for clocks that differ, also by a wrong time zone.</summary>
+    /// <summary>How far a certificate is backdated, to tolerate clock skew and wrong time zones.</summary>
     public static readonly TimeSpan ClockMargin = TimeSpan.FromHours(15);
 
     private const int Days = 90;
@@ -51,7 +51,7 @@ public sealed partial class ServerCertificate(
     }
 
     /// <summary>
-    /// Writes a new certificate if the present one is missing, would be refused, or ends soon. A failure is logged.
+    /// Writes a new certificate if the current one is missing, would be rejected, or expires soon. A failure is logged.
     /// </summary>
     public async Task RenewIfDueAsync()
     {

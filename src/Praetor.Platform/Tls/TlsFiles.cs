@@ -6,13 +6,13 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// The content of all files that a configuration names, read at one time: a certificate and its key are of the same
-/// moment, and two readings are compared to find out whether anything has changed. Files behind a symbolic link that is
-/// switched (Kubernetes secrets) are found too.
+/// The contents of all TLS files in a configuration. They are read together, so that a certificate and its key are from
+/// the same moment. Comparing two readings detects changes, including a switched symbolic link as in Kubernetes
+/// secrets.
 /// </summary>
 internal sealed class TlsFiles
 {
-    // A file of all public authorities has 200 KiB.
+    // A bundle of all public CAs has 200 KiB.
     private const long SizeMax = 4 * 1024 * 1024;
 
     private readonly SortedDictionary<string, string> _texts = new(StringComparer.Ordinal);
@@ -24,7 +24,7 @@ internal sealed class TlsFiles
     /// <summary>Equal for two readings if nothing has changed between them.</summary>
     public string Fingerprint { get; private set; } = "";
 
-    /// <summary>Reads the files. What cannot be read is reported when it is asked for.</summary>
+    /// <summary>Reads the files. A read error is reported only when that file is requested.</summary>
     public static TlsFiles Read(TlsSettings settings)
     {
         var files = new TlsFiles();
@@ -45,7 +45,7 @@ internal sealed class TlsFiles
     public string TextOf(string path) =>
         _texts.TryGetValue(path, out var text) ? text : throw new TlsFileException(_errors[path]);
 
-    /// <summary>The files in a folder and below it, ordered by path.</summary>
+    /// <summary>Lists the files in a directory and its subdirectories, sorted by path.</summary>
     /// <exception cref="TlsFileException">It could not be read.</exception>
     public IReadOnlyList<string> FilesOf(string folder) =>
         _folders.TryGetValue(folder, out var files) ? files : throw new TlsFileException(_errors[folder]);

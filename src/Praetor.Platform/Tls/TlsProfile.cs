@@ -10,8 +10,8 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// The loaded certificates and the rules for the TLS connections of one protocol. Immutable but for its
-/// <see cref="MeshTls"/>; from any thread.
+/// The loaded certificates and the rules for the TLS connections of one protocol. Thread-safe, and immutable except for
+/// its <see cref="MeshTls"/>.
 /// </summary>
 public sealed class TlsProfile
 {
@@ -27,9 +27,7 @@ public sealed class TlsProfile
     private readonly List<string> _skipped = [];
     private OwnCertificate? _ofFile;
 
-    /// <exception cref="TlsFileException">
-    /// A file is missing or wrong, or one is needed that is not configured.
-    /// </exception>
+    /// <exception cref="TlsFileException">A required file is missing, invalid or not configured.</exception>
     internal TlsProfile(TlsProtocolSettings settings, TlsFiles files, MeshTls mesh)
     {
         if (FaultOf(settings) is { } fault)
@@ -47,7 +45,7 @@ public sealed class TlsProfile
     /// <summary>The settings that this profile was made from.</summary>
     public TlsProtocolSettings Settings { get; }
 
-    /// <summary>The certificate that peers see, with its key; null for none.</summary>
+    /// <summary>The certificate that the agent presents, with its key, or null.</summary>
     public OwnCertificate? Certificate =>
         Settings.AutoCertificate switch
         {
@@ -56,26 +54,26 @@ public sealed class TlsProfile
             _ => _ofFile,
         };
 
-    /// <summary>The authorities that peers' certificates must be signed by; null if none are configured.</summary>
+    /// <summary>The CA certificates that verify the remote side. Null if none are configured.</summary>
     public CertificateTrust? CACertificates { get; }
 
     /// <summary>
-    /// The first certificate to expire between the agent's own and its authority; null without certificates.
+    /// The certificate that expires first in the chain from the agent to its CA. Null without certificates.
     /// </summary>
     public ChainExpiry? Expiry { get; }
 
     /// <summary>
-    /// The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.
+    /// The damaged certificates in the CA files, each with its file and the reason. They are not trusted.
     /// </summary>
     internal IReadOnlyList<string> Skipped => _skipped;
 
     /// <summary>
-    /// Whether the client of a connection from <c>AcceptAsync</c> is trusted only by the mesh's authority, and so is no
-    /// server.
+    /// Whether the client of a connection from <c>AcceptAsync</c> is trusted only by the mesh CA, and therefore is not
+    /// a server.
     /// </summary>
     public static bool IsOfMesh(SslStream connection) => connection is not AcceptedStream { IsOfMesh: false };
 
-    /// <summary>The same rules with a certificate in the place of that of a file.</summary>
+    /// <summary>Returns a copy that uses this certificate instead of the one from the file.</summary>
     private TlsProfile Showing(OwnCertificate certificate)
     {
         var other = (TlsProfile)MemberwiseClone();
@@ -84,14 +82,14 @@ public sealed class TlsProfile
     }
 
     /// <summary>
-    /// Does the server's side of a handshake on the server port or the gRPC port, where <see cref="MeshTls"/> may vouch
-    /// for a client too.
+    /// Performs the server handshake on the server port or the gRPC port. The root certificates of
+    /// <see cref="MeshTls"/> can also verify the client.
     /// </summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="protocols">What the client may choose by ALPN; a client that asks for none is accepted too.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
     /// <exception cref="IOException">
-    /// The handshake failed, or the client has no trusted certificate although it must.
+    /// The handshake failed, or the client lacks a required trusted certificate.
     /// </exception>
     public ValueTask<SslStream> AcceptAsync(
         Stream connection,
@@ -100,8 +98,7 @@ public sealed class TlsProfile
     ) => AcceptAsync(connection, protocols, Settings.VerifiesIncoming, cancellationToken);
 
     /// <summary>
-    /// The same, but the client must have a trusted certificate whatever the rules say. Needs
-    /// <see cref="CACertificates"/>.
+    /// Like <c>AcceptAsync</c>, but always requires a trusted client certificate. Needs <see cref="CACertificates"/>.
     /// </summary>
     public ValueTask<SslStream> AcceptVerifiedAsync(
         Stream connection,
@@ -136,12 +133,12 @@ public sealed class TlsProfile
         return tls;
     }
 
-    /// <summary>
-    /// Does the server's side of a handshake in which the name that the client asks for (SNI) decides.
-    /// </summary>
+    /// <summary>Performs a server handshake in which the requested server name (SNI) selects the certificate.</summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="protocol">What the client may choose by ALPN.</param>
-    /// <param name="choose">Gives the certificate to show for a name, and whether the client must show one.</param>
+    /// <param name="choose">
+    /// Returns the certificate for a server name, and whether a client certificate is required.
+    /// </param>
     /// <param name="cancellationToken">Ends the handshake.</param>
     /// <exception cref="IOException">The handshake failed.</exception>
     public async ValueTask<SslStream> AcceptByNameAsync(
@@ -168,7 +165,7 @@ public sealed class TlsProfile
     }
 
     /// <summary>
-    /// Does the server's side of a handshake with a client whose certificate is not asked for, whatever the rules say.
+    /// Performs a server handshake that never requests a client certificate, regardless of the settings.
     /// </summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
@@ -181,7 +178,7 @@ public sealed class TlsProfile
         return tls;
     }
 
-    /// <summary>Does the client's side of a handshake.</summary>
+    /// <summary>Performs the client handshake.</summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="serverName">The name that the server's certificate must have, if names are verified.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
@@ -199,7 +196,7 @@ public sealed class TlsProfile
     }
 
     /// <summary>
-    /// The same with a protocol for ALPN, and the server's certificate and name are verified whatever the rules say.
+    /// Like <c>ConnectAsync</c>, but requires an ALPN protocol and always verifies the server's certificate and name.
     /// Needs <see cref="CACertificates"/>.
     /// </summary>
     public async ValueTask<SslStream> ConnectVerifiedAsync(
@@ -235,10 +232,10 @@ public sealed class TlsProfile
         return tls;
     }
 
-    /// <summary>The server's side of a handshake, for a library that does it itself.</summary>
+    /// <summary>Returns the server options for a library that performs the handshake itself.</summary>
     /// <param name="protocols">What the client may choose by ALPN; null leaves it to the library.</param>
     /// <param name="refused">Called with the reason when a client's certificate is not accepted.</param>
-    /// <exception cref="AuthenticationException">There is no certificate to show.</exception>
+    /// <exception cref="AuthenticationException">No certificate is configured.</exception>
     public SslServerAuthenticationOptions ServerOptions(
         IReadOnlyList<SslApplicationProtocol>? protocols,
         Action<string> refused
@@ -284,8 +281,8 @@ public sealed class TlsProfile
     }
 
     /// <summary>
-    /// Which files are missing for what is to be verified, in Consul's words. No setting that verifies runs without
-    /// authorities.
+    /// Returns Consul's error if a verification setting lacks its files, or null. Verification always requires CA
+    /// certificates.
     /// </summary>
     private static string? FaultOf(TlsProtocolSettings settings) =>
         settings switch
@@ -353,7 +350,7 @@ public sealed class TlsProfile
     }
 
     // OpenSSL takes one list for all versions, and a list without suites of TLS 1.3 would turn that version off.
-    /// <summary>These suites for TLS 1.2, and all of TLS 1.3. Not for Windows.</summary>
+    /// <summary>Allows these suites for TLS 1.2, and the standard TLS 1.3 suites. Throws on Windows.</summary>
     public static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
     {
         if (OperatingSystem.IsWindows())
@@ -368,7 +365,7 @@ public sealed class TlsProfile
 
     private sealed class AcceptedStream(Stream connection) : SslStream(connection)
     {
-        /// <summary>Set during the handshake if the authorities of the files do not vouch for the client.</summary>
+        /// <summary>Set during the handshake if the CA files do not verify the client.</summary>
         public bool IsOfMesh { get; set; }
     }
 }

@@ -25,18 +25,16 @@ public sealed class TlsProfiles
     /// <summary>For the port <c>grpc_tls</c>.</summary>
     public TlsProfile Grpc { get; }
 
-    /// <summary>The same object in the profiles that replace these.</summary>
+    /// <summary>Shared with the profiles that replace these after a reload.</summary>
     public MeshTls Mesh { get; }
 
     internal TlsSettings Settings { get; }
 
-    /// <summary>The content of the files, see <see cref="TlsFiles.Fingerprint"/>.</summary>
+    /// <summary>A hash of the files. See <see cref="TlsFiles.Fingerprint"/>.</summary>
     internal string Fingerprint { get; }
 
     /// <summary>Reads the certificates and keys that the settings name.</summary>
-    /// <exception cref="TlsFileException">
-    /// A file is missing or wrong, or one is needed that is not configured.
-    /// </exception>
+    /// <exception cref="TlsFileException">A required file is missing, invalid or not configured.</exception>
     public static TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings), new MeshTls());
 
     internal static TlsProfiles Load(TlsSettings settings, TlsFiles files, MeshTls mesh) => new(settings, files, mesh);

@@ -9,7 +9,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Platform.Tls;
 
-/// <summary>Real keys and X.509 certificates, by the system's cryptography.</summary>
+/// <summary>Creates real keys and X.509 certificates with the system's cryptography.</summary>
 public sealed class X509Issuer : ICertificateIssuer
 {
     /// <inheritdoc/>
@@ -125,8 +125,8 @@ public sealed class X509Issuer : ICertificateIssuer
         );
         var serial = new byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64BigEndian(serial, terms.Serial);
-        // Not the overload that takes the issuer's certificate: it refuses a key of another type, and a leaf that
-        // outlives its issuer.
+        // The overload that takes the issuer's certificate would reject a key of another type, and a leaf certificate
+        // that outlives its issuer.
         using var signed = request.Create(
             issuer?.SubjectName ?? request.SubjectName,
             key.Generator,
@@ -144,7 +144,7 @@ public sealed class X509Issuer : ICertificateIssuer
             key.GetECDsaPublicKey()
             ?? (AsymmetricAlgorithm?)key.GetRSAPublicKey()
             ?? throw new CryptographicException("the public key is neither ECDSA nor RSA");
-        // Counted, because a modulus of 2,041 bits has 256 bytes too.
+        // Count the exact bits, because a modulus of 2,041 bits also has 256 bytes.
         var bits = algorithm is RSA rsa
             ? (int)
                 new BigInteger(rsa.ExportParameters(false).Modulus, isUnsigned: true, isBigEndian: true).GetBitLength()
