@@ -65,7 +65,7 @@ internal sealed class RequestPath(
         }
 
         var result = response.Result;
-        return IsLeaderless(result)
+        return IsLeaderless(result) || IsOverloaded(result)
             ? HoldAsync(ValueTask.FromResult(result), entry, request, cancellationToken)
             : ValueTask.FromResult(result);
     }
