@@ -65,7 +65,7 @@ internal sealed class NameConstraints
             return $"{KindOf(name)} \"{name.Text}\" cannot be matched against constraints";
         }
 
-        if (excluded.Find(subtree => Contains(subtree, name, labels)) is not null)
+        if (excluded.Exists(subtree => Contains(subtree, name, labels) || WildcardMatches(name, subtree)))
         {
             return $"{KindOf(name)} \"{name.Text}\" is excluded by a constraint";
         }
@@ -88,6 +88,12 @@ internal sealed class NameConstraints
                 : null,
             _ => HostNames.LabelsOf(name.Text),
         };
+
+    /// <summary>For example, <c>*.example.com</c> is valid for the excluded name <c>db.example.com</c>.</summary>
+    private static bool WildcardMatches(GeneralName name, GeneralName subtree) =>
+        name.Kind == NameKind.Dns
+        && subtree.Text.Split('.')[0] is { Length: > 0 } first
+        && Ascii.EqualsIgnoreCase(name.Text, $"*{subtree.Text[first.Length..]}");
 
     private static bool Contains(GeneralName subtree, GeneralName name, string[] labels)
     {

@@ -259,7 +259,8 @@ func constrain(it *x509.Certificate) {
 			it.PermittedDNSDomains = append(it.PermittedDNSDomains, pick("consul", "consul", ".consul", "DC1.consul", "server.dc1.consul",
 				".server.dc1.consul", "localhost", "example.org", "", ".", "onsul", "consul."))
 		case 4, 5:
-			it.ExcludedDNSDomains = append(it.ExcludedDNSDomains, pick("example.org", ".consul", "dc2.consul", "localhost", "onsul", ""))
+			// No wildcard matches these names exactly, because Praetor is stricter there than Go 1.19.
+			it.ExcludedDNSDomains = append(it.ExcludedDNSDomains, pick("example.org", ".consul", "server.dc2.consul", ".localhost", "dc1.onsul", ""))
 		case 6:
 			it.PermittedIPRanges = append(it.PermittedIPRanges, network("127.0.0.0/8", "10.1.2.0/23", "0.0.0.0/0", "::/0"))
 		case 7:
