@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Consensus;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -20,6 +21,12 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
     public string? PublicKey =>
         Stored?.Split(' ') is [var key, var fingerprint] && fingerprint == CAFingerprint && RecoveryKey.IsPublicKey(key)
             ? key
+            : null;
+
+    /// <summary>The usable key in the form that <see cref="CommandOf"/> stores, or null.</summary>
+    public PublicRecoveryKey? Key =>
+        PublicKey is { } key && CAFingerprint is { } fingerprint
+            ? new() { PublicKey = key, CAFingerprint = fingerprint }
             : null;
 
     public bool HasUnusableKey => CAFingerprint is not null && Stored is not null && PublicKey is null;
@@ -60,7 +67,8 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
     }
 
     /// <summary>The content of the snapshot's identity file; null without a recovery key.</summary>
-    public byte[]? Seal(byte[] snapshotHash)
+    /// <param name="peers">Only Raft peers are listed, because any member can claim to be a server in gossip.</param>
+    public byte[]? Seal(byte[] snapshotHash, ServerConfiguration peers)
     {
         if (PublicKey is not { } publicKey || seams is not { CAKey: { } caKey, Entropy: { } entropy })
         {
@@ -70,7 +78,10 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
         var servers = new SortedList<string, string>(StringComparer.Ordinal);
         foreach (var member in seams.Lan.View.Members)
         {
-            if (ServerMember.Of(member.Name, member.Address, member.Tags) is { } server)
+            if (
+                ServerMember.Of(member.Name, member.Address, member.Tags) is { } server
+                && peers.Servers.Any(it => it.Id.Value == server.Id && it.Address == server.Address.Address)
+            )
             {
                 servers[member.Name] = server.Address.Address;
             }

@@ -18,6 +18,7 @@ internal static class BackupsFeature
         core.Metrics.ObserveBackups(core.Store, core.Settings);
         var backups = new LeaderBackups(
             snapshots,
+            core.Raft,
             core.Proposals,
             core.Store,
             core.Directory,

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Consensus.Driver;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
@@ -19,6 +20,7 @@ namespace Praetor.Server.Backups;
 /// </summary>
 internal sealed partial class LeaderBackups(
     SnapshotHandlers snapshots,
+    RaftNode raft,
     Proposals proposals,
     StateStore store,
     ServerDirectory servers,
@@ -134,7 +136,7 @@ internal sealed partial class LeaderBackups(
             var identity = new BackupIdentity(store, settings, seams);
             _job = new BackupJob(plan, files, this, seams.Time)
             {
-                SealIdentity = identity.Seal,
+                SealIdentity = hash => identity.Seal(hash, raft.View.Configuration),
                 HashKeys = identity.HashKeys,
             };
             await _job.RunAsync(last, failuresMax: 0, outdated.Token);

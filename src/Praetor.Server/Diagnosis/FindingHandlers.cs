@@ -8,6 +8,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;
 using Praetor.Model.Operations;
+using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
@@ -54,7 +55,10 @@ internal sealed class FindingHandlers(
         var (view, events) = (store.View(), CatalogEvents());
         var catalog = SummaryHandler.Read(view, watch: null, permissions).Catalog;
         var starting = new Lazy<HashSet<string>>(() => StartingServices(view, events));
-        var registered = proxies.ProxiesFor(permissions).Where(it => IsRegistered(view, it.Node, it.ID)).ToList();
+        var registered = proxies
+            .ProxiesFor(permissions)
+            .Where(it => MatchesCatalog(it, view.FindService(it.Node, it.ID, peer: "")))
+            .ToList();
         var traffic = proxies.TrafficFor(permissions);
         var now = time.GetUtcNow();
         var isOfCA = problems.For(permissions).ToLookup(static it => it.Kind == AgentProblem.NotSigned);
@@ -80,8 +84,19 @@ internal sealed class FindingHandlers(
     private static IEnumerable<Finding> Worst(IEnumerable<Finding> findings) =>
         FindingKinds.Ranked(findings).Take(FindingsMax);
 
-    private static bool IsRegistered(StateView view, string node, string id) =>
-        view.FindService(node, id, peer: "") is not null;
+    /// <summary>
+    /// An agent must not cause or hide the findings of other services. A stream that has not read its registration yet
+    /// reports neither a kind nor a service.
+    /// </summary>
+    internal static bool MatchesCatalog(ProxyStatus proxy, NodeService? registered) =>
+        registered switch
+        {
+            null => false,
+            _ when proxy is { Kind: "", Service: "" } => true,
+            _ when proxy.Kind != registered.Kind => false,
+            { Kind: ServiceKinds.ConnectProxy } => proxy.Service == registered.Proxy.DestinationServiceName,
+            _ => proxy.Service == registered.Service,
+        };
 
     private List<JournalEvent> CatalogEvents() =>
         [.. journal.View.Queues[(int)EventGroup.Catalog].Events.OfType<JournalEvent>()];

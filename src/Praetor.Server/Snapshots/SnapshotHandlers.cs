@@ -7,8 +7,11 @@ using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.Links.Archives;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Operations;
+using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.Server.Backups;
 using Praetor.Server.Commands;
 using Praetor.Server.Journal;
 using Praetor.Server.Versions;
@@ -30,6 +33,8 @@ internal sealed class SnapshotHandlers(
     State.StateStore store,
     StateQuota quota,
     VersionChanges versions,
+    BackupIdentity identity,
+    Proposals proposals,
     ServerSettings settings,
     TimeProvider time,
     Func<Task> restored
@@ -133,11 +138,13 @@ internal sealed class SnapshotHandlers(
             }
 
             // Once the restore has begun, it is finished whether the client waits or not.
-            return await versions.RestoreAsync(
+            var recoveryKey = identity.Key;
+            var error = await versions.RestoreAsync(
                 versionNeeded,
                 async () => await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, permissions),
                 cancellationToken
             );
+            return error ?? await KeepRecoveryKeyAsync(recoveryKey);
         }
         catch (SnapshotArchiveException damaged)
         {
@@ -226,6 +233,29 @@ internal sealed class SnapshotHandlers(
         var fits = StateArchive.Restore(trial, state, quota.BytesMaxWithReserve, live: store);
         versionNeeded = VersionObstacles.VersionNeededBy(trial.View());
         return fits;
+    }
+
+    /// <summary>The snapshot may have no recovery key, or a key that was replaced because it had leaked.</summary>
+    private async ValueTask<RpcError?> KeepRecoveryKeyAsync(PublicRecoveryKey? key)
+    {
+        if (key is null || key == identity.Key)
+        {
+            return null;
+        }
+
+        var stored = await proposals.ProposeAsync(
+            MessageType.SystemMetadata,
+            BackupIdentity.CommandOf(key),
+            CommandAuthor.None,
+            CancellationToken.None
+        );
+        return stored.Error is { } error
+            ? new RpcError(
+                RpcErrorCode.Internal,
+                $"The snapshot was restored, but the cluster has lost its current recovery key: {error.Text}. "
+                    + "Run `praetor settings recovery-key`"
+            )
+            : null;
     }
 
     private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)

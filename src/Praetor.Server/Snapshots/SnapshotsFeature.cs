@@ -32,6 +32,8 @@ internal static class SnapshotsFeature
             core.Store,
             core.Quota,
             versions,
+            new Backups.BackupIdentity(core.Store, core.Settings, core.Seams),
+            core.Proposals,
             core.Settings,
             core.Time,
             RestoredAsync

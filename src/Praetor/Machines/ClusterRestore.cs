@@ -57,6 +57,16 @@ internal static class ClusterRestore
             () => client.Settings.SetBackupsPausedAsync(true, cancellationToken),
             cancellationToken
         );
+
+        // Freeing the names lowers the count of a used-up join token, which would then give out the CA's key again.
+        foreach (var token in await client.Acl.Tokens.ListAsync(new(), cancellationToken))
+        {
+            if (token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: true))
+            {
+                await client.Acl.Tokens.DeleteAsync(token.AccessorID, cancellationToken);
+            }
+        }
+
         foreach (var name in backup.Identity.Servers?.Keys ?? [])
         {
             if (await client.Acl.FindTokenAsync(MachineTokens.AccessorOfMachine(name), cancellationToken) is { } token)

@@ -238,6 +238,7 @@ internal sealed class InitCommand : SetUpCommand
         $"""
             Restored the backup from {backup.Identity.Time}. Your recovery key stays valid.
             Do not start an old server again with its old data.
+            If you revoked a node or a token after that backup, revoke it again.
             Backups are paused, so that a rehearsal cannot delete the backups of the real cluster.
 
             Next steps:

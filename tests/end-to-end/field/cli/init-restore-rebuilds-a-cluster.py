@@ -93,7 +93,10 @@ rejected(backup, key, "Another node in the backup has the name c1", Machine(5, "
 
 # The first server has an old name and address, and its own plan, which would delete the only backup.
 first = Machine(0, "s1", {"backups": {"local_path": backups, "retain": 1}})
+used_up = for_servers
 for_servers, _ = first.init("-restore", backup, input=key)
+got = Machine(5, "intruder").set_up("join", "-", input=used_up)
+check("expired or was revoked" in got.err, "a used-up join token for servers stays useless", got.out + got.err)
 servers = [first, join(Machine(1, "s2"), for_servers), join(Machine(4, "s4"), for_servers)]
 await_voters(first)
 check(keys_of(first) == rotated, "the new servers have the rotated key")

@@ -145,17 +145,10 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     public async Task Recovery_key_from_the_snapshot_of_another_cluster_is_not_used()
     {
         await SetRecoveryKeyAsync(PublicKey);
-        using var archive = new MemoryStream();
-        await using (
-            var saved = (await _server.Snapshots.SaveAsync(new() { Token = Management }, CancellationToken.None)).Value
-        )
-        {
-            await saved.WriteArchiveAsync(archive, CancellationToken.None);
-        }
+        using var archive = new MemoryStream(await _server.SaveAsync(Management));
 
         await _server.DisposeAsync();
         await StartAsync(RunningServer.Settings, "another CA key");
-        archive.Position = 0;
         Assert.Null(
             await _server.Snapshots.RestoreAsync(new() { Token = Management }, archive, CancellationToken.None)
         );
@@ -164,6 +157,18 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         Assert.True(
             (await _server.CallAsync(StatusMethods.AgentReport, new() { Token = Management })).RecoveryKeyUnusable
         );
+    }
+
+    [Fact]
+    public async Task Restore_does_not_bring_back_a_replaced_recovery_key()
+    {
+        await SetRecoveryKeyAsync(RecoveryKey.PublicKeyOf(SHA256.HashData("leaked"u8)));
+        using var archive = new MemoryStream(await _server.SaveAsync(Management));
+        await SetRecoveryKeyAsync(PublicKey);
+
+        Assert.Null(await _server.Snapshots.RestoreAsync(new() { Token = Management }, archive, default));
+
+        Assert.Equal(PublicKey, (await BackupsAsync()).RecoveryPublicKey);
     }
 
     [Fact]

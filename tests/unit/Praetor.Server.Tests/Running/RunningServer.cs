@@ -14,7 +14,6 @@ using Praetor.Links.Snapshots;
 using Praetor.Model;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
-using Praetor.Model.Snapshots;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Tls;
@@ -244,9 +243,9 @@ internal sealed class RunningServer : IAsyncDisposable
     public ISnapshotLink Snapshots => _server.Snapshots;
 
     /// <summary>The archive of a snapshot.</summary>
-    public async Task<byte[]> SaveAsync()
+    public async Task<byte[]> SaveAsync(string token = "")
     {
-        await using var saved = (await Snapshots.SaveAsync(new SnapshotRequest(), default)).Value;
+        await using var saved = (await Snapshots.SaveAsync(new() { Token = token }, default)).Value;
         var archive = new MemoryStream();
         await saved.WriteArchiveAsync(archive, default);
         return archive.ToArray();
