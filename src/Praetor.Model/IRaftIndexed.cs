@@ -1,11 +1,11 @@
 namespace Praetor.Model;
 
-/// <summary>Something in the state store that knows which log entries made it and changed it last.</summary>
+/// <summary>A record in the state store that has the Raft indexes of its creation and its last change.</summary>
 public interface IRaftIndexed
 {
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the record was created.</summary>
     ulong CreateIndex { get; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the record was last changed.</summary>
     ulong ModifyIndex { get; }
 }

@@ -7,12 +7,12 @@ namespace Praetor.Model;
 public static class Release
 {
     /// <summary>
-    /// The version of Consul whose interfaces it speaks: what clients gate on. They see it as the version, with
-    /// <see cref="Revision"/> beside it.
+    /// The Consul version whose APIs Praetor implements. Clients see it as the version, next to <see cref="Revision"/>,
+    /// and enable features by it.
     /// </summary>
     public const string ConsulVersion = "1.20.0";
 
-    /// <summary>How <see cref="Revision"/> begins: servers know by it that another server is one of Praetor.</summary>
+    /// <summary>The prefix of <see cref="Revision"/>, by which servers recognize other Praetor servers.</summary>
     public const string RevisionPrefix = "praetor-";
 
     /// <summary>Praetor's own version in the form of Semantic Versioning, such as <c>1.0.0-rc.1</c>.</summary>
@@ -32,7 +32,7 @@ public static class Release
         var version =
             typeof(Release).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion
             ?? "0.0.0";
-        // The compiler adds the commit behind a plus.
+        // The compiler appends the commit after a plus sign.
         return version.Split('+')[0];
     }
 }

@@ -48,7 +48,7 @@ public sealed partial record AclAuthMethod : IRaftIndexed
     public ulong ModifyIndex { get; init; }
 }
 
-/// <summary>An auth method as lists have it: without its configuration.</summary>
+/// <summary>An auth method in a list response, without its configuration.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLAuthMethodListStub")]
 public sealed partial record AclAuthMethodStub

@@ -10,7 +10,7 @@ public sealed partial record AclAuthMethodReadRequest : AclQuery
     public string AuthMethodName { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.AuthMethodRead</c>.</summary>
+/// <summary>The reply of <c>ACL.AuthMethodRead</c>.</summary>
 [WireRecord]
 public sealed partial record AclAuthMethodReply : QueryMeta
 {
@@ -31,7 +31,7 @@ public sealed partial record AclAuthMethodDeleteRequest : AclWrite
     public string AuthMethodName { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.AuthMethodList</c>.</summary>
+/// <summary>The reply of <c>ACL.AuthMethodList</c>.</summary>
 [WireRecord]
 public sealed partial record AclAuthMethodListReply : QueryMeta
 {

@@ -2,14 +2,14 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>Asks which of some accesses the caller's token allows.</summary>
+/// <summary>Checks which of several permissions the caller's token has.</summary>
 [WireRecord]
 public sealed partial record AclAuthorizeRequest : AclQuery
 {
     public IReadOnlyList<AclAuthorizationRequest>? Requests { get; init; }
 }
 
-/// <summary>One access that is asked for.</summary>
+/// <summary>One permission to check.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLAuthorizationRequest")]
 public sealed partial record AclAuthorizationRequest
@@ -23,7 +23,7 @@ public sealed partial record AclAuthorizationRequest
     public string Access { get; init; } = "";
 }
 
-/// <summary>One access, and whether it is allowed.</summary>
+/// <summary>One permission, and whether the token has it.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLAuthorizationResponse")]
 public sealed partial record AclAuthorization

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>Gives rights to the tokens of those who log in with an auth method.</summary>
+/// <summary>Grants permissions to the tokens that logins with an auth method create.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLBindingRule")]
 public sealed partial record AclBindingRule : IRaftIndexed

@@ -10,7 +10,7 @@ public sealed partial record AclBindingRuleReadRequest : AclQuery
     public string BindingRuleID { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.BindingRuleRead</c>.</summary>
+/// <summary>The reply of <c>ACL.BindingRuleRead</c>.</summary>
 [WireRecord]
 public sealed partial record AclBindingRuleReply : QueryMeta
 {
@@ -38,7 +38,7 @@ public sealed partial record AclBindingRuleListRequest : AclQuery
     public string AuthMethod { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.BindingRuleList</c>.</summary>
+/// <summary>The reply of <c>ACL.BindingRuleList</c>.</summary>
 [WireRecord]
 public sealed partial record AclBindingRuleListReply : QueryMeta
 {

@@ -10,7 +10,7 @@ public sealed partial record AclBootstrapParameters
     public string BootstrapSecret { get; init; } = "";
 }
 
-/// <summary>The answer of <c>PUT /v1/acl/bootstrap</c>.</summary>
+/// <summary>The response of <c>PUT /v1/acl/bootstrap</c>.</summary>
 [JsonRecord]
 public sealed partial record AclBootstrapToken
 {

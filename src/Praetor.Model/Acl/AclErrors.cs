@@ -9,11 +9,11 @@ public static class AclErrors
 
     public const string TokenConflict = "The token was changed by another request at the same time";
 
-    /// <summary>Begins the error of a login whose auth method does not exist.</summary>
+    /// <summary>The prefix of the error for a login whose auth method does not exist.</summary>
     public const string MissingPrefix = WellKnownErrors.AclNotFound + ": ";
 
     internal const string MissingSuffix = " does not exist: " + WellKnownErrors.AclNotFound;
 
-    /// <summary>The token, policy or other object that a request names does not exist.</summary>
+    /// <summary>Returns the error for a request that names a missing token, policy or other object.</summary>
     public static RpcError Missing(string kind) => new(RpcErrorCode.AclObjectNotFound, kind + MissingSuffix);
 }

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>A token with everything that it links to, as the HTTP API has it.</summary>
+/// <summary>A token with its linked policies and roles, as the HTTP API returns it.</summary>
 [JsonRecord(GoType = "structs.ACLTokenExpanded")]
 public sealed partial record AclExpandedToken
 {

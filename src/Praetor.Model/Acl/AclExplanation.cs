@@ -3,7 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Acl;
 
 /// <summary>
-/// Why a token may or may not do one thing: the answer of <c>/v1/acl/explain</c>, which Consul does not have.
+/// The response of <c>/v1/acl/explain</c>, which says why a token has or lacks a permission. Consul does not have this
+/// endpoint.
 /// </summary>
 [JsonRecord]
 public sealed partial record AclExplanation

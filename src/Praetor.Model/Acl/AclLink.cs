@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Acl;
 
 /// <summary>
-/// A reference to a policy or role. A request may give the name only; the ID is what counts afterwards.
+/// A reference to a policy or role. A request may give only the name, but the stored link is resolved by ID.
 /// </summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLTokenPolicyLink")]

@@ -8,7 +8,7 @@ public sealed partial record AclBootstrapEntry
 {
     public AclToken Token { get; init; } = AclToken.Empty;
 
-    /// <summary>The index of the last bootstrap, to repeat it; otherwise 0.</summary>
+    /// <summary>The index of the last bootstrap if this entry resets it, and otherwise 0.</summary>
     public ulong ResetIndex { get; init; }
 }
 
@@ -18,21 +18,23 @@ public sealed partial record AclTokenSetEntry
 {
     public IReadOnlyList<AclToken>? Tokens { get; init; }
 
-    /// <summary>A token is skipped unless its last change was at the index that it brings.</summary>
+    /// <summary>Whether to skip a token whose <c>ModifyIndex</c> differs from that of the stored token.</summary>
     [FieldName("CAS")]
     public bool CompareAndSet { get; init; }
 
     /// <summary>Policies and roles that a token names need not exist.</summary>
     public bool AllowMissingLinks { get; init; }
 
-    /// <summary>A token must have a policy, a role or an identity: login asks for it.</summary>
+    /// <summary>Whether each token must have a policy, a role or an identity. A login sets this flag.</summary>
     public bool ProhibitUnprivileged { get; init; }
 
-    /// <summary>The tokens are copies of the primary's, whose auth methods do not exist here.</summary>
+    /// <summary>
+    /// Whether the tokens are replicated from the primary datacenter, whose auth methods do not exist here.
+    /// </summary>
     public bool FromReplication { get; init; }
 }
 
-/// <summary>Log entry 18, with accessor IDs.</summary>
+/// <summary>The log entry (type 18) that deletes tokens by accessor ID.</summary>
 [WireRecord]
 public sealed partial record AclTokenDeleteEntry
 {

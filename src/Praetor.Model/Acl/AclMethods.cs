@@ -2,7 +2,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>The methods of access control: <c>ACL.*</c>.</summary>
+/// <summary>The RPC methods for ACLs: <c>ACL.*</c>.</summary>
 public static class AclMethods
 {
     internal static readonly MethodFamily Family = new() { ManagesAcls = true };
@@ -25,7 +25,7 @@ public static class AclMethods
         MethodTraits.Write
     );
 
-    /// <summary>Creates a token with the rights of another.</summary>
+    /// <summary>Creates a token with the permissions of an existing token.</summary>
     public static readonly RpcMethod<AclTokenSetRequest, AclToken> TokenClone = Family.Add<
         AclTokenSetRequest,
         AclToken
@@ -43,7 +43,7 @@ public static class AclMethods
         AclTokenListReply
     >("ACL.TokenList", MethodTraits.Read);
 
-    /// <summary>Those of some tokens that exist.</summary>
+    /// <summary>Reads several tokens, and omits any that do not exist.</summary>
     public static readonly RpcMethod<AclTokenBatchRequest, AclTokenBatchReply> TokenBatchRead = Family.Add<
         AclTokenBatchRequest,
         AclTokenBatchReply
@@ -72,13 +72,13 @@ public static class AclMethods
         AclPolicyListReply
     >("ACL.PolicyList", MethodTraits.Read);
 
-    /// <summary>Those of some policies that exist.</summary>
+    /// <summary>Reads several policies, and omits any that do not exist.</summary>
     public static readonly RpcMethod<AclPolicyBatchRequest, AclPolicyBatchReply> PolicyBatchRead = Family.Add<
         AclPolicyBatchRequest,
         AclPolicyBatchReply
     >("ACL.PolicyBatchRead", MethodTraits.Read);
 
-    /// <summary>Policies of the caller's own token; needs no right.</summary>
+    /// <summary>Reads policies of the caller's own token. It requires no permission.</summary>
     public static readonly RpcMethod<AclPolicyBatchRequest, AclPolicyBatchReply> PolicyResolve = Family.Add<
         AclPolicyBatchRequest,
         AclPolicyBatchReply
@@ -101,19 +101,19 @@ public static class AclMethods
         string
     >("ACL.RoleDelete", MethodTraits.Write, WireCodecs.Text);
 
-    /// <summary>All roles, or those of a policy.</summary>
+    /// <summary>Lists all roles, or the roles that link to a policy.</summary>
     public static readonly RpcMethod<AclRoleListRequest, AclRoleListReply> RoleList = Family.Add<
         AclRoleListRequest,
         AclRoleListReply
     >("ACL.RoleList", MethodTraits.Read);
 
-    /// <summary>Those of some roles that exist.</summary>
+    /// <summary>Reads several roles, and omits any that do not exist.</summary>
     public static readonly RpcMethod<AclRoleBatchRequest, AclRoleListReply> RoleBatchRead = Family.Add<
         AclRoleBatchRequest,
         AclRoleListReply
     >("ACL.RoleBatchRead", MethodTraits.Read);
 
-    /// <summary>Roles of the caller's own token; needs no right.</summary>
+    /// <summary>Reads roles of the caller's own token. It requires no permission.</summary>
     public static readonly RpcMethod<AclRoleBatchRequest, AclRoleListReply> RoleResolve = Family.Add<
         AclRoleBatchRequest,
         AclRoleListReply
@@ -196,13 +196,13 @@ public static class AclMethods
         WireCodecs.Flag
     );
 
-    /// <summary>Which of some accesses the caller's token allows.</summary>
+    /// <summary>Checks which of several permissions the caller's token has.</summary>
     public static readonly RpcMethod<AclAuthorizeRequest, IReadOnlyList<AclAuthorization>?> Authorize = Family.Add<
         AclAuthorizeRequest,
         IReadOnlyList<AclAuthorization>?
     >("ACL.Authorize", MethodTraits.Read, WireCodecs.List(WireCodecs.Record<AclAuthorization>()));
 
-    /// <summary>How far the leader has copied from the primary datacenter.</summary>
+    /// <summary>Returns the leader's progress in replicating ACLs from the primary datacenter.</summary>
     public static readonly RpcMethod<DCSpecificRequest, AclReplicationStatus> ReplicationStatus = Family.Add<
         DCSpecificRequest,
         AclReplicationStatus

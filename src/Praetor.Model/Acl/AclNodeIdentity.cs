@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>The rights that the agent of a node needs.</summary>
+/// <summary>The permissions that the agent of a node needs.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLNodeIdentity")]
 public sealed partial record AclNodeIdentity

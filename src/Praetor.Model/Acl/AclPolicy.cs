@@ -33,7 +33,7 @@ public sealed partial record AclPolicy : IRaftIndexed
     public ulong ModifyIndex { get; init; }
 }
 
-/// <summary>A policy as lists have it: without its rules.</summary>
+/// <summary>A policy in a list response, without its rules.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLPolicyListStub")]
 public sealed partial record AclPolicyStub

@@ -12,7 +12,7 @@ public sealed partial record AclPolicyReadRequest : AclQuery
     public string PolicyName { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.PolicyRead</c>.</summary>
+/// <summary>The reply of <c>ACL.PolicyRead</c>.</summary>
 [WireRecord]
 public sealed partial record AclPolicyReply : QueryMeta
 {
@@ -32,7 +32,7 @@ public sealed partial record AclPolicyDeleteRequest : AclWrite
     public string PolicyID { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.PolicyList</c>.</summary>
+/// <summary>The reply of <c>ACL.PolicyList</c>.</summary>
 [WireRecord]
 public sealed partial record AclPolicyListReply : QueryMeta
 {
@@ -45,7 +45,7 @@ public sealed partial record AclPolicyBatchRequest : AclQuery
     public IReadOnlyList<string>? PolicyIDs { get; init; }
 }
 
-/// <summary>Answers <c>ACL.PolicyBatchRead</c> and <c>ACL.PolicyResolve</c>.</summary>
+/// <summary>The reply of <c>ACL.PolicyBatchRead</c> and <c>ACL.PolicyResolve</c>.</summary>
 [WireRecord]
 public sealed partial record AclPolicyBatchReply : QueryMeta
 {

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>How far a secondary datacenter has copied the primary's policies, roles and tokens.</summary>
+/// <summary>How far a secondary datacenter has replicated the primary's policies, roles and tokens.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLReplicationStatus")]
 public sealed partial record AclReplicationStatus

@@ -3,17 +3,17 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>What every read of access control carries.</summary>
+/// <summary>The fields that all ACL read requests share.</summary>
 public abstract record AclQuery : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 }
 
-/// <summary>What every write of access control carries.</summary>
+/// <summary>The fields that all ACL write requests share.</summary>
 public abstract record AclWrite : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 }
 

@@ -12,7 +12,7 @@ public sealed partial record AclRoleReadRequest : AclQuery
     public string RoleName { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.RoleRead</c>.</summary>
+/// <summary>The reply of <c>ACL.RoleRead</c>.</summary>
 [WireRecord]
 public sealed partial record AclRoleReply : QueryMeta
 {
@@ -45,7 +45,7 @@ public sealed partial record AclRoleBatchRequest : AclQuery
     public IReadOnlyList<string>? RoleIDs { get; init; }
 }
 
-/// <summary>Answers <c>ACL.RoleList</c>, <c>ACL.RoleBatchRead</c> and <c>ACL.RoleResolve</c>.</summary>
+/// <summary>The reply of <c>ACL.RoleList</c>, <c>ACL.RoleBatchRead</c> and <c>ACL.RoleResolve</c>.</summary>
 [WireRecord]
 public sealed partial record AclRoleListReply : QueryMeta
 {

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>The rights that an instance of a service and its sidecar need.</summary>
+/// <summary>The permissions that an instance of a service and its sidecar need.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLServiceIdentity")]
 public sealed partial record AclServiceIdentity

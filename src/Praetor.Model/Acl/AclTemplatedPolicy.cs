@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>The rights of a built-in template, filled in with variables (Consul 1.17).</summary>
+/// <summary>The permissions of a built-in template, filled in with variables (Consul 1.17).</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLTemplatedPolicy")]
 public sealed partial record AclTemplatedPolicy
@@ -23,7 +23,7 @@ public sealed partial record AclTemplatedPolicy
     public IReadOnlyList<string>? Datacenters { get; init; }
 }
 
-/// <summary>What a template is filled in with.</summary>
+/// <summary>The variables of a templated policy.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLTemplatedPolicyVariables")]
 public sealed partial record AclTemplateVariables

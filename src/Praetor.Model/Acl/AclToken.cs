@@ -3,12 +3,12 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>A secret and the rights of those who present it.</summary>
+/// <summary>An ACL token: a secret and the permissions that it grants.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLToken", DecodesItself = true)]
 public sealed partial record AclToken : IRaftIndexed, IAclGrants
 {
-    /// <summary>What stands in place of a secret for those who may not see it.</summary>
+    /// <summary>Replaces the secret for callers that may not see it.</summary>
     public const string HiddenSecret = "<hidden>";
 
     /// <summary>
@@ -81,7 +81,7 @@ public sealed partial record AclToken : IRaftIndexed, IAclGrants
     public override string ToString() => AccessorID;
 }
 
-/// <summary>A token as lists have it.</summary>
+/// <summary>A token in a list response.</summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLTokenListStub")]
 public sealed partial record AclTokenStub

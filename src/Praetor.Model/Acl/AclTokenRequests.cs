@@ -22,11 +22,11 @@ public sealed partial record AclTokenReadRequest : AclQuery
     /// <summary><see cref="BySecret"/> or <see cref="ByAccessor"/>.</summary>
     public string TokenIDType { get; init; } = "";
 
-    /// <summary>Whether the reply is to have the token's policies and roles.</summary>
+    /// <summary>Whether the reply should include the token's policies and roles.</summary>
     public bool Expanded { get; init; }
 }
 
-/// <summary>Answers <c>ACL.TokenRead</c>.</summary>
+/// <summary>The reply of <c>ACL.TokenRead</c>.</summary>
 [WireRecord]
 public sealed partial record AclTokenReply : QueryMeta
 {
@@ -88,7 +88,7 @@ public sealed partial record AclTokenListRequest : AclQuery
     public string ServiceName { get; init; } = "";
 }
 
-/// <summary>Answers <c>ACL.TokenList</c>.</summary>
+/// <summary>The reply of <c>ACL.TokenList</c>.</summary>
 [WireRecord]
 public sealed partial record AclTokenListReply : QueryMeta
 {
@@ -101,7 +101,7 @@ public sealed partial record AclTokenBatchRequest : AclQuery
     public IReadOnlyList<string>? AccessorIDs { get; init; }
 }
 
-/// <summary>Answers <c>ACL.TokenBatchRead</c>.</summary>
+/// <summary>The reply of <c>ACL.TokenBatchRead</c>.</summary>
 [WireRecord]
 public sealed partial record AclTokenBatchReply : QueryMeta
 {

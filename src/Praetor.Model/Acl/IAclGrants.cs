@@ -1,6 +1,6 @@
 namespace Praetor.Model.Acl;
 
-/// <summary>The sources of rights that tokens and roles have in common.</summary>
+/// <summary>The sources of permissions that tokens and roles have in common.</summary>
 public interface IAclGrants
 {
     IReadOnlyList<AclLink>? Policies { get; }

@@ -12,11 +12,11 @@ public sealed partial record OidcAuthMethod
 
     public string DisplayName { get; init; } = "";
 
-    /// <summary>Consul's console chooses an icon by it. Providers are not told apart here.</summary>
+    /// <summary>Consul's web UI chooses an icon by this field. Praetor does not distinguish providers.</summary>
     public string Kind { get; init; } = "oidc";
 }
 
-/// <summary>Answers <c>Internal.OIDCAuthMethods</c>.</summary>
+/// <summary>The reply of <c>Internal.OIDCAuthMethods</c>.</summary>
 [WireRecord]
 public sealed partial record OidcAuthMethodListReply : QueryMeta
 {

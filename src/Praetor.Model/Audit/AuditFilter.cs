@@ -4,9 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Audit;
 
 /// <summary>
-/// A block <c>audit.filter</c> of the configuration, in Nomad's form: events that match all its keys are left out of
-/// the audit log. A missing key matches everything, and a pattern that ends with <c>*</c> everything that begins like
-/// it.
+/// An <c>audit.filter</c> block of the configuration, in Nomad's format. The audit log omits events that match all keys
+/// of the filter. A missing key matches everything, and a pattern that ends with <c>*</c> matches a prefix.
 /// </summary>
 [WireRecord]
 [ShapedRecord]
@@ -24,7 +23,7 @@ public sealed partial record AuditFilter
     /// <summary><c>OperationStart</c> or <c>OperationComplete</c>.</summary>
     public IReadOnlyList<string>? Stages { get; init; }
 
-    /// <summary>Why the filter cannot be used; null if it can.</summary>
+    /// <summary>Returns the validation error, or null if the filter is valid.</summary>
     public string? Fault()
     {
         if (Type is not ("" or "HTTPEvent" or "RPCEvent"))

@@ -24,16 +24,16 @@ public sealed partial record AuditSink
     /// <summary>The permissions of new files, in octal; empty for 0600.</summary>
     public string Mode { get; init; } = "";
 
-    /// <summary>A file of this age is replaced; 0 for no limit.</summary>
+    /// <summary>The age at which a file is rotated, or 0 for no limit.</summary>
     public GoDuration RotateDuration { get; init; }
 
-    /// <summary>A file of this size is replaced; 0 for no limit.</summary>
+    /// <summary>The size at which a file is rotated, or 0 for no limit.</summary>
     public long RotateBytes { get; init; }
 
-    /// <summary>How many replaced files are kept; 0 for all.</summary>
+    /// <summary>How many rotated files are kept, or 0 to keep all.</summary>
     public int RotateMaxFiles { get; init; }
 
-    /// <summary>Why the sink cannot be used; null if it can.</summary>
+    /// <summary>Returns the validation error, or null if the sink is valid.</summary>
     public string? Fault() =>
         this switch
         {
@@ -45,7 +45,7 @@ public sealed partial record AuditSink
                 "mode must be octal, such as \"0640\"",
             _ when RotateBytes < 0 || RotateMaxFiles < 0 || RotateDuration.ToTimeSpan() < TimeSpan.Zero =>
                 "the rotate_ keys must not be negative",
-            // A number is taken as nanoseconds: each write would begin a file and delete an old one.
+            // A number without a unit means nanoseconds, so each write would rotate the file and delete an old one.
             _ when RotateDuration.ToTimeSpan() < TimeSpan.FromSeconds(1) && RotateDuration != default =>
                 "rotate_duration must be at least a second and have a unit, such as \"24h\"",
             _ => null,

@@ -5,10 +5,10 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Model.AutoConfig;
 
-/// <summary>Roots and leaves as the messages of <c>AutoConfig.InitialConfiguration</c>.</summary>
+/// <summary>Converts root and leaf certificates to the messages of <c>AutoConfig.InitialConfiguration</c>.</summary>
 public static class AutoConfigForms
 {
-    /// <summary>All roots, with the index of their list.</summary>
+    /// <summary>Converts the root certificates, with the index of their list.</summary>
     public static AutoConfigRoots Of(IndexedCARoots roots) =>
         new()
         {
@@ -18,7 +18,7 @@ public static class AutoConfigForms
             QueryMeta = new() { Index = roots.Index, LastContact = new() },
         };
 
-    /// <summary>The leaf of an agent, with its key if it has one.</summary>
+    /// <summary>Converts an agent's leaf certificate, with its private key if it has one.</summary>
     public static AutoConfigLeaf Of(IssuedCert leaf) =>
         new()
         {

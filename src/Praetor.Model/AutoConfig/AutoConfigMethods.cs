@@ -6,7 +6,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.AutoConfig;
 
 /// <summary>
-/// The methods by which a client agent gets its first certificate. They are offered to a caller without one.
+/// The methods by which a client agent gets its first certificate. The caller needs no client certificate.
 /// </summary>
 public static class AutoConfigMethods
 {
@@ -26,7 +26,7 @@ public static class AutoConfigMethods
         WireCodecs.Message(AutoConfigResponse.Parser)
     );
 
-    /// <summary>Whether a method is one of these.</summary>
+    /// <summary>Whether the method belongs to this class.</summary>
     public static bool Has(RpcMethod method) => Family.Methods.Contains(method);
 }
 
@@ -35,8 +35,8 @@ public static class AutoConfigMethods
 public sealed partial record AutoEncryptRequest : WriteRequest
 {
     /// <summary>
-    /// The agent's. It is not <see cref="IServerRequest.Datacenter"/>: a server of another one refuses, and does not
-    /// forward.
+    /// The agent's datacenter. It does not implement <see cref="IServerRequest.Datacenter"/>, because a server in
+    /// another datacenter rejects the request instead of forwarding it.
     /// </summary>
     public string Datacenter { get; init; } = "";
 
@@ -44,7 +44,7 @@ public sealed partial record AutoEncryptRequest : WriteRequest
     public string CSR { get; init; } = "";
 }
 
-/// <summary>Answers <c>AutoEncrypt.Sign</c>.</summary>
+/// <summary>The reply of <c>AutoEncrypt.Sign</c>.</summary>
 [WireRecord]
 public sealed partial record AutoEncryptReply
 {
@@ -52,7 +52,7 @@ public sealed partial record AutoEncryptReply
 
     public IndexedCARoots? ConnectCARoots { get; init; }
 
-    /// <summary>The authorities in the server's own files, in PEM.</summary>
+    /// <summary>The CA certificates in the server's own files, in PEM.</summary>
     public IReadOnlyList<string>? ManualCARoots { get; init; }
 
     /// <summary>Always empty, as in Consul.</summary>

@@ -3,18 +3,18 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Asks what has an address (<c>Praetor.AddressOwner</c>).</summary>
+/// <summary>Looks up the node or service that has an address (<c>Praetor.AddressOwner</c>).</summary>
 [WireRecord]
 public sealed partial record AddressOwnerRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The IP address whose owner is looked up.</summary>
     public string Address { get; init; } = "";
 }
 
-/// <summary>What has an address: a node, or else a service, or nothing.</summary>
+/// <summary>The node that has an address or, if no node has it, the service. Both may be absent.</summary>
 [WireRecord]
 public sealed partial record AddressOwner : QueryMeta
 {

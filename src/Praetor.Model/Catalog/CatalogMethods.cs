@@ -8,12 +8,12 @@ public static class CatalogMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Puts a node, and with it an instance and checks, into the catalog.</summary>
+    /// <summary>Registers a node, optionally with a service instance and checks.</summary>
     public static readonly RpcMethod<RegisterRequest, EmptyReply> Register = Family.AddCatalogWrite<RegisterRequest>(
         "Catalog.Register"
     );
 
-    /// <summary>Takes an instance, a check or a node out of the catalog.</summary>
+    /// <summary>Removes a service instance, a check or a node from the catalog.</summary>
     public static readonly RpcMethod<DeregisterRequest, EmptyReply> Deregister =
         Family.AddCatalogWrite<DeregisterRequest>("Catalog.Deregister");
 
@@ -58,7 +58,7 @@ public static class CatalogMethods
         IndexedNodeServiceList
     >("Catalog.NodeServiceList", MethodTraits.SharedRead);
 
-    /// <summary>What a gateway serves.</summary>
+    /// <summary>Lists the services behind a gateway.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedGatewayServices> GatewayServices = Family.Add<
         ServiceSpecificRequest,
         IndexedGatewayServices
@@ -94,21 +94,24 @@ public static class CatalogMethods
         CatalogOverview
     >("Internal.CatalogOverview", MethodTraits.Read);
 
-    /// <summary>The virtual address of a service, or nothing.</summary>
+    /// <summary>Returns the virtual IP address of a service, or an empty string.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, string> VirtualIPForService = Family.Add<
         ServiceSpecificRequest,
         string
     >("Catalog.VirtualIPForService", MethodTraits.SharedRead, WireCodecs.Text);
 
     /// <summary>
-    /// What has an address. Praetor's own: at Consul's servers an agent has to look through the whole catalog.
+    /// Finds the node or service that has an address. Consul's servers lack this method, so their client agents must
+    /// search the whole catalog.
     /// </summary>
     public static readonly RpcMethod<AddressOwnerRequest, AddressOwner> AddressOwner = Family.Add<
         AddressOwnerRequest,
         AddressOwner
     >("Praetor.AddressOwner", MethodTraits.Read);
 
-    /// <summary>The totals of the catalog, and its services and nodes in the worst state. Praetor's own.</summary>
+    /// <summary>
+    /// The totals of the catalog, and its services and nodes in the worst state. Consul lacks this method.
+    /// </summary>
     public static readonly RpcMethod<CatalogSummaryRequest, IndexedCatalogSummary> Summary = Family.Add<
         CatalogSummaryRequest,
         IndexedCatalogSummary

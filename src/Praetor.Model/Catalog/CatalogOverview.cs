@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Internal.CatalogOverview</c>.</summary>
+/// <summary>The reply of <c>Internal.CatalogOverview</c>.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record CatalogOverview

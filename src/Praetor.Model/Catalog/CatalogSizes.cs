@@ -10,14 +10,13 @@ namespace Praetor.Model.Catalog;
 /// </summary>
 public static class CatalogSizes
 {
-    /// <summary>More than the longest name of DNS. Longer names leave room for fewer checks.</summary>
+    /// <summary>More than the longest DNS name. Longer names leave room for fewer checks.</summary>
     private const int UsualNameBytesMax = 256;
 
-    // About so many keys with the names are built to write one check.
+    // Writing one check builds about this many keys that contain the names.
     private const int KeysPerCheck = 16;
 
-    // What a check takes beside the names and tags, in a snapshot; and a tag beside its text, in an agent that has
-    // decoded it.
+    // The overhead of a check in a snapshot, excluding names and tags, and the overhead of a decoded tag in an agent.
     private const int CheckBytes = 128;
     private const int TagBytes = 24;
 

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>An instance with its node and all checks that decide about it.</summary>
+/// <summary>A service instance with its node and all checks that determine its health.</summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]
@@ -13,7 +13,7 @@ public sealed partial record CheckServiceNode
     public Node? Node { get; init; }
 
     /// <summary>The registration of the service instance.</summary>
-    /// <remarks>Null where only the node is meant.</remarks>
+    /// <remarks>It is null if the record describes only a node.</remarks>
     public NodeService? Service { get; init; }
 
     /// <summary>The health checks of the node and of the instance.</summary>

@@ -7,7 +7,7 @@ namespace Praetor.Model.Catalog;
 [WireRecord]
 public sealed partial record ChecksInStateRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>Only nodes with all of these metadata pairs.</summary>
@@ -19,6 +19,6 @@ public sealed partial record ChecksInStateRequest : QueryOptions, IServerRequest
     /// <summary>Where the read comes from.</summary>
     public QuerySource Source { get; init; } = QuerySource.Empty;
 
-    /// <summary>The peer whose imported data is meant; empty for our own.</summary>
+    /// <summary>The peer whose imported data is read, or empty for local data.</summary>
     public string PeerName { get; init; } = "";
 }

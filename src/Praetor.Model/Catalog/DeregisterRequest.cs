@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// Takes an instance, a check or a whole node out of the catalog (<c>Catalog.Deregister</c>, log entry 1).
+/// Removes an instance, a check or a whole node from the catalog (<c>Catalog.Deregister</c>, log entry 1).
 /// </summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true, Ignores = ["Address"])]

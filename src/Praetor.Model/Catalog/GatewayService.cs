@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>That a gateway serves a service, and how.</summary>
+/// <summary>Links a gateway to a service, and holds the settings of that link.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record GatewayService : IRaftIndexed

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Internal.GatewayServiceDump</c>.</summary>
+/// <summary>The reply of <c>Internal.GatewayServiceDump</c>.</summary>
 [WireRecord]
 public sealed partial record GatewayServiceDump : QueryMeta
 {
@@ -11,7 +11,7 @@ public sealed partial record GatewayServiceDump : QueryMeta
 }
 
 /// <summary>
-/// An instance behind a gateway. A service without instances has one of these without node and service.
+/// An instance behind a gateway. A service without instances has one record whose node and service are null.
 /// </summary>
 [WireRecord]
 public sealed partial record GatewayInstance

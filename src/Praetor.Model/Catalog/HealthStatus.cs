@@ -3,18 +3,20 @@ namespace Praetor.Model.Catalog;
 /// <summary>The states of a check.</summary>
 public static class HealthStatus
 {
-    /// <summary>In queries: whatever the state.</summary>
+    /// <summary>Matches every state in a query.</summary>
     public const string Any = "any";
 
     public const string Passing = "passing";
 
-    /// <summary>It works, but someone should look.</summary>
+    /// <summary>The target works, but needs attention.</summary>
     public const string Warning = "warning";
 
-    /// <summary>It does not work; DNS leaves it out.</summary>
+    /// <summary>The target does not work, and DNS responses omit it.</summary>
     public const string Critical = "critical";
 
-    /// <summary>In aggregates, and in the one check of an imported instance: someone took it out of service.</summary>
+    /// <summary>
+    /// Maintenance mode. It appears in aggregated statuses, and in the single check of an imported instance.
+    /// </summary>
     public const string Maintenance = "maintenance";
 
     /// <summary>Whether a check may be in this state.</summary>

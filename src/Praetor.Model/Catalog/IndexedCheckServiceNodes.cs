@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Health.ServiceNodes</c>.</summary>
+/// <summary>The reply of <c>Health.ServiceNodes</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedCheckServiceNodes : QueryMeta
 {
@@ -12,8 +12,9 @@ public sealed partial record IndexedCheckServiceNodes : QueryMeta
     public IReadOnlyList<CheckServiceNode>? Nodes { get; init; }
 
     /// <summary>
-    /// If a client agent answers from a subscription, the timestamp of its latest snapshot; otherwise 0. A subscription
-    /// does not say whether it is filtered, but has a new snapshot whenever its token's rights change.
+    /// The timestamp of the latest snapshot if a client agent serves the reply from a subscription, and otherwise 0. A
+    /// subscription does not report whether it is filtered, but it gets a new snapshot whenever its token's permissions
+    /// change.
     /// </summary>
     [WireField(Ignore = true)]
     public long SnapshotAt { get; init; }

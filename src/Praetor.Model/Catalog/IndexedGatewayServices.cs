@@ -3,10 +3,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Catalog.GatewayServices</c>.</summary>
+/// <summary>The reply of <c>Catalog.GatewayServices</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedGatewayServices : QueryMeta
 {
-    /// <summary>What the gateway serves.</summary>
+    /// <summary>The services behind the gateway.</summary>
     public IReadOnlyList<GatewayService>? Services { get; init; }
 }

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Health.NodeChecks</c>, <c>Health.ServiceChecks</c> and <c>Health.ChecksInState</c>.</summary>
+/// <summary>
+/// The reply of <c>Health.NodeChecks</c>, <c>Health.ServiceChecks</c> and <c>Health.ChecksInState</c>.
+/// </summary>
 [WireRecord]
 public sealed partial record IndexedHealthChecks : QueryMeta
 {

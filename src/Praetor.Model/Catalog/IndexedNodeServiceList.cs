@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Catalog.NodeServiceList</c>.</summary>
+/// <summary>The reply of <c>Catalog.NodeServiceList</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedNodeServiceList : QueryMeta
 {

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Catalog.NodeServices</c>.</summary>
+/// <summary>The reply of <c>Catalog.NodeServices</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedNodeServices : QueryMeta
 {

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Answers <c>Catalog.ListNodes</c>.</summary>
+/// <summary>The reply of <c>Catalog.ListNodes</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedNodes : QueryMeta
 {

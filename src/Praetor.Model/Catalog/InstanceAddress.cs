@@ -1,12 +1,14 @@
 namespace Praetor.Model.Catalog;
 
-/// <summary>Where an instance is called.</summary>
+/// <summary>Chooses the address at which clients reach a service instance.</summary>
 public static class InstanceAddress
 {
     private const string Wan = "wan";
 
-    /// <summary>The instance's own address, else that of its node. The host is an IP address or a name.</summary>
-    /// <param name="found">As the catalog has it.</param>
+    /// <summary>
+    /// Returns the instance's address, or its node's if it has none. The host is an IP address or a name.
+    /// </summary>
+    /// <param name="found">The instance from the catalog.</param>
     /// <param name="isRemote">
     /// Whether the caller is in another datacenter, and so prefers the tagged addresses <c>wan</c>.
     /// </param>

@@ -3,15 +3,13 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Which instances of a service a request wants: by tags, by their node's metadata, by health.</summary>
+/// <summary>Filters service instances by a request's tags, node metadata and health filter.</summary>
 public static class InstanceFilter
 {
     private const int OnlyPassing = 1;
     private const int NotCritical = 2;
 
-    /// <summary>
-    /// The instances that the request wants. If only their health matters, all readers get the same list.
-    /// </summary>
+    /// <summary>Returns the matching instances. Requests that filter only by health share one list.</summary>
     public static IReadOnlyList<CheckServiceNode> Select(
         this ServiceSpecificRequest request,
         IReadOnlyList<CheckServiceNode> instances
@@ -35,7 +33,7 @@ public static class InstanceFilter
 
     /// <summary>
     /// Applies <see cref="ServiceSpecificRequest.HealthFilterType"/> to a reply, because servers of Consul before 1.20
-    /// ignore it. What another process has sent is always an <see cref="InstanceList"/>.
+    /// ignore it. A list received from another process is always an <see cref="InstanceList"/>.
     /// </summary>
     [return: NotNullIfNotNull(nameof(instances))]
     public static IReadOnlyList<CheckServiceNode>? ByHealth(
@@ -49,7 +47,7 @@ public static class InstanceFilter
             _ => instances,
         };
 
-    /// <summary>The instances of the catalog that the request wants.</summary>
+    /// <summary>Returns the instances that match the request's tags and node metadata.</summary>
     public static IReadOnlyList<ServiceNode> Select(
         this ServiceSpecificRequest request,
         IReadOnlyList<ServiceNode> instances
@@ -67,7 +65,7 @@ public static class InstanceFilter
         JoinedChecks.Decisive(instance.Checks).All(static check => check.Status == HealthStatus.Passing);
 
     /// <summary>
-    /// Whether no check of an instance or its node is critical, or says that its peer has it in maintenance.
+    /// Whether no check of an instance or its node is critical, or has the maintenance status that a peer reports.
     /// </summary>
     public static bool IsNotCritical(CheckServiceNode instance) =>
         JoinedChecks.Decisive(instance.Checks).All(static check => !HealthStatus.IsDown(check.Status));
@@ -80,7 +78,7 @@ public static class InstanceFilter
         wanted is null
         || wanted.All(pair => meta is not null && meta.TryGetValue(pair.Key, out var value) && value == pair.Value);
 
-    // Old clients ask for one tag, in a field of its own.
+    // Old clients send a single tag in a separate field.
     private static TagCondition WantedTags(this ServiceSpecificRequest request) =>
         request.LooksAtTags()
             ? new TagCondition(request.ServiceTags is { Count: > 0 } wanted ? wanted : [request.ServiceTag])
@@ -94,6 +92,6 @@ public static class InstanceFilter
             _ => true,
         };
 
-    // Consul ignores tags where it looks for mesh traffic.
+    // Consul ignores tags in queries for mesh instances.
     private static bool LooksAtTags(this ServiceSpecificRequest request) => request.TagFilter && !request.Connect;
 }

@@ -3,8 +3,8 @@ using System.Collections;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The instances of a service, in one version of them. All readers of that version get the same object, so that what
-/// answers are made of is encoded once and kept beside it, and not once for each reader.
+/// One version of a service's instances. All readers of that version get the same object, so the parts of responses can
+/// be encoded once and cached with it.
 /// </summary>
 /// <param name="instances">The instances. The caller must not change the array afterwards.</param>
 public sealed class InstanceList(CheckServiceNode[] instances) : IReadOnlyList<CheckServiceNode>
@@ -14,10 +14,10 @@ public sealed class InstanceList(CheckServiceNode[] instances) : IReadOnlyList<C
 
     public int Count => instances.Length;
 
-    /// <summary>Those whose checks all pass; the same object for all readers too.</summary>
+    /// <summary>The instances whose checks all pass. All readers share this list too.</summary>
     public InstanceList Passing => Selected(ref _passing, InstanceFilter.IsPassing);
 
-    /// <summary>Those that have no critical check; the same object for all readers too.</summary>
+    /// <summary>The instances without a critical check. All readers share this list too.</summary>
     public InstanceList NotCritical => Selected(ref _notCritical, InstanceFilter.IsNotCritical);
 
     public CheckServiceNode this[int index] => instances[index];

@@ -5,26 +5,27 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The msgpack of a service's instances, which client agents request again and again. A server encodes an
-/// <see cref="InstanceList"/> once. A client agent gets the same list for the same bytes, and with it the JSON and the
-/// DNS records that it has made of them. From any thread.
+/// Caches the msgpack of a service's instances, which client agents request repeatedly. A server encodes an
+/// <see cref="InstanceList"/> once. A client agent decodes the same bytes to the same list, and so reuses the JSON and
+/// the DNS records that it has built from the list. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Lists are remembered by weak references, so they take no memory beyond the next garbage collection.
 /// </remarks>
 internal static class InstanceListCodec
 {
-    // More than the services that are requested often between two collections. A list replaces another in its slot.
+    // More than the number of services that are requested often between two garbage collections. On a collision, the
+    // new list replaces the old one.
     private const int Slots = 251;
 
     // These bytes hold the names and indexes of the first instance's checks and node.
     private const int HashedLength = 1024;
 
-    // Some 5,000 usual instances. The buffer counts for no budget, so the rest of a longer list goes directly to the
-    // reply, which does.
+    // About 5,000 typical instances. The buffer is not charged to a memory budget, so the rest of a longer list is
+    // written directly to the reply, which is charged.
     private const int SentLengthMax = 7 * 1024 * 1024;
 
-    // Apart, because the bytes of another version's server may differ from those that we write for the same list.
+    // The caches are separate, because a server of another version may encode the same list differently.
     private static readonly WeakReference<EncodedList?>?[] Sent = new WeakReference<EncodedList?>?[Slots];
     private static readonly WeakReference<EncodedList?>?[] Received = new WeakReference<EncodedList?>?[Slots];
 
@@ -59,7 +60,7 @@ internal static class InstanceListCodec
         }
     }
 
-    /// <exception cref="WireFormatException">The bytes are no list of instances.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a list of instances.</exception>
     public static IReadOnlyList<CheckServiceNode>? Read(ref MsgPackReader reader)
     {
         var bytes = reader.Unread;

@@ -5,7 +5,8 @@ using Praetor.Model.Summaries;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The checks of an instance on a node that has many: those of the node, which its instances share, and then its own.
+/// The checks of an instance on a node with many checks. The node's checks come first, and all its instances share
+/// them. The instance's own checks follow.
 /// </summary>
 public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IReadOnlyList<HealthCheck>
 {
@@ -21,8 +22,8 @@ public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IRea
     public HealthCheck this[int index] => index < ofNode.Length ? ofNode[index] : own[index - ofNode.Length];
 
     /// <summary>
-    /// The checks that decide an instance's health: its own, and of its node at least the first of each kind. Reading
-    /// all would cost instances times checks.
+    /// Returns the checks that determine an instance's health: its own checks, and at least the first node check of
+    /// each kind. Reading all node checks would take time proportional to instances times checks.
     /// </summary>
     public static IEnumerable<HealthCheck> Decisive(IEnumerable<HealthCheck>? checks) =>
         checks is JoinedChecks joined
@@ -33,7 +34,7 @@ public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IRea
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    // The catalog takes any text as a status. All unknown ones mean the same.
+    // The catalog accepts any string as a status. All unknown statuses are equivalent.
     private static (string Status, bool IsMaintenance, bool IsOfGossip) KindOf(HealthCheck check) =>
         (
             HealthStatus.IsValid(check.Status) || check.Status == HealthStatus.Maintenance ? check.Status : "",

@@ -5,7 +5,7 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>The rules for the pairs that describe a node or a service.</summary>
+/// <summary>Validates the metadata of nodes and services.</summary>
 public static class MetadataRules
 {
     private const string WanFederation = "consul-wan-federation";
@@ -19,15 +19,15 @@ public static class MetadataRules
     /// </summary>
     public static bool ExposesServers(NodeService? gateway) => gateway?.Meta?.GetValueOrDefault(WanFederation) == "1";
 
-    /// <summary>Consul's error text for invalid pairs, or null. Lengths are those of UTF-8.</summary>
+    /// <summary>Returns Consul's error text for invalid metadata, or null. Lengths are in UTF-8 bytes.</summary>
     /// <param name="meta">The pairs.</param>
     /// <param name="allowsReserved">
-    /// Whether keys may be those that agents set themselves: in a condition, not in a definition.
+    /// Whether to allow the keys that agents set themselves. They are valid in a filter, but not in a definition.
     /// </param>
     public static string? FaultOf(IReadOnlyDictionary<string, string> meta, bool allowsReserved = false) =>
         FaultOf(meta, allowsReserved ? static _ => true : static _ => false);
 
-    /// <summary>The same for the pairs of a service. A mesh gateway may have one reserved key.</summary>
+    /// <summary>Validates a service's metadata. A mesh gateway may have one reserved key.</summary>
     public static string? FaultOfService(string kind, IReadOnlyDictionary<string, string>? meta) =>
         meta is not { Count: > 0 } ? null
         : kind == ServiceKinds.MeshGateway ? FaultOf(meta, static key => key == WanFederation)

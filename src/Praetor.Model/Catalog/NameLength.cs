@@ -4,7 +4,8 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// Limits the names, IDs and addresses of a write. They become parts of keys, often of those of many other records.
+/// Limits the length of the names, IDs and addresses in a write. They become parts of keys, often in many other
+/// records.
 /// </summary>
 public static class NameLength
 {

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>A machine, or an external address, on which services run.</summary>
+/// <summary>A host, or an external address, on which services run.</summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

@@ -34,7 +34,7 @@ public sealed partial record NodeDump
     public IReadOnlyList<HealthCheck>? Checks { get; init; }
 }
 
-/// <summary>Answers <c>Internal.NodeDump</c> and <c>Internal.NodeInfo</c>.</summary>
+/// <summary>The reply of <c>Internal.NodeDump</c> and <c>Internal.NodeInfo</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedNodeDump : QueryMeta
 {

@@ -2,13 +2,13 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>A service's name and where it is from.</summary>
+/// <summary>A service's name and the peer that it belongs to.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record PeeredServiceName
 {
     public ServiceName ServiceName { get; init; } = ServiceName.Empty;
 
-    /// <summary>The peer it was imported from; empty for our own.</summary>
+    /// <summary>The peer from which the service was imported, or empty for a local service.</summary>
     public string Peer { get; init; } = "";
 }

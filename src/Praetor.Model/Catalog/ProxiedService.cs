@@ -1,11 +1,11 @@
 namespace Praetor.Model.Catalog;
 
-/// <summary>Which service's mesh traffic an instance takes.</summary>
+/// <summary>Finds the service for which an instance accepts mesh traffic.</summary>
 public static class ProxiedService
 {
     extension(NodeService service)
     {
-        /// <summary>The service whose mesh traffic this instance takes; null if it takes none.</summary>
+        /// <summary>The service for which this instance accepts mesh traffic, or null.</summary>
         public string? ProxiedName =>
             service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName
             : service.Connect.Native ? service.Service

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// Puts a node, and with it an instance and checks, into the catalog (<c>Catalog.Register</c>, log entry 0).
+/// Registers a node, optionally with a service instance and checks (<c>Catalog.Register</c>, log entry 0).
 /// </summary>
 [WireRecord]
 [JsonRecord]

@@ -4,7 +4,7 @@ using Praetor.Model.Services;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>What an instance has to do with the mesh.</summary>
+/// <summary>The service mesh settings of an instance.</summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true, IgnoresUnknown = true)]
 [FilterRecord]

@@ -11,7 +11,9 @@ public sealed partial record ServiceDumpRequest : QueryOptions, IServerRequest
 
     public string ServiceKind { get; init; } = "";
 
-    /// <summary>Whether only instances of <see cref="ServiceKind"/> are wanted: the empty kind is a kind too.</summary>
+    /// <summary>
+    /// Whether to filter by <see cref="ServiceKind"/>. The flag is needed because the empty string is a valid kind.
+    /// </summary>
     public bool UseServiceKind { get; init; }
 
     /// <summary>Whether gateways are left out of the reply. Consul 1.16 does not know the field.</summary>
@@ -20,17 +22,17 @@ public sealed partial record ServiceDumpRequest : QueryOptions, IServerRequest
 
     public QuerySource Source { get; init; } = QuerySource.Empty;
 
-    /// <summary>The peer whose imported instances are meant; empty for our own.</summary>
+    /// <summary>The peer whose imported instances are read, or empty for local instances.</summary>
     public string PeerName { get; init; } = "";
 }
 
-/// <summary>Answers <c>Internal.ServiceDump</c>.</summary>
+/// <summary>The reply of <c>Internal.ServiceDump</c>.</summary>
 [WireRecord]
 public sealed partial record ServiceDump : QueryMeta
 {
     public IReadOnlyList<CheckServiceNode>? Nodes { get; init; }
 
-    /// <summary>The instances of peers.</summary>
+    /// <summary>The instances imported from peers.</summary>
     public IReadOnlyList<CheckServiceNode>? ImportedNodes { get; init; }
 
     /// <summary>Which gateway serves which service.</summary>

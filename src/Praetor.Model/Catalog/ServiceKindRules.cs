@@ -5,18 +5,18 @@ using Praetor.Model.Proxies;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// What must hold of proxies, gateways and services of the mesh, in Consul's words. The agent and the servers apply the
-/// same rules.
+/// Validates proxies, gateways and mesh services, with Consul's error texts. The agent and the servers apply the same
+/// rules.
 /// </summary>
 public static class ServiceKindRules
 {
     private const string Wildcard = "*";
 
     /// <summary>
-    /// The rules of its kind that a service violates, as many as <see cref="MultiError.First"/> takes; empty if it is
-    /// valid.
+    /// Returns a service's validation errors, up to the limit of <see cref="MultiError.First"/>. The list is empty if
+    /// the service is valid.
     /// </summary>
-    /// <param name="service">The service; with its definition of a sidecar, if that is to be checked too.</param>
+    /// <param name="service">The service. If it contains a sidecar definition, that is validated too.</param>
     public static IReadOnlyList<string> FaultsOf(NodeService service) =>
         MultiError.First(
             KindFaults(service)

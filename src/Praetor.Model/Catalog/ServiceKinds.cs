@@ -1,6 +1,6 @@
 namespace Praetor.Model.Catalog;
 
-/// <summary>What an instance is to the mesh.</summary>
+/// <summary>The roles that an instance can have in the service mesh.</summary>
 public static class ServiceKinds
 {
     /// <summary>A service that is neither a proxy nor a gateway.</summary>
@@ -15,9 +15,9 @@ public static class ServiceKinds
     /// <summary>A gateway to services outside the mesh.</summary>
     public const string TerminatingGateway = "terminating-gateway";
 
-    /// <summary>A gateway from clients outside the mesh, in the old form.</summary>
+    /// <summary>The older kind of gateway for clients outside the mesh.</summary>
     public const string IngressGateway = "ingress-gateway";
 
-    /// <summary>A gateway from clients outside the mesh.</summary>
+    /// <summary>A gateway for clients outside the mesh.</summary>
     public const string ApiGateway = "api-gateway";
 }

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>A service's name, in JSON that has an object for it.</summary>
+/// <summary>A service name that is encoded as an object.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

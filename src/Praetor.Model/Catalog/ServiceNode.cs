@@ -4,7 +4,7 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>An instance together with its node: what reads of one service answer.</summary>
+/// <summary>An instance together with its node, as catalog reads of one service return it.</summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

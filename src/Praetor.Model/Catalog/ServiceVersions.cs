@@ -4,12 +4,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// Asks what <c>Health.ServiceNodes</c> would answer for several services, without the instances. It never waits.
+/// Requests the versions of the <c>Health.ServiceNodes</c> replies for several services, without the instances. It
+/// never blocks.
 /// </summary>
 [WireRecord]
 public sealed partial record ServiceVersionsRequest : QueryOptions, IServerRequest
 {
-    /// <summary>More than the applications of one machine usually call. A request with more is refused.</summary>
+    /// <summary>More services than the applications of one node usually call. A larger request is rejected.</summary>
     public const int ServicesMax = 256;
 
     public IReadOnlyList<string>? Services { get; init; }
@@ -20,12 +21,12 @@ public sealed partial record ServiceVersionsRequest : QueryOptions, IServerReque
 public sealed partial record ServiceVersions : QueryMeta
 {
     /// <summary>
-    /// Lacks each service whose answer would be empty, or would say that instances were filtered by ACLs.
+    /// Omits each service whose reply would be empty, or would say that instances were filtered by ACLs.
     /// </summary>
     public IReadOnlyList<ServiceVersion>? Services { get; init; }
 }
 
-/// <summary>Identifies one answer about the health of a service.</summary>
+/// <summary>Identifies one reply about the health of a service.</summary>
 [WireRecord]
 public sealed partial record ServiceVersion
 {
@@ -33,6 +34,6 @@ public sealed partial record ServiceVersion
 
     public ulong Index { get; init; }
 
-    /// <summary>How many instances the caller may read. A change of rights does not change the index.</summary>
+    /// <summary>How many instances the caller may read. A change of permissions does not change the index.</summary>
     public int Instances { get; init; }
 }

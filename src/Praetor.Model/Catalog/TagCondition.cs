@@ -3,12 +3,13 @@ using Praetor.Foundation.Text;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The tags that an instance must have and those that it must lack, ignoring case. Made once for a request: a caller
-/// chooses both their number and the instance's tags, so the time for an instance must not be their product.
+/// The tags that an instance must have and must not have, ignoring case. It is built once per request. A client
+/// controls the number of tags in both the request and the instance, so matching must not take time proportional to
+/// their product.
 /// </summary>
 public sealed class TagCondition
 {
-    // Up to so many, searching the instance's tags for each is faster than hashing them.
+    // Up to this many tags, a linear search is faster than hashing.
     private const int SearchedMax = 4;
 
     private readonly IReadOnlyList<string> _required;

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>The weight of an instance in DNS answers (RFC 2782), by its health.</summary>
+/// <summary>The weight of an instance in DNS responses (RFC 2782), by its health.</summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

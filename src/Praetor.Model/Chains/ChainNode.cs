@@ -5,7 +5,7 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Model.Chains;
 
-/// <summary>A step of a discovery chain. Its type says which of routes, splits and resolver it has.</summary>
+/// <summary>A step of a discovery chain. Its type determines whether it has routes, splits or a resolver.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ChainNode

@@ -7,7 +7,7 @@ public static class DiscoveryChainMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Where the traffic for a service goes.</summary>
+    /// <summary>Returns the discovery chain of a service.</summary>
     public static readonly RpcMethod<DiscoveryChainRequest, DiscoveryChainReply> Get = Family.Add<
         DiscoveryChainRequest,
         DiscoveryChainReply

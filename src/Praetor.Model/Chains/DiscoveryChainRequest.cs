@@ -14,7 +14,7 @@ public sealed partial record DiscoveryChainRequest : QueryOptions, IServerReques
 
     public string Name { get; init; } = "";
 
-    /// <summary>The datacenter of the targets; empty for that of the server.</summary>
+    /// <summary>The datacenter of the targets, or empty for the server's datacenter.</summary>
     public string EvaluateInDatacenter { get; init; } = "";
 
     public string EvaluateInNamespace { get; init; } = "";
@@ -28,7 +28,7 @@ public sealed partial record DiscoveryChainRequest : QueryOptions, IServerReques
     public GoDuration OverrideConnectTimeout { get; init; }
 }
 
-/// <summary>The body of <c>POST /v1/discovery-chain/</c>: what takes precedence over configuration entries.</summary>
+/// <summary>The body of <c>POST /v1/discovery-chain/</c>: settings that override config entries.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record ChainOverrides
@@ -43,7 +43,7 @@ public sealed partial record ChainOverrides
     public GoDuration OverrideConnectTimeout { get; init; }
 }
 
-/// <summary>Answers <c>DiscoveryChain.Get</c>.</summary>
+/// <summary>The reply of <c>DiscoveryChain.Get</c>.</summary>
 [WireRecord]
 public sealed partial record DiscoveryChainReply : QueryMeta
 {

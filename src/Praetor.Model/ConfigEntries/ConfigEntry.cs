@@ -6,14 +6,14 @@ using Praetor.Model.Encoded;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// A configuration entry of the service mesh, of any kind. It is kept encoded, so that fields and kinds which only a
-/// newer Consul knows survive; <see cref="As{T}"/> gives the record of its kind.
+/// A config entry of the service mesh, of any kind. It is kept encoded, so that fields and kinds which only a newer
+/// Consul knows are preserved. <see cref="As{T}"/> returns the record of its kind.
 /// </summary>
 /// <param name="Kind">One of <see cref="ConfigEntryKinds"/>, or a kind that only a newer Consul knows.</param>
 /// <param name="Content">Its fields.</param>
 public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftIndexed
 {
-    /// <summary>Its name; the kinds of which there is only one entry do not all write it down.</summary>
+    /// <summary>The config entry's name. The <c>mesh</c> config entry does not store its name.</summary>
     public string Name => Kind == ConfigEntryKinds.Mesh ? ConfigEntryKinds.Mesh : Content.Name;
 
     /// <summary>
@@ -28,18 +28,21 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     /// <inheritdoc/>
     public ulong ModifyIndex => Content.ModifyIndex;
 
-    /// <summary>An entry with all fields of a record.</summary>
+    /// <summary>Encodes a record as a config entry.</summary>
     public static ConfigEntry Of<T>(string kind, T record)
         where T : IWireRecord<T> => new(kind, EncodedRecord.Of(record));
 
-    /// <summary>What a deletion says of an entry: no field but its name and the index of the condition.</summary>
+    /// <summary>
+    /// Creates the config entry of a delete request, which has only a name and the check-and-set index.
+    /// </summary>
     public static ConfigEntry ForDeletion(string kind, string name, ulong modifyIndex) =>
         new(kind, EncodedRecord.Empty.With("Name"u8, name).WithIndexes(0, modifyIndex));
 
     /// <summary>
-    /// The entry as the record of its kind, without fields that the record does not have. Only the first call decodes.
+    /// Returns the config entry as the record of its kind, without fields that the record does not have. Only the first
+    /// call decodes.
     /// </summary>
-    /// <exception cref="WireFormatException">A peer has sent fields of other types.</exception>
+    /// <exception cref="WireFormatException">Another agent has sent fields of the wrong types.</exception>
     public T As<T>()
         where T : class, IWireRecord<T> => Content.As<T>();
 
@@ -50,7 +53,9 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
             Content = Content.WithIndexes(createIndex, modifyIndex),
         };
 
-    /// <summary>The fields in msgpack, without the indexes: equal for two writes of the same entry.</summary>
+    /// <summary>
+    /// Returns the fields in msgpack without the indexes, so two writes of the same content give equal bytes.
+    /// </summary>
     public byte[] ToBytes() => Content.WithIndexes(0, 0).Encoded.ToArray();
 
     /// <summary>The reverse of <see cref="ToBytes"/>.</summary>
@@ -58,8 +63,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         new(kind, EncodedRecord.Decode(bytes));
 
     /// <summary>
-    /// The entry with the status of the stored one instead of its own, or with an empty status if none is stored. An
-    /// entry of a kind without a status stays as it is.
+    /// Returns a copy with the status of the stored config entry, or with an empty status if none is stored. A config
+    /// entry of a kind without a status is returned unchanged.
     /// </summary>
     public ConfigEntry WithStatusOf(ConfigEntry? stored)
     {
@@ -72,7 +77,9 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         return this with { Content = Content.WithEncoded("Status"u8, status.Encoded) };
     }
 
-    /// <summary>A gateway or route with the status that its controller has computed. The hash stays.</summary>
+    /// <summary>
+    /// Returns a gateway or route with the status that its controller has computed. The hash is unchanged.
+    /// </summary>
     public ConfigEntry WithStatus(EntryStatus status) =>
         this with
         {
@@ -104,8 +111,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     }
 
     /// <summary>
-    /// Whether two entries of an ingress gateway have the same listeners, or two of a terminating gateway the same
-    /// services. Unknown fields within those count too: a newer Consul compares them, and moves an index if they
+    /// Whether two ingress gateway config entries have the same listeners, or two terminating gateway config entries
+    /// have the same services. Unknown nested fields are compared too, because a newer Consul advances an index if they
     /// differ.
     /// </summary>
     public bool HasSameLinks(ConfigEntry other)
@@ -115,8 +122,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     }
 
     /// <summary>
-    /// Whether a key is there twice, which only a caller of the server port can send. <see cref="Name"/> is then the
-    /// first name, by which rights are checked, and a decoded record has the last.
+    /// Whether a key occurs twice, which only a client of the server port can cause. Permissions are checked against
+    /// <see cref="Name"/>, which would be the first name, while a decoded record would have the last name.
     /// </summary>
     public bool HasRepeatedKey()
     {
@@ -124,7 +131,7 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         return CanonicalMsgPack.HasRepeatedKey(ref reader);
     }
 
-    /// <summary>Appends the entry as Consul shows it.</summary>
+    /// <summary>Writes the config entry in Consul's JSON format.</summary>
     public void WriteJson(Utf8JsonWriter writer)
     {
         if (ConfigEntryKinds.FindWritable(Kind) is { } kind)
@@ -138,8 +145,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     }
 
     /// <summary>
-    /// The entry with a hash of its fields, but for indexes and status: entries with equal hashes say the same. Consul
-    /// computes another number, and both keep the one that they are given.
+    /// Returns a copy with a hash of all fields except the indexes and the status, so equal hashes mean equal content.
+    /// Consul computes a different hash, and both implementations keep the hash that they receive.
     /// </summary>
     public ConfigEntry WithHash()
     {
@@ -156,8 +163,10 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         };
     }
 
-    /// <summary>Reads the fields of an entry from the one value that has them.</summary>
-    /// <exception cref="WireFormatException">The bytes are no entry.</exception>
+    /// <summary>
+    /// Reads the fields of a config entry from one msgpack value, which may be wrapped in a raw string.
+    /// </summary>
+    /// <exception cref="WireFormatException">The bytes are not a config entry.</exception>
     internal static EncodedRecord ReadContent(ReadOnlySpan<byte> value, int depthMax = MsgPackReader.StoredDepthMax)
     {
         var reader = new MsgPackReader(value);
@@ -169,7 +178,7 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     {
         if (Kind == ConfigEntryKinds.ProxyDefaults)
         {
-            // This kind encodes itself, and what does stands in a raw string of its own.
+            // Consul has a custom encoder for this kind, and wraps the output of such encoders in a raw string.
             writer.WriteRaw(Content.Encoded);
         }
         else

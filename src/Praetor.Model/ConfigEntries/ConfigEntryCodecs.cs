@@ -5,21 +5,25 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The bytes of replies with configuration entries: a raw string with several values, in which the kinds stand before
-/// the entries, by which a reader knows what these are.
+/// The codecs of replies that contain config entries. Each reply is a raw string with several msgpack values. The kind
+/// precedes the config entries, so that a reader knows how to decode them.
 /// </summary>
 internal static class ConfigEntryCodecs
 {
-    /// <summary>The kind, empty if there is no entry; the entry; the index and freshness.</summary>
+    /// <summary>
+    /// Encodes the kind (empty if there is no config entry), the config entry and the query metadata.
+    /// </summary>
     public static readonly WireCodec<ConfigEntryResponse> One = InRaw(WriteOne, ReadOne);
 
-    /// <summary>The number of entries; their kind; the entries within the record of the index and freshness.</summary>
+    /// <summary>
+    /// Encodes the count, the kind, and one record that contains both the config entries and the query metadata.
+    /// </summary>
     public static readonly WireCodec<IndexedConfigEntries> OfKind = InRaw(WriteOfKind, ReadOfKind);
 
-    /// <summary>The number of entries; each kind with its entry; the index and freshness.</summary>
+    /// <summary>Encodes the count, each config entry preceded by its kind, and the query metadata.</summary>
     public static readonly WireCodec<IndexedGenericConfigEntries> OfKinds = InRaw(WriteOfKinds, ReadOfKinds);
 
-    /// <summary>A record in a raw string, as Consul writes those that encode themselves.</summary>
+    /// <summary>Wraps a record in a raw string, as Consul does for types with a custom encoder.</summary>
     public static WireCodec<T> Wrapped<T>()
         where T : IWireRecord<T> =>
         new(
@@ -28,7 +32,8 @@ internal static class ConfigEntryCodecs
         );
 
     /// <summary>
-    /// The content is written twice, first for its length: a buffer for all entries would count for no budget.
+    /// Encodes the content twice, the first time to measure its length. A buffer for all config entries would not be
+    /// charged to a memory budget.
     /// </summary>
     private static WireCodec<T> InRaw<T>(MsgPackWrite<T> writeContent, MsgPackRead<T> read)
     {

@@ -7,37 +7,37 @@ using Praetor.Model.Json;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>What can be done with the entries of one kind, whatever its record is.</summary>
+/// <summary>The operations on config entries of one kind, independent of the record type.</summary>
 public abstract class ConfigEntryKind(string name)
 {
     public string Name { get; } = name;
 
-    /// <summary>Reads an entry from a file or a client's body.</summary>
+    /// <summary>Reads a config entry from a file or a request body.</summary>
     /// <param name="text">The text as a tree, without the kind.</param>
-    /// <param name="errors">What is wrong with it.</param>
+    /// <param name="errors">Receives the decoding errors.</param>
     public abstract ConfigEntry Read(ObjectNode text, out DecodeErrors errors);
 
     /// <summary>Returns the config entry as the record of its kind.</summary>
-    /// <exception cref="WireFormatException">A peer has sent fields of other types.</exception>
+    /// <exception cref="WireFormatException">Another agent has sent fields of the wrong types.</exception>
     public abstract object Decode(ConfigEntry entry);
 
-    /// <summary>The entry as it is stored, with its hash.</summary>
-    /// <exception cref="WireFormatException">A peer has sent fields of other types.</exception>
+    /// <summary>Returns the config entry as it is stored, with its hash.</summary>
+    /// <exception cref="WireFormatException">Another agent has sent fields of the wrong types.</exception>
     public abstract ConfigEntry Normalize(ConfigEntry entry);
 
-    /// <summary>Why a normalized entry is not allowed, in Consul's words; null if it is.</summary>
+    /// <summary>Returns Consul's validation error for a normalized config entry, or null if it is valid.</summary>
     public abstract string? FaultOf(ConfigEntry entry);
 
     /// <summary>
-    /// Whether a field that the record of the kind does not have is set, and so would be shown beside the others.
+    /// Whether the config entry sets a field that its record type lacks. Such fields appear in the JSON too.
     /// </summary>
     public abstract bool HasUnknownFields(ConfigEntry entry);
 
-    /// <summary>Appends the entry as Consul shows it.</summary>
+    /// <summary>Writes the config entry in Consul's JSON format.</summary>
     public abstract void WriteJson(Utf8JsonWriter writer, ConfigEntry entry);
 }
 
-/// <summary>A kind with its record.</summary>
+/// <summary>Implements a kind with its record type.</summary>
 internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     where T : class, IConfigEntryRecord<T>
 {
@@ -78,7 +78,7 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
             return;
         }
 
-        // Fields of a newer Consul: a client that changes an entry sends all of it back, and would lose them.
+        // Include the fields of a newer Consul. Otherwise a client that reads, edits and writes back would lose them.
         using var known = JsonDocument.Parse(GoJson.Encode(record, GoJson.Compact), GoJson.Stored);
         writer.WriteStartObject();
         foreach (var member in known.RootElement.EnumerateObject())

@@ -60,12 +60,11 @@ public static class ConfigEntryKinds
     public static IReadOnlyList<string> All { get; } = Array.ConvertAll(Writable, static it => it.Name);
 
     /// <summary>
-    /// What can be done with entries of a kind; null for a kind of a newer Consul, whose entries can only be read and
-    /// deleted.
+    /// Looks up a kind. Returns null for a kind of a newer Consul, whose config entries can only be read and deleted.
     /// </summary>
     public static ConfigEntryKind? FindWritable(string kind) => Array.Find(Writable, it => it.Name == kind);
 
-    /// <summary>What can be done with entries of a kind that is one of <see cref="All"/>.</summary>
+    /// <summary>Looks up a kind, which must be one of <see cref="All"/>.</summary>
     public static ConfigEntryKind Of(string kind) =>
         Array.Find(Writable, it => it.Name == kind) ?? throw new InvariantException($"The kind {kind} has no record.");
 
@@ -73,7 +72,7 @@ public static class ConfigEntryKinds
     public static bool IsUnsupported(string kind) =>
         kind == "control-plane-request-limit" || UnsupportedFields.HasKind(kind);
 
-    /// <summary>What is answered for a kind that does not exist.</summary>
+    /// <summary>Returns the error text for an unknown kind.</summary>
     public static string InvalidKindText(string kind) =>
         $"invalid config entry kind: {kind}"
         + (UnsupportedFields.HasKind(kind) ? ". This kind of newer Consul versions is unsupported in Praetor" : "");

@@ -7,14 +7,14 @@ public static class ConfigEntryMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Writes a configuration entry; says whether a condition held.</summary>
+    /// <summary>Writes a config entry. The reply is false if a check-and-set failed.</summary>
     public static readonly RpcMethod<ConfigEntryRequest, bool> Apply = Family.Add<ConfigEntryRequest, bool>(
         "ConfigEntry.Apply",
         MethodTraits.Write,
         WireCodecs.Flag
     );
 
-    /// <summary>Deletes a configuration entry.</summary>
+    /// <summary>Deletes a config entry.</summary>
     public static readonly RpcMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> Delete = Family.Add<
         ConfigEntryRequest,
         ConfigEntryDeleteResponse
@@ -25,19 +25,19 @@ public static class ConfigEntryMethods
         ConfigEntryResponse
     >("ConfigEntry.Get", MethodTraits.Read, ConfigEntryCodecs.One);
 
-    /// <summary>The configuration entries of a kind.</summary>
+    /// <summary>The config entries of a kind.</summary>
     public static readonly RpcMethod<ConfigEntryQuery, IndexedConfigEntries> List = Family.Add<
         ConfigEntryQuery,
         IndexedConfigEntries
     >("ConfigEntry.List", MethodTraits.Read, ConfigEntryCodecs.OfKind);
 
-    /// <summary>The configuration entries of several kinds.</summary>
+    /// <summary>The config entries of several kinds.</summary>
     public static readonly RpcMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> ListAll = Family.Add<
         ConfigEntryListAllRequest,
         IndexedGenericConfigEntries
     >("ConfigEntry.ListAll", MethodTraits.Read, ConfigEntryCodecs.OfKinds);
 
-    /// <summary>What configuration entries say about a service's proxy.</summary>
+    /// <summary>Returns the settings that config entries define for a service's proxy.</summary>
     public static readonly RpcMethod<ServiceConfigRequest, ServiceConfigResponse> ResolveServiceConfig = Family.Add<
         ServiceConfigRequest,
         ServiceConfigResponse

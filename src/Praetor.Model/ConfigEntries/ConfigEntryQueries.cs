@@ -7,7 +7,7 @@ namespace Praetor.Model.ConfigEntries;
 [WireRecord]
 public sealed partial record ConfigEntryQuery : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     public string Kind { get; init; } = "";
@@ -20,14 +20,14 @@ public sealed partial record ConfigEntryQuery : QueryOptions, IServerRequest
 [WireRecord]
 public sealed partial record ConfigEntryListAllRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Those that the caller knows.</summary>
+    /// <summary>The kinds that the caller supports.</summary>
     public IReadOnlyList<string>? Kinds { get; init; }
 }
 
-/// <summary>Answers <c>ConfigEntry.Get</c>.</summary>
+/// <summary>The reply of <c>ConfigEntry.Get</c>.</summary>
 public sealed record ConfigEntryResponse : QueryMeta
 {
     public ConfigEntryResponse() { }
@@ -39,7 +39,7 @@ public sealed record ConfigEntryResponse : QueryMeta
     public ConfigEntry? Entry { get; init; }
 }
 
-/// <summary>Answers <c>ConfigEntry.List</c>.</summary>
+/// <summary>The reply of <c>ConfigEntry.List</c>.</summary>
 public sealed record IndexedConfigEntries : QueryMeta
 {
     public IndexedConfigEntries() { }
@@ -53,7 +53,7 @@ public sealed record IndexedConfigEntries : QueryMeta
     public IReadOnlyList<ConfigEntry> Entries { get; init; } = [];
 }
 
-/// <summary>Answers <c>ConfigEntry.ListAll</c>.</summary>
+/// <summary>The reply of <c>ConfigEntry.ListAll</c>.</summary>
 public sealed record IndexedGenericConfigEntries : QueryMeta
 {
     public IndexedGenericConfigEntries() { }
@@ -64,7 +64,7 @@ public sealed record IndexedGenericConfigEntries : QueryMeta
     public IReadOnlyList<ConfigEntry> Entries { get; init; } = [];
 }
 
-/// <summary>The index and the freshness of an answer without its content.</summary>
+/// <summary>The query metadata of a reply, without its content.</summary>
 [WireRecord]
 internal sealed partial record PlainQueryMeta : QueryMeta
 {

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The fields with which the record of every kind of configuration entries ends.</summary>
+/// <summary>The fields that all kinds of config entries share. They follow the kind's own fields.</summary>
 public abstract record ConfigEntryRecord : IRaftIndexed
 {
     /// <summary>

@@ -6,13 +6,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// Changes a configuration entry (<c>ConfigEntry.Apply</c>, <c>ConfigEntry.Delete</c>, log entry 22); snapshots hold
-/// the entries in the same form. One raw string with two msgpack values: the entry's kind, by which a reader knows what
-/// the entry is, then the request.
+/// Changes a config entry (<c>ConfigEntry.Apply</c>, <c>ConfigEntry.Delete</c>, log entry 22). Snapshots use the same
+/// format: a raw string with two msgpack values. The kind comes first, so that a reader knows how to decode the request
+/// that follows.
 /// </summary>
-/// <param name="Entry">The entry; of a deletion only kind, name and index count.</param>
+/// <param name="Entry">The config entry. A deletion uses only its kind, name and index.</param>
 /// <param name="Op">One of <see cref="ConfigEntryOp"/>; empty in snapshots.</param>
-/// <param name="Datacenter">Where the request was to be answered.</param>
+/// <param name="Datacenter">The datacenter that handles the request.</param>
 /// <param name="Token">The token of the client.</param>
 public sealed record ConfigEntryRequest(ConfigEntry Entry, string Op = "", string Datacenter = "", string Token = "")
     : IServerRequest,
@@ -54,7 +54,7 @@ public sealed record ConfigEntryRequest(ConfigEntry Entry, string Op = "", strin
     }
 }
 
-/// <summary>What can be done to a configuration entry. The conditions compare the index of its last change.</summary>
+/// <summary>The operations on a config entry. The check-and-set operations compare its <c>ModifyIndex</c>.</summary>
 public static class ConfigEntryOp
 {
     public const string Upsert = "upsert";
@@ -64,10 +64,10 @@ public static class ConfigEntryOp
     public const string DeleteCas = "delete-cas";
 }
 
-/// <summary>Answers <c>ConfigEntry.Delete</c>.</summary>
+/// <summary>The reply of <c>ConfigEntry.Delete</c>.</summary>
 [WireRecord]
 public sealed partial record ConfigEntryDeleteResponse
 {
-    /// <summary>Whether the condition held.</summary>
+    /// <summary>False if a check-and-set failed.</summary>
     public bool Deleted { get; init; }
 }

@@ -6,12 +6,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>
-/// Reads configuration entries that people write: bodies of requests, files, and the agent's own configuration.
-/// </summary>
+/// <summary>Parses config entries from request bodies, files and the agent's configuration.</summary>
 public static class ConfigEntryText
 {
-    /// <summary>The entry's kind, which exists; or what is wrong, in Consul's words.</summary>
+    /// <summary>Reads the kind. If it is missing or unknown, fails with Consul's error text.</summary>
     public static bool TryReadKind(
         ValueNode text,
         [NotNullWhen(true)] out string? kind,
@@ -26,7 +24,7 @@ public static class ConfigEntryText
         return kind is not null;
     }
 
-    /// <summary>The entry, whose kind was read before; or what is wrong, in Consul's words.</summary>
+    /// <summary>Reads a config entry of a known kind, or fails with Consul's error text.</summary>
     public static bool TryRead(
         ConfigEntryKind kind,
         ObjectNode text,
@@ -48,7 +46,7 @@ public static class ConfigEntryText
         }
         catch (WireFormatException)
         {
-            // The fields are converted by way of msgpack, and their depth is all that its reader can refuse.
+            // The fields are converted through msgpack, whose reader can fail here only if they nest too deeply.
             (entry, fault) = (null, StoredValues.TooDeep);
             return false;
         }

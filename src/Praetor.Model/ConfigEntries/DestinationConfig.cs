@@ -5,7 +5,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Where a service outside of the mesh is.</summary>
+/// <summary>The addresses and port of a service outside the mesh.</summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

@@ -8,26 +8,26 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>
-/// Rules that several kinds of configuration entries share. Each gives Consul's texts for what is wrong.
-/// </summary>
+/// <summary>Validation rules that several kinds of config entries share. They return Consul's error texts.</summary>
 internal static class EntryRules
 {
     // RFC 1035, section 2.3.4.
     private const int LabelBytesMax = 63;
     private const int HostBytesMax = 255;
 
-    // Envoy refuses a listener with more.
+    // Envoy rejects a listener with a higher limit.
     private const uint HeadersKBMax = 8192;
 
-    /// <summary>The fault of the first item that has one. The rule gets each item with its position.</summary>
+    /// <summary>
+    /// Returns the error of the first invalid item, or null. The rule gets each item with its position.
+    /// </summary>
     public static string? FaultOfFirst<T>(IEnumerable<T>? items, Func<T, int, string?> rule) =>
         items?.Select(rule).FirstOrDefault(static fault => fault is not null);
 
-    /// <summary>A fault with the text that says where it is; null without a fault.</summary>
+    /// <summary>Prefixes an error with its location. Returns null if there is no error.</summary>
     public static string? After(string place, string? fault) => fault is null ? null : place + fault;
 
-    /// <summary>The faults as one list in Consul's form; null if there are none.</summary>
+    /// <summary>Formats the errors as one list, as Consul does. Returns null if there are none.</summary>
     public static string? FaultOfAll(IEnumerable<string> faults) =>
         MultiError.First(faults) is { Count: > 0 } all ? MultiError.Format(all) : null;
 
@@ -103,7 +103,7 @@ internal static class EntryRules
             .Split('.')
             .All(static label => Encoding.UTF8.GetByteCount(label) is > 0 and <= LabelBytesMax);
 
-    /// <summary>Whether a host has a wildcard that is not a whole first label before others.</summary>
+    /// <summary>Whether a host has a wildcard anywhere except in a leading <c>*.</c>.</summary>
     public static bool HasInnerWildcard(string host) => host.AsSpan(host is ['*', '.', ..] ? 1 : 0).Contains('*');
 
     public static bool IsHttpMethod(string method) =>

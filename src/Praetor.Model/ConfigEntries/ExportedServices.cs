@@ -6,7 +6,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The entry <c>exported-services</c>: which services peers may use. There is one, named <c>default</c>.
+/// The <c>exported-services</c> config entry lists the services that peers may use. There is only one, named
+/// <c>default</c>.
 /// </summary>
 [WireRecord]
 [JsonRecord]
@@ -27,7 +28,7 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
     /// <summary>The services that cluster peers may discover and call.</summary>
     public IReadOnlyList<ExportedService>? Services { get; init; }
 
-    /// <summary>The entry in which each sameness group is replaced by its peers.</summary>
+    /// <summary>Returns a copy in which each sameness group is replaced by its peers.</summary>
     /// <param name="groupOf">Finds a group by its name; null if there is none.</param>
     public ExportedServices WithPeersOf(Func<string, SamenessGroup?> groupOf)
     {

@@ -3,20 +3,19 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>
-/// The rules of a kind of configuration entries that clients can write, on the record of that kind.
-/// </summary>
+/// <summary>The normalization and validation that the record of each writable config entry kind implements.</summary>
 /// <typeparam name="TSelf">The record itself.</typeparam>
 public interface IConfigEntryRecord<TSelf> : IWireRecord<TSelf>, IJsonRecord<TSelf>, IShapedRecord
     where TSelf : IConfigEntryRecord<TSelf>
 {
     /// <summary>
-    /// The entry as it is stored: with derived fields, and with values in the one form that Consul stores.
+    /// Returns the config entry as it is stored, with derived fields and with values in Consul's canonical form.
     /// </summary>
     TSelf Normalize();
 
     /// <summary>
-    /// Why the normalized entry is not allowed, in Consul's words; null if it is. It sees no other entries.
+    /// Returns Consul's validation error for the normalized config entry, or null if it is valid. Other config entries
+    /// are not considered.
     /// </summary>
     string? Fault();
 }

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The entry <c>mesh</c>: settings of the whole mesh. There is one, and it stores no name.</summary>
+/// <summary>The <c>mesh</c> config entry holds mesh-wide settings. There is only one, and it stores no name.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

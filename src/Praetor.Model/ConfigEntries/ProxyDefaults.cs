@@ -6,7 +6,9 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The entry <c>proxy-defaults</c>: what applies to all proxies. There is one, named <c>global</c>.</summary>
+/// <summary>
+/// The <c>proxy-defaults</c> config entry holds the defaults of all proxies. There is only one, named <c>global</c>.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -64,9 +66,7 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
     [JsonField(OmitEmpty = true)]
     public LocalityPriority? PrioritizeByLocality { get; init; }
 
-    /// <summary>
-    /// The protocol that <see cref="Config"/> names, for the servers of Consul, which look for it here.
-    /// </summary>
+    /// <summary>A copy of the protocol in <see cref="Config"/>. Consul's servers read it from this field.</summary>
     [JsonField(Ignore = true)]
     public string Protocol { get; init; } = "";
 

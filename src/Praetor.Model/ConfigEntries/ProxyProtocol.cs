@@ -8,14 +8,14 @@ using Praetor.Model.Encoded;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The protocol that the free configuration of <c>proxy-defaults</c> names. Each server copies it into the entry's
-/// field <c>Protocol</c> when it applies the write, and refuses the write if the value is a list or a map.
+/// The protocol in the free-form <c>Config</c> of <c>proxy-defaults</c>. Each server copies it into the entry's field
+/// <c>Protocol</c> when it applies the write, and rejects the write if the value is a list or a map.
 /// </summary>
 public static class ProxyProtocol
 {
     /// <summary>
-    /// The entry with <c>Config.protocol</c> as its protocol, empty if there is none; or what is wrong, in Consul's
-    /// words.
+    /// Copies <c>Config.protocol</c> to the field <c>Protocol</c>, which is empty if the key is missing. Fails with
+    /// Consul's error text for a list or a map.
     /// </summary>
     public static bool TryCopy(ConfigEntry entry, out ConfigEntry written, [NotNullWhen(false)] out string? fault)
     {

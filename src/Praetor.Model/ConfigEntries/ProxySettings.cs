@@ -44,7 +44,7 @@ public static class ProxySettings
         }
     }
 
-    /// <summary>The pairs that have a value.</summary>
+    /// <summary>Builds a map of the pairs whose value is not null.</summary>
     internal static SortedList<string, object?> Map(params ReadOnlySpan<(string Name, object? Value)> pairs)
     {
         var map = new SortedList<string, object?>(StringComparer.Ordinal);

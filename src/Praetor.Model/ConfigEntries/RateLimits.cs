@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>How many HTTP requests a service takes. From Consul 1.17.</summary>
+/// <summary>Limits the rate of HTTP requests to a service. Consul added it in version 1.17.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Settings of all HTTP listeners that take requests for a service.</summary>
+/// <summary>Settings of all HTTP listeners that accept requests for a service.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -18,7 +18,7 @@ public sealed partial record MeshIncomingHttp
 }
 
 /// <summary>
-/// How a proxy changes a request before intentions decide on it. Paths are normalized also without this record.
+/// How a proxy normalizes a request before it evaluates intentions. Paths are normalized even without this record.
 /// </summary>
 [WireRecord]
 [JsonRecord]

@@ -14,7 +14,7 @@ public sealed partial record ResolvedExportedService
     /// <summary>The clusters to which the service is exported.</summary>
     public ServiceConsumers Consumers { get; init; } = ServiceConsumers.Empty;
 
-    /// <summary>The services of an entry, by name, with the peers that each is exported to.</summary>
+    /// <summary>Returns the exported services, sorted by name, each with the peers that may use it.</summary>
     /// <param name="entry">The entry.</param>
     /// <param name="all">The services that a wildcard matches.</param>
     public static IReadOnlyList<ResolvedExportedService> Resolve(ExportedServices entry, IEnumerable<string> all)

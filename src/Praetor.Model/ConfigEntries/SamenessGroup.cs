@@ -5,9 +5,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The entry <c>sameness-group</c>: clusters in which equal names mean the same service. The fields are those of
-/// Consul's Go client:
-/// the free edition refuses the kind, so no recording has one.
+/// The <c>sameness-group</c> config entry lists clusters in which equal names mean the same service. The fields come
+/// from Consul's Go client. No recording has this kind, because Consul's free edition rejects it.
 /// </summary>
 [WireRecord]
 [JsonRecord]
@@ -41,7 +40,7 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
     /// The names of the members' peerings in the order of preference; the empty name is this cluster.
     /// </summary>
     /// <remarks>
-    /// In lower case: peerings are found in any case, so two spellings must not count as two members.
+    /// The names are in lower case. Peering lookups ignore case, so two spellings must not count as two members.
     /// </remarks>
     public IEnumerable<string> Clusters() =>
         (IncludeLocal ? [""] : Enumerable.Empty<string>())

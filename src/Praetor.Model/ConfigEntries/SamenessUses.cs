@@ -4,10 +4,10 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Where entries name a <see cref="SamenessGroup"/>.</summary>
+/// <summary>Finds the references to a <see cref="SamenessGroup"/> in config entries.</summary>
 public static class SamenessUses
 {
-    /// <summary>The kinds that can name one.</summary>
+    /// <summary>The kinds that can refer to a sameness group.</summary>
     public static readonly IReadOnlyList<string> Kinds =
     [
         ConfigEntryKinds.ExportedServices,
@@ -15,7 +15,7 @@ public static class SamenessUses
         ConfigEntryKinds.ServiceResolver,
     ];
 
-    /// <summary>The groups that an entry names, some perhaps twice; none for an entry of another kind.</summary>
+    /// <summary>Returns the sameness groups that a config entry refers to, possibly with duplicates.</summary>
     public static IEnumerable<string> In(ConfigEntry entry)
     {
         var names = entry.Kind switch
@@ -30,7 +30,7 @@ public static class SamenessUses
         return (names ?? []).Where(static name => name.Length > 0);
     }
 
-    /// <summary>What is answered for a group that does not exist.</summary>
+    /// <summary>Returns the error text for a missing sameness group.</summary>
     public static string MissingText(string group) => $"sameness group {GoQuote.Quote(group)} does not exist";
 
     private static IEnumerable<string> NamedBy(ServiceResolver resolver) =>

@@ -6,19 +6,19 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// Asks what configuration entries say about a service's proxy (<c>ConfigEntry.ResolveServiceConfig</c>). What the
-/// proxy's own registration says is merged by the caller, but for the fields that decide about its upstreams.
+/// Requests the settings that config entries define for a service's proxy (<c>ConfigEntry.ResolveServiceConfig</c>).
+/// The request has only those fields of the proxy's registration that affect its upstreams. The caller merges the rest.
 /// </summary>
 [WireRecord]
 public sealed partial record ServiceConfigRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The service that a sidecar is the proxy of, or the gateway's own.</summary>
+    /// <summary>The sidecar's destination service, or the gateway's own service name.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>How the registration has the proxy reach other datacenters.</summary>
+    /// <summary>The mesh gateway mode of the registration.</summary>
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
     /// <summary>The mode of the registration.</summary>
@@ -52,7 +52,7 @@ public sealed partial record ServiceConfigRequest : QueryOptions, IServerRequest
         };
 }
 
-/// <summary>What configuration entries say about a service's proxy.</summary>
+/// <summary>The settings that config entries define for a service's proxy.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ServiceConfigResponse : QueryMeta
@@ -86,14 +86,14 @@ public sealed partial record ServiceConfigResponse : QueryMeta
     public IReadOnlyList<EnvoyExtension>? EnvoyExtensions { get; init; }
 }
 
-/// <summary>What configuration entries say about one upstream of a proxy.</summary>
+/// <summary>The settings that config entries define for one upstream of a proxy.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record UpstreamSettings
 {
-    /// <summary>The service; <c>*</c> for those that no other entry of the list names.</summary>
+    /// <summary>The upstream service, or <c>*</c> for all upstreams that are not listed by name.</summary>
     public PeeredServiceName Upstream { get; init; } = PeeredServiceName.Empty;
 
-    /// <summary>Settings in the form that an upstream's own configuration has.</summary>
+    /// <summary>The settings, in the format of an upstream's <c>Config</c>.</summary>
     public IReadOnlyDictionary<string, object?>? Config { get; init; }
 }

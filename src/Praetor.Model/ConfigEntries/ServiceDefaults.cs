@@ -7,7 +7,7 @@ using Praetor.Model.Proxies;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The entry <c>service-defaults</c>: what applies to all instances of a service and to their proxies.
+/// The <c>service-defaults</c> config entry applies to all instances of a service and to their proxies.
 /// </summary>
 [WireRecord]
 [JsonRecord]

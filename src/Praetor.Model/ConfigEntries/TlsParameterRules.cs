@@ -1,6 +1,6 @@
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The versions and cipher suites of TLS that an entry may ask of a proxy. The texts are Consul's.</summary>
+/// <summary>Validates the TLS versions and cipher suites of a config entry, with Consul's error texts.</summary>
 internal static class TlsParameterRules
 {
     private const string Automatic = "TLS_AUTO";

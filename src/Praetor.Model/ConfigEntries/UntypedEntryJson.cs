@@ -6,14 +6,14 @@ using Praetor.Model.Json;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The JSON of entries whose kind has no record, and of fields that no record has. It is made from the msgpack alone,
-/// which does not say which members Consul leaves out when they are empty, so all empty ones are left out.
+/// Writes the JSON of unknown config entry kinds and unknown fields from their msgpack. The msgpack does not say which
+/// empty members Consul omits, so all empty members are omitted.
 /// </summary>
 internal static class UntypedEntryJson
 {
     private static readonly string[] Last = ["Meta", "Hash", "CreateIndex", "ModifyIndex"];
 
-    // Fields that msgpack does not tell from numbers and texts.
+    // In msgpack, these fields look like ordinary numbers and strings.
     private static readonly string[] Durations = ["ConnectTimeout", "IdleTimeout", "RequestTimeout", "TTL"];
     private static readonly string[] Times = ["LastTransitionTime", "LegacyCreateTime", "LegacyUpdateTime"];
 
@@ -32,7 +32,7 @@ internal static class UntypedEntryJson
         writer.WriteEndObject();
     }
 
-    /// <summary>Appends the fields that are not empty as members of the object that was begun.</summary>
+    /// <summary>Writes the non-empty fields as members of the open JSON object.</summary>
     public static void WriteMembers(Utf8JsonWriter writer, EncodedRecord fields) =>
         WriteMembers(writer, fields, static _ => true);
 
@@ -61,7 +61,7 @@ internal static class UntypedEntryJson
     }
 
     /// <summary>
-    /// A few maps of Consul have the name of a service as their key, which is a record with one field.
+    /// Reads a map key. A few of Consul's maps are keyed by a service name, which is a record with one field.
     /// </summary>
     private static string NameOf(ref MsgPackReader reader)
     {
@@ -112,7 +112,9 @@ internal static class UntypedEntryJson
         }
     }
 
-    /// <summary>Looks ahead: the reader is a copy.</summary>
+    /// <summary>
+    /// Whether the next value is empty. The reader is passed by value, so the caller's position does not change.
+    /// </summary>
     public static bool IsEmpty(MsgPackReader reader)
     {
         switch (reader.NextKind)

@@ -125,7 +125,7 @@ public sealed partial record UpstreamConfig
     [JsonField(OmitEmpty = true)]
     public string BalanceOutboundConnections { get; init; } = "";
 
-    /// <summary>Adds what is set here to a proxy's settings, and replaces what was there.</summary>
+    /// <summary>Copies the fields that are set into a proxy's settings, overwriting existing values.</summary>
     public void AddTo(SortedList<string, object?> config)
     {
         config.SetAny("envoy_listener_json", EnvoyListenerJson);

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Coordinates;
 
-/// <summary>Where a node is in the space of round trip times (a list of them is log entry 6).</summary>
+/// <summary>The network coordinate of a node. Log entry 6 is a list of these records.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record Coordinate

@@ -13,19 +13,19 @@ public static class CoordinateMethods
         EmptyReply
     >("Coordinate.Update", MethodTraits.Write);
 
-    /// <summary>Where the servers of all datacenters are.</summary>
+    /// <summary>Lists the coordinates of the servers in all datacenters.</summary>
     public static readonly RpcMethod<EmptyRequest, IReadOnlyList<DatacenterMap>?> ListDatacenters = Family.Add<
         EmptyRequest,
         IReadOnlyList<DatacenterMap>?
     >("Coordinate.ListDatacenters", MethodTraits.Read, WireCodecs.List(WireCodecs.Record<DatacenterMap>()));
 
-    /// <summary>Where all nodes are.</summary>
+    /// <summary>Lists the coordinates of all nodes.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedCoordinates> ListNodes = Family.Add<
         DCSpecificRequest,
         IndexedCoordinates
     >("Coordinate.ListNodes", MethodTraits.Read);
 
-    /// <summary>Where a node is.</summary>
+    /// <summary>Reads the coordinates of one node.</summary>
     public static readonly RpcMethod<NodeSpecificRequest, IndexedCoordinates> Node = Family.Add<
         NodeSpecificRequest,
         IndexedCoordinates

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Coordinates;
 
-/// <summary>The servers of a datacenter and where they are (<c>Coordinate.ListDatacenters</c>).</summary>
+/// <summary>The servers of a datacenter and their coordinates (<c>Coordinate.ListDatacenters</c>).</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record DatacenterMap

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Coordinates;
 
-/// <summary>Answers <c>Coordinate.ListNodes</c> and <c>Coordinate.Node</c>.</summary>
+/// <summary>The reply of <c>Coordinate.ListNodes</c> and <c>Coordinate.Node</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedCoordinates : QueryMeta
 {

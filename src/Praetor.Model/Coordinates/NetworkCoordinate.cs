@@ -3,12 +3,12 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Coordinates;
 
-/// <summary>A point in the space of round trip times.</summary>
+/// <summary>A Vivaldi coordinate. The distance between two coordinates estimates the round-trip time.</summary>
 [WireRecord]
 [JsonRecord(GoType = "coordinate.Coordinate")]
 public sealed partial record NetworkCoordinate
 {
-    /// <summary>Where every node begins, knowing nothing.</summary>
+    /// <summary>The initial coordinate of every node, with the maximum error.</summary>
     public static readonly NetworkCoordinate Origin = new()
     {
         Vec = new double[VivaldiPlace.Dimensions],
@@ -30,7 +30,7 @@ public sealed partial record NetworkCoordinate
     /// <summary>The latency of the node's own network link, in seconds.</summary>
     public double Height { get; init; }
 
-    /// <summary>The same as what distances are measured between.</summary>
+    /// <summary>Converts the coordinate to the type that computes distances.</summary>
     public VivaldiPlace ToPlace() =>
         new()
         {

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Diagnosis;
 
-/// <summary>The last hour of one agent: the answer of <c>/v1/praetor/load</c>.</summary>
+/// <summary>The response of <c>/v1/praetor/load</c>: one agent's load samples for the last hour.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record AgentLoad
@@ -17,7 +17,9 @@ public sealed partial record AgentLoad
     public IReadOnlyList<LoadSample>? Samples { get; init; }
 }
 
-/// <summary>One interval of telemetry. Requests are per second, and levels are those at its end.</summary>
+/// <summary>
+/// One telemetry interval. Request rates are per second, and gauges have their value at the end of the interval.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record LoadSample

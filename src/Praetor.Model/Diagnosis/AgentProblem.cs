@@ -25,7 +25,7 @@ public sealed partial record AgentProblem
     /// <summary>The CA has not signed a leaf certificate. The leader makes the finding for this problem.</summary>
     public const string NotSigned = "not-signed";
 
-    /// <summary>An error of the catalog fits, together with the ID of an instance.</summary>
+    /// <summary>Long enough for a catalog error together with an instance ID.</summary>
     public const int ReasonLengthMax = 512;
 
     /// <summary>One of the constants above.</summary>
@@ -43,7 +43,7 @@ public sealed partial record AgentProblem
     /// <summary>When the first certificate that was not renewed expires. It is zero if a service has none.</summary>
     public GoTime Expires { get; init; } = GoTime.Zero;
 
-    /// <summary>Its characters, and an allowance for the objects.</summary>
+    /// <summary>Estimates the size as the number of characters plus an allowance for the objects.</summary>
     public long Size() => Kind.Length + Node.Length + Service.Length + Reason.Length + 128L;
 }
 

@@ -8,14 +8,14 @@ namespace Praetor.Model.Diagnosis;
 [WireRecord]
 public sealed partial record AgentReportRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Empty: the server that gets the request answers.</summary>
+    /// <summary>Left empty, so that the receiving server handles the request itself.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The member that asks. The server tries its ports, beside those of the other servers.</summary>
+    /// <summary>The requesting member. The server probes its ports as well as the ports of the other servers.</summary>
     public string Node { get; init; } = "";
 }
 
-/// <summary>What only an agent itself can find out about its machine, its settings and its network.</summary>
+/// <summary>What only an agent itself can find out about its host, its settings and its network.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record AgentReport
@@ -87,7 +87,7 @@ public sealed partial record AgentReport
     public OverloadReport? Overload { get; init; }
 }
 
-/// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>
+/// <summary>When a certificate expires, according to the clock of the agent that uses it.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record CertificateExpiry
@@ -117,7 +117,7 @@ public sealed partial record CopiedServer
     public string Addresses { get; init; } = "";
 }
 
-/// <summary>A port of another member that did not answer.</summary>
+/// <summary>A port of another member that did not respond.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClosedPort

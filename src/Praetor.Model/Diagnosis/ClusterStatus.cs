@@ -4,7 +4,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Diagnosis;
 
 /// <summary>
-/// A datacenter as one agent finds it: the answer of <c>/v1/praetor/status</c> (docs/reference/praetor-api.md).
+/// A datacenter as one agent sees it: the response of <c>/v1/praetor/status</c> (docs/reference/praetor-api.md).
 /// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClusterStatus

@@ -4,20 +4,20 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Diagnosis;
 
-/// <summary>Asks one server who has read a key or a service there (<c>Praetor.Readers</c>).</summary>
+/// <summary>Asks one server which clients have read a key or a service from it (<c>Praetor.Readers</c>).</summary>
 [WireRecord]
 public sealed partial record ReaderRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Empty: the server that gets the request answers.</summary>
+    /// <summary>Left empty, so that the receiving server handles the request itself.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>False for the name of a service.</summary>
+    /// <summary>Whether the name is a KV key instead of a service name.</summary>
     public bool IsKey { get; init; }
 
     public ByteString Name { get; init; }
 }
 
-/// <summary>The answer of <c>/v1/praetor/readers</c>, and a server's part of it.</summary>
+/// <summary>The response of <c>/v1/praetor/readers</c>, and a server's part of it.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ReaderList

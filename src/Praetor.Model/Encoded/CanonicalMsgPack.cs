@@ -5,16 +5,15 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Encoded;
 
 /// <summary>
-/// Copies msgpack values with their maps in the order of their keys. Go writes a map in an order that differs each
-/// time; two servers that restored snapshots of different servers would otherwise hold different bytes for equal
-/// records.
+/// Copies msgpack values and sorts their maps by key. Go writes maps in random order. Without sorting, two servers that
+/// restored different servers' snapshots would hold different bytes for equal records.
 /// </summary>
 internal static class CanonicalMsgPack
 {
-    /// <summary>Copies the value that the reader comes to next.</summary>
+    /// <summary>Copies the reader's next value.</summary>
     /// <param name="reader">Reads the source. It bounds how deep values may nest.</param>
     /// <param name="source">All bytes that the reader was given.</param>
-    /// <param name="output">Gets the value.</param>
+    /// <param name="output">Receives the value.</param>
     public static void Copy(ref MsgPackReader reader, ReadOnlySpan<byte> source, ArrayBufferWriter<byte> output)
     {
         switch (reader.NextKind)
@@ -41,7 +40,8 @@ internal static class CanonicalMsgPack
     }
 
     /// <summary>
-    /// Whether a map at any depth of the next value, which <see cref="Copy"/> has written, has a text twice as its key.
+    /// Whether a map at any depth of the next value has a duplicate string key. <see cref="Copy"/> must have written
+    /// the value.
     /// </summary>
     public static bool HasRepeatedKey(ref MsgPackReader reader)
     {
@@ -105,7 +105,7 @@ internal static class CanonicalMsgPack
         var keyEnd = output.WrittenCount;
         Copy(ref reader, source, output);
 
-        // A text sorts by its bytes without the header, which holds its length. Some maps of Consul have structs as
+        // A string sorts by its bytes without the header, which holds its length. Some maps of Consul have structs as
         // keys.
         var orderStart = key.NextKind == MsgPackKind.Raw ? keyEnd - key.ReadRaw().Length : start;
         return new Pair(orderStart..keyEnd, start..output.WrittenCount);
@@ -127,12 +127,11 @@ internal static class CanonicalMsgPack
         sorted.Memory[..length].CopyTo(output[start..]);
     }
 
-    /// <summary>Where in the output a key with its value is, and the bytes by which it sorts.</summary>
+    /// <summary>The output ranges of a key/value pair and of the bytes by which it sorts.</summary>
     private readonly record struct Pair(Range Order, Range Encoded)
     {
         /// <summary>
-        /// Keys that are there twice need an order too: otherwise the same record could have different bytes on two
-        /// servers.
+        /// Duplicate keys need an order too: otherwise the same record could have different bytes on two servers.
         /// </summary>
         public int CompareTo(Pair other, ReadOnlySpan<byte> output) =>
             output[Order].SequenceCompareTo(output[other.Order]) is var order && order != 0

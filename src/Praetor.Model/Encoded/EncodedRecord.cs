@@ -4,13 +4,13 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Encoded;
 
 /// <summary>
-/// A record of Consul that is kept in its msgpack form. Single fields are read and replaced and all others are carried
-/// along, so that nothing is lost, also no field that only a newer Consul knows. Only this project names fields: the
-/// others use the typed records of <see cref="StoredRecord{T}"/> and <see cref="ConfigEntries.ConfigEntry"/>.
+/// A Consul record that is kept in its msgpack form. Replacing a field leaves all other fields intact, including those
+/// that only a newer Consul knows. Only this project accesses fields by name. Other projects use the typed records of
+/// <see cref="StoredRecord{T}"/> and <see cref="ConfigEntries.ConfigEntry"/>.
 /// </summary>
 /// <remarks>
-/// Maps are put in the order of their keys, at every depth: equal records have equal bytes, whichever server encoded
-/// them. Field names are given as UTF-8. Looking one up walks over the fields before it; records have 5 to 25.
+/// Maps are sorted by key at every depth, so equal records have equal bytes, whichever server encoded them. Field names
+/// are UTF-8. A lookup is a linear scan, and records have 5 to 25 fields.
 /// </remarks>
 public sealed class EncodedRecord : IRaftIndexed
 {
@@ -32,8 +32,8 @@ public sealed class EncodedRecord : IRaftIndexed
     public ulong ModifyIndex => Number("ModifyIndex"u8);
 
     /// <summary>
-    /// The field <c>Name</c>. It is looked up once: rules ask for it in loops, and a megabyte of other fields may stand
-    /// before it.
+    /// The field <c>Name</c>. It is cached, because validation reads it in loops and a megabyte of other fields may
+    /// precede it.
     /// </summary>
     internal string Name => field ??= Text("Name"u8);
 
@@ -41,7 +41,7 @@ public sealed class EncodedRecord : IRaftIndexed
     public ReadOnlySpan<byte> Encoded => _encoded;
 
     /// <summary>Reads a map that takes up all of the bytes; a nil is a record without fields.</summary>
-    /// <exception cref="WireFormatException">The bytes are no map, or something follows it.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a map, or more bytes follow the map.</exception>
     public static EncodedRecord Decode(ReadOnlySpan<byte> bytes) => Decode(bytes, MsgPackReader.StoredDepthMax);
 
     internal static EncodedRecord Decode(ReadOnlySpan<byte> bytes, int depthMax)
@@ -62,15 +62,12 @@ public sealed class EncodedRecord : IRaftIndexed
         return new EncodedRecord(output.WrittenSpan.ToArray());
     }
 
-    /// <summary>The bytes of a typed record.</summary>
+    /// <summary>Encodes a typed record.</summary>
     public static EncodedRecord Of<T>(T record)
         where T : IWireRecord<T> => Decode(WireRecords.Encode(record));
 
-    /// <summary>
-    /// The fields as a typed record, without those that it does not have. The first call decodes; later ones return
-    /// that object.
-    /// </summary>
-    /// <exception cref="WireFormatException">A field has another type than in the record.</exception>
+    /// <summary>Decodes the fields as a typed record, ignoring unknown fields. The result is cached.</summary>
+    /// <exception cref="WireFormatException">A field has a different type than the record declares.</exception>
     public T As<T>()
         where T : class, IWireRecord<T>
     {
@@ -83,7 +80,7 @@ public sealed class EncodedRecord : IRaftIndexed
     }
 
     /// <summary>
-    /// About how much memory the record takes once it is decoded too, which doubles the length of texts.
+    /// Estimates the memory of the encoded and decoded forms together, in bytes. Decoding doubles the size of strings.
     /// </summary>
     public long HeapBytes()
     {
@@ -99,39 +96,39 @@ public sealed class EncodedRecord : IRaftIndexed
     /// <summary>Whether the record has the field, and it is not nil.</summary>
     public bool Has(ReadOnlySpan<byte> name) => Field(name) is { IsEmpty: false } value && value[0] != 0xc0;
 
-    /// <summary>A text; empty if the field is missing.</summary>
+    /// <summary>Reads a string field, which is empty if missing.</summary>
     public string Text(ReadOnlySpan<byte> name)
     {
         var value = Field(name);
         return value.IsEmpty ? "" : new MsgPackReader(value).ReadString();
     }
 
-    /// <summary>A whole number; 0 if the field is missing.</summary>
+    /// <summary>Reads an integer field, which is 0 if missing.</summary>
     public ulong Number(ReadOnlySpan<byte> name)
     {
         var value = Field(name);
         return value.IsEmpty ? 0 : new MsgPackReader(value).ReadUInt64();
     }
 
-    /// <summary>A truth value; false if the field is missing.</summary>
+    /// <summary>Reads a boolean field, which is false if missing.</summary>
     public bool Flag(ReadOnlySpan<byte> name)
     {
         var value = Field(name);
         return !value.IsEmpty && new MsgPackReader(value).ReadBoolean();
     }
 
-    /// <summary>A list of texts; empty if the field is missing.</summary>
+    /// <summary>Reads a list of strings, which is empty if missing.</summary>
     public IReadOnlyList<string> Texts(ReadOnlySpan<byte> name)
     {
         var reader = new MsgPackReader(FieldOrNil(name));
         return MsgPackCollections.ReadList(ref reader, static (ref from) => from.ReadString()) ?? [];
     }
 
-    /// <summary>A record within this one; null if the field is missing or nil.</summary>
+    /// <summary>Reads a nested record, which is null if missing or nil.</summary>
     public EncodedRecord? Record(ReadOnlySpan<byte> name) =>
         Has(name) ? new EncodedRecord(RequireMap(Field(name)).ToArray()) : null;
 
-    /// <summary>A list of records; empty if the field is missing.</summary>
+    /// <summary>Reads a list of records, which is empty if missing.</summary>
     public IReadOnlyList<EncodedRecord> Records(ReadOnlySpan<byte> name)
     {
         var value = FieldOrNil(name);
@@ -147,7 +144,7 @@ public sealed class EncodedRecord : IRaftIndexed
         return records;
     }
 
-    /// <summary>The encoded value of a field; nothing if the record does not have it.</summary>
+    /// <summary>Returns the encoded value of a field, or an empty span if it is missing.</summary>
     public ReadOnlySpan<byte> Field(ReadOnlySpan<byte> name)
     {
         var reader = new MsgPackReader(_encoded);
@@ -165,15 +162,15 @@ public sealed class EncodedRecord : IRaftIndexed
         return [];
     }
 
-    /// <summary>The same record with another text in a field.</summary>
+    /// <summary>Returns a copy with a field set to a string.</summary>
     public EncodedRecord With(ReadOnlySpan<byte> name, string value) =>
         With(name, value, static (ref writer, text) => writer.WriteString(text));
 
-    /// <summary>The same record with another whole number in a field.</summary>
+    /// <summary>Returns a copy with a field set to an integer.</summary>
     public EncodedRecord With(ReadOnlySpan<byte> name, ulong value) =>
         With(name, value, static (ref writer, number) => writer.WriteUInt64(number));
 
-    /// <summary>The same record with another list of records in a field.</summary>
+    /// <summary>Returns a copy with a field set to a list of records.</summary>
     public EncodedRecord With(ReadOnlySpan<byte> name, IReadOnlyList<EncodedRecord> value)
     {
         var output = new ArrayBufferWriter<byte>();
@@ -186,14 +183,14 @@ public sealed class EncodedRecord : IRaftIndexed
         return WithEncoded(name, output.WrittenSpan);
     }
 
-    /// <summary>The same record with nil in a field.</summary>
+    /// <summary>Returns a copy with a field set to nil.</summary>
     public EncodedRecord WithNil(ReadOnlySpan<byte> name) => WithEncoded(name, [0xc0]);
 
-    /// <summary>The same record with the indexes of the log entries that made it and changed it last.</summary>
+    /// <summary>Returns a copy with the given Raft indexes.</summary>
     public EncodedRecord WithIndexes(ulong createIndex, ulong modifyIndex) =>
         With("CreateIndex"u8, createIndex).With("ModifyIndex"u8, modifyIndex);
 
-    /// <summary>The same record with the fields in which a second record differs from a first.</summary>
+    /// <summary>Returns a copy to which the differences between two records are applied.</summary>
     /// <param name="first">The known fields before a change.</param>
     /// <param name="second">The known fields after it.</param>
     /// <param name="addMissing">Whether unchanged fields that this record lacks are added too.</param>
@@ -217,7 +214,7 @@ public sealed class EncodedRecord : IRaftIndexed
     }
 
     /// <summary>
-    /// The fields that another record does not have, whatever their values; <see cref="Empty"/> if there are none.
+    /// Returns the fields whose names the other record lacks, or <see cref="Empty"/> if there are none.
     /// </summary>
     public EncodedRecord Without(EncodedRecord other)
     {
@@ -248,9 +245,9 @@ public sealed class EncodedRecord : IRaftIndexed
         return fields;
     }
 
-    /// <summary>The same record with another value in a field, which is added if the record does not have it.</summary>
+    /// <summary>Returns a copy in which a field is replaced or added.</summary>
     /// <param name="name">The field.</param>
-    /// <param name="value">One msgpack value, with its maps in order.</param>
+    /// <param name="value">One msgpack value, with its maps sorted by key.</param>
     public EncodedRecord WithEncoded(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
         var reader = new MsgPackReader(_encoded);

@@ -4,11 +4,11 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Encoded;
 
-/// <summary>What the log and snapshots need of generated messages, beside what the library offers.</summary>
+/// <summary>Operations on protobuf messages that the Raft log and snapshots need and the library lacks.</summary>
 public static class ProtobufMessages
 {
     /// <summary>Decodes a message, and fails as the decoders of the other records do.</summary>
-    /// <exception cref="WireFormatException">The bytes are no such message.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a message of this type.</exception>
     public static T Decode<T>(ReadOnlySpan<byte> bytes)
         where T : IMessage<T>, new()
     {
@@ -25,8 +25,7 @@ public static class ProtobufMessages
     }
 
     /// <summary>
-    /// Sorts the pairs of a map. Go writes them in an order that differs each time, and equal records must have equal
-    /// bytes.
+    /// Sorts the pairs of a map. Go writes them in random order, and equal records must have equal bytes.
     /// </summary>
     public static void SortBy<T>(this RepeatedField<T> pairs, Func<T, string> key)
     {

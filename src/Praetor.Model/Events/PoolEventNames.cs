@@ -1,17 +1,19 @@
 namespace Praetor.Model.Events;
 
-/// <summary>What Consul's agents call the events that they tell each other by gossip.</summary>
+/// <summary>The names of the events that agents exchange by gossip.</summary>
 public static class PoolEventNames
 {
-    /// <summary>Another server leads; the payload is its name.</summary>
+    /// <summary>Announces a new leader. The payload is its name.</summary>
     public const string NewLeader = "consul:new-leader";
 
-    /// <summary>Stands before the name of an event that a user fires.</summary>
+    /// <summary>The prefix of the name of a user event.</summary>
     public const string UserPrefix = "consul:event:";
 
-    /// <summary>The leader has a command for the agent whose name is the payload. Praetor's own.</summary>
+    /// <summary>The leader has a command for the agent whose name is the payload. Consul lacks this event.</summary>
     public const string AgentCommandWaits = "praetor:command";
 
-    /// <summary>A snapshot was restored, so the catalog may lack what agents have registered. Praetor's own.</summary>
+    /// <summary>
+    /// A snapshot was restored, so the catalog may lack what agents have registered. Consul lacks this event.
+    /// </summary>
     public const string Restored = "praetor:restored";
 }

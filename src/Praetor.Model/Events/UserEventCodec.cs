@@ -4,8 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Events;
 
 /// <summary>
-/// The form in which a user event travels between agents. By hand, since Consul writes it in the newer msgpack and
-/// under short names, unlike everything else: it has to fit into 512 bytes.
+/// Encodes user events for gossip. An event must fit into 512 bytes. The codec is handwritten, because Consul uses
+/// short field names and the newer msgpack format only here.
 /// </summary>
 public static class UserEventCodec
 {
@@ -15,7 +15,8 @@ public static class UserEventCodec
     private const string TagFilter = "tf";
 
     /// <summary>
-    /// The event's bytes: keys in byte order, what is empty left out. Its time is the pool's, and not among them.
+    /// Encodes an event with sorted keys, and omits an empty payload or filter. The gossip pool carries the Lamport
+    /// time separately.
     /// </summary>
     public static byte[] Encode(UserEvent it)
     {
@@ -44,10 +45,10 @@ public static class UserEventCodec
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>The event that bytes are.</summary>
-    /// <param name="bytes">What came with the pool's event.</param>
-    /// <param name="time">The pool's time of it.</param>
-    /// <exception cref="WireFormatException">They are none.</exception>
+    /// <summary>Decodes an event received by gossip.</summary>
+    /// <param name="bytes">The payload of the gossip event.</param>
+    /// <param name="time">The Lamport time of the gossip event.</param>
+    /// <exception cref="WireFormatException">The bytes are not a user event.</exception>
     public static UserEvent Decode(ReadOnlySpan<byte> bytes, ulong time)
     {
         var reader = new MsgPackReader(bytes);

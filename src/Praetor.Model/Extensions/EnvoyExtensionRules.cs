@@ -8,10 +8,7 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>
-/// The built-in extensions of Envoy's configuration: their names, the records of their arguments, and what makes them
-/// valid.
-/// </summary>
+/// <summary>Names the built-in Envoy extensions, and decodes and validates their arguments.</summary>
 public static partial class EnvoyExtensionRules
 {
     public const string ExtAuthz = "builtin/ext-authz";
@@ -19,21 +16,21 @@ public static partial class EnvoyExtensionRules
     public const string PropertyOverride = "builtin/property-override";
     public const string Wasm = "builtin/wasm";
 
-    /// <summary>Consul has it from 1.17.</summary>
+    /// <summary>Consul added this extension in version 1.17.</summary>
     public const string OtelAccessLogging = "builtin/otel-access-logging";
 
-    /// <summary>Consul sells it from 1.18.</summary>
+    /// <summary>Consul Enterprise added this extension in version 1.18.</summary>
     public const string FaultInjection = "builtin/fault-injection";
 
     private const string Lambda = "builtin/aws/lambda";
 
     /// <summary>
-    /// The arguments of an extension as the record of its name. Keys are found without regard to case, and unknown ones
-    /// are ignored.
+    /// Decodes an extension's arguments into the matching record. Keys are case-insensitive, and unknown keys are
+    /// ignored.
     /// </summary>
-    /// <param name="extension">From an entry or a registration; it need not be valid.</param>
-    /// <param name="fault">What is wrong, in Consul's words; null if nothing is.</param>
-    /// <returns>Null if there is a fault.</returns>
+    /// <param name="extension">An extension from a config entry or a registration. It may be invalid.</param>
+    /// <param name="fault">Consul's validation error, or null.</param>
+    /// <returns>Null if the extension is invalid.</returns>
     public static IExtensionArguments? ArgumentsOf(EnvoyExtension extension, out string? fault)
     {
         var text = UntypedValue.ObjectOf(extension.Arguments ?? WireMap<object?>.Empty);
@@ -51,13 +48,13 @@ public static partial class EnvoyExtensionRules
         return fault is null ? arguments : null;
     }
 
-    /// <summary>At most one fault for each extension of an entry.</summary>
+    /// <summary>Returns at most one validation error for each extension.</summary>
     internal static IEnumerable<string> Faults(IReadOnlyList<EnvoyExtension>? extensions) =>
         (extensions ?? [])
             .Select(static (it, at) => EntryRules.After($"invalid EnvoyExtensions[{at}]", FaultOf(it)))
             .OfType<string>();
 
-    /// <summary>The faults that are not null as one list in Consul's form; null if there are none.</summary>
+    /// <summary>Formats the non-null errors as one list, as Consul does. Returns null if there are none.</summary>
     internal static string? ListOf(params string?[] faults) => EntryRules.FaultOfAll(faults.OfType<string>());
 
     internal static string? FaultOfProxyType(string type) =>
@@ -75,7 +72,7 @@ public static partial class EnvoyExtensionRules
             ? $"{field} may contain only operators that describe the request or the connection. Write a percent sign as %%"
             : null;
 
-    /// <summary>The text continues the position of the extension.</summary>
+    /// <summary>The error text is appended to the position of the extension.</summary>
     private static string? FaultOf(EnvoyExtension extension) =>
         (extension.Name.Length == 0 ? ": Name is required" : null)
         ?? EntryRules.After(".EnvoyVersion: ", FaultOfConstraints(extension.EnvoyVersion))
@@ -100,14 +97,14 @@ public static partial class EnvoyExtensionRules
         }
         catch (WireFormatException)
         {
-            // The arguments are converted by way of msgpack, and their depth is all that its reader can refuse.
+            // The arguments are converted through msgpack, whose reader can fail here only if they nest too deeply.
             return (null, StoredValues.TooDeep);
         }
     }
 
     /// <summary>
-    /// One constraint of https://pkg.go.dev/github.com/hashicorp/go-version. No group gives back what it has matched,
-    /// so the time is linear.
+    /// One constraint of https://pkg.go.dev/github.com/hashicorp/go-version. The groups are atomic, so matching takes
+    /// linear time.
     /// </summary>
     [GeneratedRegex(
         @"^(?>\s*)(?:!=|>=|<=|~>|[=<>])?(?>\s*)v?(?>[0-9]+(?:\.[0-9]+)*)(?>[-+A-Za-z~][-+.0-9A-Za-z~]*)?(?>\s*)$"

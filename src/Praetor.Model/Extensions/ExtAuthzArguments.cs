@@ -10,10 +10,10 @@ namespace Praetor.Model.Extensions;
 [ShapedRecord]
 public sealed partial record ExtAuthzArguments : IExtensionArguments
 {
-    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    /// <summary>The default is <c>connect-proxy</c>.</summary>
     public string ProxyType { get; init; } = "";
 
-    /// <summary><c>inbound</c>, which empty means too, or <c>outbound</c>.</summary>
+    /// <summary><c>inbound</c> (the default) or <c>outbound</c>.</summary>
     public string ListenerType { get; init; } = "";
 
     public FilterPlace InsertOptions { get; init; } = FilterPlace.Empty;
@@ -37,7 +37,7 @@ public sealed partial record ExtAuthzArguments : IExtensionArguments
         );
 }
 
-/// <summary>Where a new filter stands among those of a listener.</summary>
+/// <summary>Where a new filter is inserted among a listener's filters.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record FilterPlace
@@ -47,7 +47,7 @@ public sealed partial record FilterPlace
     /// </summary>
     public string Location { get; init; } = "";
 
-    /// <summary>The filter that a match is looked for by.</summary>
+    /// <summary>The name of the existing filter to match.</summary>
     public string FilterName { get; init; } = "";
 }
 
@@ -71,7 +71,7 @@ public sealed partial record ExtAuthzConfig
     /// <summary>The HTTP status if the service fails; null is 403.</summary>
     public int? StatusOnError { get; init; }
 
-    /// <summary>Empty is <c>response</c>.</summary>
+    /// <summary>The default is <c>response</c>.</summary>
     public string StatPrefix { get; init; } = "";
 
     public ExtAuthzRequestBody? WithRequestBody { get; init; }
@@ -105,7 +105,7 @@ public sealed partial record ExtensionGrpcService
         ?? EnvoyExtensionRules.FaultOfFormats("InitialMetadata", InitialMetadata?.Select(static it => it.Value));
 }
 
-/// <summary>A service that decides by HTTP.</summary>
+/// <summary>An authorization service that is called over HTTP.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record ExtAuthzHttpService
@@ -129,7 +129,7 @@ public sealed partial record ExtAuthzRequest
     public IReadOnlyList<HeaderValue>? HeadersToAdd { get; init; }
 }
 
-/// <summary>Where the headers of the service's answer go.</summary>
+/// <summary>Where the headers of the service's response go.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record ExtAuthzResponse
@@ -155,7 +155,7 @@ public sealed partial record HeaderValue
     public string Value { get; init; } = "";
 }
 
-/// <summary>A test of the name of a header. One of the five texts is set.</summary>
+/// <summary>Matches a header name. One of the five strings is set.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record TextMatcher

@@ -34,7 +34,7 @@ public sealed partial record ExtensionTarget
     }
 
     /// <summary>
-    /// For the target of the service in a field of <c>Config</c>, which has either a name or an address.
+    /// Validates the target of a service in <c>Config</c>. It must have either a service name or an address.
     /// </summary>
     internal static string? FaultOf(string field, ExtensionTarget? target)
     {
@@ -55,7 +55,7 @@ public sealed partial record ExtensionTarget
             ? null
             : $"failed to parse {field}.Timeout {GoQuote.Quote(Timeout)} as a duration: {cause}";
 
-    /// <summary>A call to an address has no TLS, so it must stay on the machine.</summary>
+    /// <summary>A call to an address has no TLS, so it must stay on the local host.</summary>
     private string? FaultOfAddress() =>
         Address() switch
         {

@@ -11,10 +11,10 @@ namespace Praetor.Model.Extensions;
 [ShapedRecord]
 public sealed partial record FaultInjectionArguments : IExtensionArguments
 {
-    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    /// <summary>The default is <c>connect-proxy</c>.</summary>
     public string ProxyType { get; init; } = "";
 
-    /// <summary><c>inbound</c>, which empty means too, or <c>outbound</c>.</summary>
+    /// <summary><c>inbound</c> (the default) or <c>outbound</c>.</summary>
     public string ListenerType { get; init; } = "";
 
     public InjectedFaults Config { get; init; } = InjectedFaults.Empty;
@@ -26,7 +26,7 @@ public sealed partial record FaultInjectionArguments : IExtensionArguments
             Config is { Delay: null, Abort: null, Bandwidth: null }
                 ? "at least one of Config.Delay, Config.Abort or Config.Bandwidth must be set"
                 : null,
-            // A number is nanoseconds, and one that was meant as milliseconds is refused here.
+            // A bare number means nanoseconds. This rejects a number that was meant as milliseconds.
             Config.Delay?.Duration < GoDuration.FromMilliseconds(1)
                 ? "Delay.Duration must be at least 1ms"
                 : null,
@@ -47,7 +47,7 @@ public sealed partial record FaultInjectionArguments : IExtensionArguments
 }
 
 /// <summary>
-/// What happens to requests. At least one field is set, and each draws its share of the requests by itself.
+/// The faults to inject. At least one field is set, and each fault selects its requests independently.
 /// </summary>
 [WireRecord]
 [ShapedRecord]
@@ -70,7 +70,7 @@ public sealed partial record InjectedDelay
     public float Percentage { get; init; }
 }
 
-/// <summary>The proxy answers a request itself. Exactly one status is set.</summary>
+/// <summary>The proxy responds to a request itself. Exactly one status is set.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record InjectedAbort
@@ -82,12 +82,12 @@ public sealed partial record InjectedAbort
     public float Percentage { get; init; }
 }
 
-/// <summary>The proxy sends the body of an answer slowly.</summary>
+/// <summary>The proxy sends the body of a response slowly.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record InjectedBandwidth
 {
-    /// <summary>In KiB a second, for each answer.</summary>
+    /// <summary>In KiB per second, for each response.</summary>
     public int Limit { get; init; }
 
     public float Percentage { get; init; }

@@ -5,6 +5,6 @@ namespace Praetor.Model.Extensions;
 /// </summary>
 public interface IExtensionArguments
 {
-    /// <summary>What is wrong with the arguments, in Consul's words; null if nothing is.</summary>
+    /// <summary>Returns Consul's validation error, or null if the arguments are valid.</summary>
     string? Fault();
 }

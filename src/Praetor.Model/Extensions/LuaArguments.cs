@@ -9,7 +9,7 @@ namespace Praetor.Model.Extensions;
 [ShapedRecord]
 public sealed partial record LuaArguments : IExtensionArguments
 {
-    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    /// <summary>The default is <c>connect-proxy</c>.</summary>
     public string ProxyType { get; init; } = "";
 
     /// <summary><c>inbound</c> or <c>outbound</c>.</summary>

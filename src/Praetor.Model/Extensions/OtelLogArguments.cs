@@ -11,10 +11,10 @@ namespace Praetor.Model.Extensions;
 [ShapedRecord]
 public sealed partial record OtelLogArguments : IExtensionArguments
 {
-    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    /// <summary>The default is <c>connect-proxy</c>.</summary>
     public string ProxyType { get; init; } = "";
 
-    /// <summary><c>inbound</c>, which empty means too, or <c>outbound</c>.</summary>
+    /// <summary><c>inbound</c> (the default) or <c>outbound</c>.</summary>
     public string ListenerType { get; init; } = "";
 
     public OtelLogConfig Config { get; init; } = OtelLogConfig.Empty;
@@ -34,7 +34,7 @@ public sealed partial record OtelLogArguments : IExtensionArguments
 [ShapedRecord]
 public sealed partial record OtelLogConfig
 {
-    /// <summary>Empty is the type of the listener.</summary>
+    /// <summary>The default is the listener type.</summary>
     public string LogName { get; init; } = "";
 
     public ExtensionGrpcService GrpcService { get; init; } = ExtensionGrpcService.Empty;

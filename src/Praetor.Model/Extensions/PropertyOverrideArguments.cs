@@ -13,7 +13,7 @@ namespace Praetor.Model.Extensions;
 [ShapedRecord]
 public sealed partial record PropertyOverrideArguments : IExtensionArguments
 {
-    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    /// <summary>The default is <c>connect-proxy</c>.</summary>
     public string ProxyType { get; init; } = "";
 
     public bool Debug { get; init; }
@@ -21,7 +21,8 @@ public sealed partial record PropertyOverrideArguments : IExtensionArguments
     public IReadOnlyList<ResourcePatch>? Patches { get; init; }
 
     /// <summary>
-    /// Only the first field of a path is checked here; the rest, and the value, where the resource is made.
+    /// Checks only the first field of each path. The remaining fields and the value are checked when the resource is
+    /// rendered.
     /// </summary>
     public string? Fault() =>
         Patches is not { Count: > 0 } patches
@@ -98,6 +99,6 @@ public sealed partial record ResourceFilter
 
     public string TrafficDirection { get; init; } = "";
 
-    /// <summary>The upstreams whose resources are meant; all if there are none.</summary>
+    /// <summary>The upstreams whose resources are patched. An empty list selects all.</summary>
     public IReadOnlyList<ServiceName>? Services { get; init; }
 }

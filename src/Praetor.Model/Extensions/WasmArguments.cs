@@ -12,7 +12,7 @@ public sealed partial record WasmArguments : IExtensionArguments
     /// <summary><c>tcp</c> or <c>http</c>.</summary>
     public string Protocol { get; init; } = "";
 
-    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    /// <summary>The default is <c>connect-proxy</c>.</summary>
     public string ProxyType { get; init; } = "";
 
     /// <summary><c>inbound</c> or <c>outbound</c>.</summary>
@@ -62,7 +62,7 @@ public sealed partial record WasmPlugin
     public WasmCapabilities CapabilityRestrictionConfiguration { get; init; } = WasmCapabilities.Empty;
 }
 
-/// <summary>The calls that a plugin may make; all if there are none.</summary>
+/// <summary>The calls that a plugin may make. An empty map allows all.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record WasmCapabilities
@@ -77,7 +77,7 @@ public sealed partial record WasmMachine
 {
     public string VmID { get; init; } = "";
 
-    /// <summary>Empty is <c>v8</c>.</summary>
+    /// <summary>The default is <c>v8</c>.</summary>
     public string Runtime { get; init; } = "";
 
     public string Configuration { get; init; } = "";
@@ -108,7 +108,7 @@ public sealed partial record WasmCode
     public WasmDownload Remote { get; init; } = WasmDownload.Empty;
 }
 
-/// <summary>A plugin on the proxy's machine.</summary>
+/// <summary>A plugin on the proxy's host.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record WasmFile
@@ -131,7 +131,7 @@ public sealed partial record WasmDownload
     public ExtensionRetries RetryPolicy { get; init; } = ExtensionRetries.Empty;
 }
 
-/// <summary>How often the proxy repeats a call that failed.</summary>
+/// <summary>How often the proxy retries a call that failed.</summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record ExtensionRetries

@@ -1,6 +1,6 @@
 namespace Praetor.Model.Journal;
 
-/// <summary>What an event can be about.</summary>
+/// <summary>The kinds of objects that a journal event can describe.</summary>
 public static class JournalKinds
 {
     public const string Key = "key";

@@ -11,7 +11,7 @@ namespace Praetor.Model.Journal;
 [JsonRecord]
 public sealed partial record JournalPrefixes
 {
-    // Each write of a key is compared with all of them.
+    // Each KV write is compared with every prefix.
     private const int CountMax = 64;
     private const int BytesMax = 512;
 

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Journal;
 
-/// <summary>Makes all servers forget the values that a key has had.</summary>
+/// <summary>Removes a key's past values from the journals of all servers.</summary>
 [WireRecord]
 public sealed partial record JournalPurgeRequest : WriteRequest, IServerRequest
 {

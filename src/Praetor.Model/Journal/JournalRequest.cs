@@ -26,13 +26,15 @@ public sealed partial record JournalRequest : QueryOptions, IServerRequest
 
     public string Service { get; init; } = "";
 
-    /// <summary>The age of the oldest event, by the server's clock.</summary>
+    /// <summary>The maximum age of the events, by the server's clock.</summary>
     public GoDuration Since { get; init; }
 
-    /// <summary>Only events of earlier log entries; or <see cref="JournalPage.Next"/>, for the next page.</summary>
+    /// <summary>
+    /// Selects the events before this Raft index. Pass <see cref="JournalPage.Next"/> to get the next page.
+    /// </summary>
     public string Before { get; init; } = "";
 
-    /// <summary>Only the event that began the present status of each check and member that does not pass.</summary>
+    /// <summary>Selects only the event that began the current status of each failing check and member.</summary>
     public bool Failing { get; init; }
 
     /// <summary>Whether events come with their values.</summary>
@@ -65,7 +67,7 @@ public sealed partial record JournalRequest : QueryOptions, IServerRequest
         return null;
     }
 
-    /// <summary>What <see cref="Before"/> says; null if it is malformed.</summary>
+    /// <summary>Parses <see cref="Before"/>. Returns null if it is malformed.</summary>
     public (ulong Index, int Part)? Position()
     {
         if (Before.Length == 0)

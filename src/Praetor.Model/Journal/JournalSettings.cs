@@ -1,9 +1,9 @@
 namespace Praetor.Model.Journal;
 
 /// <summary>The block <c>journal</c> of a server's configuration.</summary>
-/// <param name="BytesMax">Of all events in memory; 0 turns the journal off.</param>
+/// <param name="BytesMax">The memory limit for all events. 0 disables the journal.</param>
 /// <param name="AgeMax">Older events are dropped.</param>
-/// <param name="Prefixes">Those of the configuration, or the defaults.</param>
+/// <param name="Prefixes">The configured prefixes, or the defaults.</param>
 public sealed record JournalSettings(long BytesMax, TimeSpan AgeMax, JournalPrefixes Prefixes)
 {
     public static JournalSettings Off { get; } = new(0, TimeSpan.Zero, JournalPrefixes.Empty);

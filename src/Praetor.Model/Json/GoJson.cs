@@ -5,14 +5,14 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Json;
 
-/// <summary>JSON byte for byte as Go's encoding/json writes it, and read with its rules and errors.</summary>
+/// <summary>Writes the same bytes as Go's encoding/json, and reads JSON with Go's rules and errors.</summary>
 /// <remarks>https://pkg.go.dev/encoding/json</remarks>
 public static class GoJson
 {
     /// <summary>Escapes what Go escapes.</summary>
     public static readonly JavaScriptEncoder Encoder = GoJsonEncoder.Shared;
 
-    /// <summary>Without space, as answers are by default.</summary>
+    /// <summary>Writes no whitespace. This is the default for responses.</summary>
     public static readonly JsonWriterOptions Compact = new()
     {
         Encoder = Encoder,
@@ -21,7 +21,7 @@ public static class GoJson
         SkipValidation = true,
     };
 
-    /// <summary>Indented by four spaces, as answers to <c>?pretty</c> are; a line feed follows them there.</summary>
+    /// <summary>Indents by four spaces, for <c>?pretty</c>. Such a response also ends with a line feed.</summary>
     public static readonly JsonWriterOptions Pretty = Compact with { Indented = true, IndentSize = 4, NewLine = "\n" };
 
     /// <summary>For parsing the JSON of a stored record, which may nest deeper than a client's body.</summary>
@@ -35,7 +35,7 @@ public static class GoJson
     public static byte[] Encode<T>(T record, JsonWriterOptions options)
         where T : IJsonRecord<T> => Encode(options, writer => record.WriteJson(writer));
 
-    /// <summary>A list's JSON; <c>null</c> for null.</summary>
+    /// <summary>Encodes a list of records. A null list becomes <c>null</c>.</summary>
     /// <param name="records">What to write.</param>
     /// <param name="options"><see cref="Compact"/> or <see cref="Pretty"/>.</param>
     public static byte[] EncodeList<T>(IReadOnlyList<T>? records, JsonWriterOptions options)
@@ -43,14 +43,14 @@ public static class GoJson
         Encode(options, writer => JsonWrite.List(writer, records, static (w, record) => record.WriteJson(w)));
 
     /// <summary>
-    /// The record in a client's body. What follows the first value is ignored, as in Consul.
+    /// Decodes a record from a request body. Anything after the first value is ignored, as in Consul.
     /// </summary>
     /// <param name="body">The whole body; the caller has limited its length.</param>
     /// <param name="defaults">
-    /// What the record holds where the body says nothing, or null; an empty record if left out.
+    /// The values for fields that the body omits or sets to null. The default is an empty record.
     /// </param>
     /// <exception cref="JsonFormatException">
-    /// The body has no such record; the message is Go's, to be shown to the client.
+    /// The body is not such a record. The message is Go's, and is meant for the client.
     /// </exception>
     public static T Decode<T>(ReadOnlySpan<byte> body, T? defaults = default)
         where T : IJsonRecord<T>
@@ -60,11 +60,11 @@ public static class GoJson
         return T.ReadJson(ref reader, defaults);
     }
 
-    /// <summary>The list in a client's body; null for <c>null</c>.</summary>
+    /// <summary>Decodes a list from a request body. Returns null for <c>null</c>.</summary>
     /// <param name="body">The whole body; the caller has bounded it.</param>
     /// <param name="goType">Go's name of the list's type, for errors: <c>api.TxnOps</c>.</param>
     /// <exception cref="JsonFormatException">
-    /// The body has no such list; the message is Go's, to be shown to the client.
+    /// The body is not such a list. The message is Go's, and is meant for the client.
     /// </exception>
     public static IReadOnlyList<T>? DecodeList<T>(ReadOnlySpan<byte> body, string goType)
         where T : IJsonRecord<T>
@@ -78,7 +78,7 @@ public static class GoJson
     /// <param name="body">The whole body; the caller has bounded it.</param>
     /// <param name="read">Reads the value at the reader's current token.</param>
     /// <exception cref="JsonFormatException">
-    /// It breaks JSON's grammar, or the reader refuses it; the message is Go's.
+    /// The body is not valid JSON, or the reader rejects it. The message is Go's.
     /// </exception>
     public static T DecodeWith<T>(ReadOnlySpan<byte> body, JsonReadValue<T> read)
     {
@@ -87,9 +87,9 @@ public static class GoJson
         return read(ref reader);
     }
 
-    /// <summary>The free-form value in a client's body.</summary>
+    /// <summary>Decodes a free-form value from a request body.</summary>
     /// <param name="body">The whole body; the caller has bounded it.</param>
-    /// <exception cref="JsonFormatException">It breaks JSON's grammar; the message is Go's.</exception>
+    /// <exception cref="JsonFormatException">The body is not valid JSON. The message is Go's.</exception>
     public static object? DecodeDynamic(ReadOnlySpan<byte> body)
     {
         var reader = new Utf8JsonReader(GoJsonGrammar.FirstValue(body), Reading);

@@ -6,16 +6,19 @@ namespace Praetor.Model.Json;
 
 /// <summary>
 /// Escapes exactly what Go's encoder escapes: quotes, backslash, control characters, <c>&lt;</c>, <c>&gt;</c>,
-/// <c>&amp;</c>, U+2028 and U+2029, and what is no text as U+FFFD. .NET's own encoders escape more, and in capitals.
+/// <c>&amp;</c>, U+2028 and U+2029. Invalid Unicode becomes U+FFFD. .NET's own encoders escape more characters, and use
+/// upper-case hex digits.
 /// </summary>
-/// <remarks>https://pkg.go.dev/encoding/json#Marshal. The base class has pointers in its signatures.</remarks>
+/// <remarks>
+/// https://pkg.go.dev/encoding/json#Marshal. The class is unsafe because its base class has pointers in its signatures.
+/// </remarks>
 internal sealed unsafe class GoJsonEncoder : JavaScriptEncoder
 {
     private const int Replacement = 0xfffd;
 
     public static readonly GoJsonEncoder Shared = new();
 
-    // Every byte above 127 is suspicious: it may begin U+2028, or nothing that is text.
+    // Every byte above 127 is suspicious: it may begin U+2028 or invalid UTF-8.
     private static readonly SearchValues<byte> Suspicious = SearchValues.Create([
         .. Enumerable.Range(0, 0x20).Select(i => (byte)i),
         .. "\"\\<>&"u8,

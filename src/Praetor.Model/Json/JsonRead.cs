@@ -10,15 +10,15 @@ namespace Praetor.Model.Json;
 public delegate T JsonReadValue<out T>(ref Utf8JsonReader reader);
 
 /// <summary>
-/// Reads values as Go's decoder does, with its error texts. The generated codecs call it. The grammar has been
-/// checked before. Every method stands on the value's first token when called and on its last when it returns, and
-/// reads a null as the zero value.
+/// Reads values as Go's decoder does, with its error texts. The generated codecs call it after the syntax has been
+/// checked. Each method expects the reader at the value's first token, leaves it at the last token, and reads a null as
+/// the zero value.
 /// </summary>
 public static class JsonRead
 {
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    /// <summary>Stands on an object, or fails.</summary>
+    /// <summary>Throws unless the reader is at the start of an object.</summary>
     public static void ExpectObject(ref Utf8JsonReader reader, string goType)
     {
         if (reader.TokenType != JsonTokenType.StartObject)
@@ -27,11 +27,11 @@ public static class JsonRead
         }
     }
 
-    /// <summary>The member's name the reader stands on, unescaped.</summary>
+    /// <summary>Returns the current member name, unescaped.</summary>
     public static ReadOnlySpan<byte> Name(ref Utf8JsonReader reader) =>
         reader.ValueIsEscaped ? JsonText.Utf8(ref reader) : reader.ValueSpan;
 
-    /// <summary>Skips the value of a member that the record does not have, or fails.</summary>
+    /// <summary>Skips an unknown member if it may be ignored, and otherwise throws.</summary>
     public static void Unknown(ref Utf8JsonReader reader, bool isIgnored)
     {
         if (!isIgnored)
@@ -42,7 +42,7 @@ public static class JsonRead
         reader.Skip();
     }
 
-    /// <summary>Text; what is no text becomes U+FFFD.</summary>
+    /// <summary>Reads a string. Invalid Unicode becomes U+FFFD.</summary>
     public static string Text(ref Utf8JsonReader reader, string goType)
     {
         switch (reader.TokenType)
@@ -56,7 +56,7 @@ public static class JsonRead
         }
     }
 
-    /// <summary>Text as bytes, without looking whether it is text.</summary>
+    /// <summary>Reads a string as bytes, without validating its UTF-8.</summary>
     public static ByteString Key(ref Utf8JsonReader reader, string goType)
     {
         switch (reader.TokenType)
@@ -78,31 +78,27 @@ public static class JsonRead
             _ => throw Mismatch(ref reader, goType),
         };
 
-    /// <summary>A whole number of 32 bits.</summary>
     public static int Signed32(ref Utf8JsonReader reader, string goType) =>
         reader.TokenType == JsonTokenType.Null ? 0
         : reader.TokenType == JsonTokenType.Number && reader.TryGetInt32(out var value) ? value
         : throw NumberMismatch(ref reader, goType);
 
-    /// <summary>A whole number of 32 bits that is not negative.</summary>
     public static uint Unsigned32(ref Utf8JsonReader reader, string goType) =>
         reader.TokenType == JsonTokenType.Null ? 0
         : reader.TokenType == JsonTokenType.Number && reader.TryGetUInt32(out var value) ? value
         : throw NumberMismatch(ref reader, goType);
 
-    /// <summary>A whole number of 64 bits.</summary>
     public static long Signed64(ref Utf8JsonReader reader, string goType) =>
         reader.TokenType == JsonTokenType.Null ? 0
         : reader.TokenType == JsonTokenType.Number && reader.TryGetInt64(out var value) ? value
         : throw NumberMismatch(ref reader, goType);
 
-    /// <summary>A whole number of 64 bits that is not negative.</summary>
     public static ulong Unsigned64(ref Utf8JsonReader reader, string goType) =>
         reader.TokenType == JsonTokenType.Null ? 0
         : reader.TokenType == JsonTokenType.Number && reader.TryGetUInt64(out var value) ? value
         : throw NumberMismatch(ref reader, goType);
 
-    /// <summary>A floating point number.</summary>
+    /// <summary>Reads a finite floating-point number.</summary>
     public static double Real(ref Utf8JsonReader reader, string goType)
     {
         if (reader.TokenType == JsonTokenType.Null)
@@ -119,8 +115,8 @@ public static class JsonRead
     }
 
     /// <summary>
-    /// A duration where Consul accepts a text or a number. Null keeps the default. So does a value of any other type,
-    /// but a lock delay becomes zero.
+    /// Reads a duration from a string or a number. Null keeps the default. A value of any other type also keeps the
+    /// default, except that a lock delay becomes zero.
     /// </summary>
     public static GoDuration Duration(ref Utf8JsonReader reader, DurationForm form, GoDuration defaults)
     {
@@ -142,14 +138,14 @@ public static class JsonRead
                 return form == DurationForm.LockDelay ? default : defaults;
         }
 
-        // Consul looks at the value and not at its form: "-1s" and "500ns" are below 1000 too. The product wraps
-        // around.
+        // Consul reads a lock delay below 1000 as seconds, even if it was a string such as "-1s" or "500ns". The
+        // product wraps around on overflow.
         return form == DurationForm.LockDelay && read.Nanoseconds < 1000
             ? new GoDuration(unchecked(read.Nanoseconds * NanosecondsPerSecond))
             : read;
     }
 
-    /// <summary>A moment; null is the zero time.</summary>
+    /// <summary>Reads an RFC 3339 timestamp. Null becomes the zero time.</summary>
     public static GoTime Time(ref Utf8JsonReader reader, string goType)
     {
         switch (reader.TokenType)
@@ -173,9 +169,7 @@ public static class JsonRead
         }
     }
 
-    /// <summary>
-    /// A floating point number as a whole one; out of range it is the smallest, as Go makes it on x86-64.
-    /// </summary>
+    /// <summary>Truncates a number. A value out of range becomes the smallest integer, as in Go on x86-64.</summary>
     private static long Truncated(double number) =>
         number is >= long.MinValue and < -(double)long.MinValue ? (long)number : long.MinValue;
 
@@ -193,7 +187,7 @@ public static class JsonRead
         }
     }
 
-    /// <summary>A record, read into an empty one; null gives the empty one.</summary>
+    /// <summary>Reads a record. Null becomes the empty record.</summary>
     public static T Record<T>(ref Utf8JsonReader reader)
         where T : IJsonRecord<T> => T.ReadJson(ref reader);
 
@@ -241,7 +235,7 @@ public static class JsonRead
         return list.ToArray();
     }
 
-    /// <summary>An object of any members, or null. Members of a map that is there already stay, as in Go.</summary>
+    /// <summary>Reads a map, or null. As in Go, the members are merged into the existing map.</summary>
     public static IReadOnlyDictionary<string, T>? Map<T>(
         ref Utf8JsonReader reader,
         string goType,

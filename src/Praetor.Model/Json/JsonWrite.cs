@@ -5,7 +5,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Json;
 
-/// <summary>The values of Go's JSON that .NET's writer has otherwise; what the generated codecs call.</summary>
+/// <summary>Writes the values that Go formats differently from .NET. The generated codecs call it.</summary>
 public static class JsonWrite
 {
     /// <summary>Appends bytes in base64, or null.</summary>
@@ -21,22 +21,23 @@ public static class JsonWrite
         writer.WriteBase64StringValue(value);
     }
 
-    /// <summary>
-    /// Appends a number of 32 bits with the shortest digits that identify it among those: 33.33, not 33.33000183105469.
-    /// </summary>
-    /// <exception cref="JsonFormatException">It is infinite or no number.</exception>
+    /// <summary>Appends a 32-bit float with the fewest digits that round-trip: 33.33, not 33.33000183105469.</summary>
+    /// <exception cref="JsonFormatException">The value is infinite or NaN.</exception>
     public static void Real(Utf8JsonWriter writer, float value) =>
         Real(writer, double.Parse(value.ToString("R", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture));
 
     /// <summary>Appends a number as Go prints it: shortest digits, an exponent below 1e-6 and from 1e21 on.</summary>
-    /// <exception cref="JsonFormatException">It is infinite or no number, which JSON cannot say. Peers may send such
-    /// numbers, so this is an error of the answer and not a mistake of ours.</exception>
+    /// <exception cref="JsonFormatException">
+    /// The value is infinite or NaN, which JSON cannot represent. Other agents may send such numbers, so this fails the
+    /// response and is not a broken invariant.
+    /// </exception>
     public static void Real(Utf8JsonWriter writer, double value)
     {
         var text = JsonNumber.TextOf(value);
         if (writer.Options.Indented)
         {
-            // The writer gives a raw value in a list no line of its own; an element keeps its digits and gets one.
+            // The writer does not put a raw value in a list on its own line. A JsonElement gets a line and keeps its
+            // digits.
             using var number = JsonDocument.Parse(text);
             number.RootElement.WriteTo(writer);
         }
@@ -53,7 +54,7 @@ public static class JsonWrite
     {
         switch (value)
         {
-            // A leader of Consul stores such numbers. One of them must not make every list fail that has its record.
+            // A Consul leader can store such a number. It must not break every list that contains its record.
             case double number when !double.IsFinite(number):
             case null:
                 writer.WriteNullValue();

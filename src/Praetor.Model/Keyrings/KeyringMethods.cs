@@ -2,12 +2,12 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Keyrings;
 
-/// <summary>The methods for the keys of gossip.</summary>
+/// <summary>The methods for gossip encryption keys.</summary>
 public static class KeyringMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Has all members of all pools do something with their gossip keys.</summary>
+    /// <summary>Runs a keyring operation on all members of all gossip pools.</summary>
     public static readonly RpcMethod<KeyringRequest, KeyringResponses> Operation = Family.Add<
         KeyringRequest,
         KeyringResponses

@@ -3,43 +3,43 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Keyrings;
 
-/// <summary>
-/// Has all members of all pools do something with their gossip keys (<c>Internal.KeyringOperation</c>).
-/// </summary>
+/// <summary>Runs a keyring operation on all members of all gossip pools (<c>Internal.KeyringOperation</c>).</summary>
 [WireRecord]
 public sealed partial record KeyringRequest : QueryOptions, IServerRequest
 {
     /// <summary>One of <see cref="KeyringOperation"/>.</summary>
     public string Operation { get; init; } = "";
 
-    /// <summary>The key in base64; empty to list them. A secret: it must not be logged.</summary>
+    /// <summary>The key in base64, or empty when listing keys. It is a secret and must not be logged.</summary>
     public string Key { get; init; } = "";
 
-    /// <summary>Where the request is to be answered; empty, since it concerns all datacenters.</summary>
+    /// <summary>Left empty, because the request applies to all datacenters.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Whether another datacenter's server asks, which has seen to the pool between them.</summary>
+    /// <summary>
+    /// Whether a server of another datacenter forwarded the request. That server has already handled the WAN pool.
+    /// </summary>
     public bool Forwarded { get; init; }
 
-    /// <summary>By way of how many other members answers come as well.</summary>
+    /// <summary>The number of other members that also relay each response.</summary>
     public int RelayFactor { get; init; }
 
-    /// <summary>Whether only the pool of the server's own datacenter is meant.</summary>
+    /// <summary>Whether the operation applies only to the server's LAN pool.</summary>
     public bool LocalOnly { get; init; }
 }
 
 /// <summary>The operations on gossip keys, as they are named on the wire.</summary>
 public static class KeyringOperation
 {
-    /// <summary>Tell which there are.</summary>
+    /// <summary>Lists the installed keys.</summary>
     public const string List = "list";
 
-    /// <summary>Add one that opens.</summary>
+    /// <summary>Adds a key for decryption.</summary>
     public const string Install = "install";
 
-    /// <summary>Seal with an installed one from now on.</summary>
+    /// <summary>Makes an installed key the primary key, which encrypts messages.</summary>
     public const string Use = "use";
 
-    /// <summary>Remove one that does not seal.</summary>
+    /// <summary>Removes a key other than the primary key.</summary>
     public const string Remove = "remove";
 }

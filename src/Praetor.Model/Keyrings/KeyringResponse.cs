@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Keyrings;
 
-/// <summary>What the members of one pool said to an operation on their keys.</summary>
+/// <summary>The result of a keyring operation in one gossip pool.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record KeyringResponse
@@ -40,6 +40,6 @@ public sealed partial record KeyringResponse
     [JsonField(OmitEmpty = true)]
     public string Error { get; init; } = "";
 
-    /// <summary>The pool's name, as error texts begin.</summary>
+    /// <summary>Returns the pool's name for the start of an error message.</summary>
     public string PoolName() => IsWan ? "WAN" : $"{Datacenter} (LAN)";
 }

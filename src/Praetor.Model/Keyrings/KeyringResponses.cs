@@ -3,10 +3,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Keyrings;
 
-/// <summary>What all pools said to an operation on their keys.</summary>
+/// <summary>The results of a keyring operation in all gossip pools.</summary>
 [WireRecord]
 public sealed partial record KeyringResponses : QueryMeta
 {
-    /// <summary>Pool by pool, the one between datacenters first.</summary>
+    /// <summary>One result for each pool, with the WAN pool first.</summary>
     public IReadOnlyList<KeyringResponse>? Responses { get; init; }
 }

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Kv;
 
-/// <summary>Answers <c>KVS.Get</c> and <c>KVS.List</c>.</summary>
+/// <summary>The reply of <c>KVS.Get</c> and <c>KVS.List</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedDirEntries : QueryMeta
 {

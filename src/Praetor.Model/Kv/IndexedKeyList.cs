@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Kv;
 
-/// <summary>Answers <c>KVS.ListKeys</c>.</summary>
+/// <summary>The reply of <c>KVS.ListKeys</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedKeyList : QueryMeta
 {

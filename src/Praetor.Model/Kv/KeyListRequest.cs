@@ -8,15 +8,15 @@ namespace Praetor.Model.Kv;
 [WireRecord]
 public sealed partial record KeyListRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>What the keys begin with.</summary>
     public ByteString Prefix { get; init; }
 
     /// <summary>
-    /// After the prefix, keys are cut behind its first occurrence; empty for whole keys. (Consul spells it
-    /// <c>Seperator</c>.)
+    /// Keys are truncated after the first separator that follows the prefix. If it is empty, whole keys are returned.
+    /// Consul spells the field <c>Seperator</c>.
     /// </summary>
     [FieldName("Seperator")]
     public ByteString Separator { get; init; }

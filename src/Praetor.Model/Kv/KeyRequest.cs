@@ -8,7 +8,7 @@ namespace Praetor.Model.Kv;
 [WireRecord]
 public sealed partial record KeyRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The key or prefix.</summary>

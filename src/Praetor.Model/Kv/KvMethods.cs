@@ -7,7 +7,7 @@ public static class KvMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Changes the key/value store; says whether a condition held.</summary>
+    /// <summary>Changes the KV store. The reply is false if the operation's condition failed.</summary>
     public static readonly RpcMethod<KvsRequest, bool> Apply = Family.Add<KvsRequest, bool>(
         "KVS.Apply",
         MethodTraits.Write,
@@ -31,7 +31,7 @@ public static class KvMethods
         IndexedKeyList
     >("KVS.ListKeys", MethodTraits.SharedRead);
 
-    /// <summary>The keys that match a search, without their values. Praetor's own.</summary>
+    /// <summary>The keys that match a search, without their values. Consul lacks this method.</summary>
     public static readonly RpcMethod<KeySearchRequest, IndexedDirEntries> Search = Family.Add<
         KeySearchRequest,
         IndexedDirEntries

@@ -4,12 +4,12 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Kv;
 
 /// <summary>
-/// Changes the key/value store (<c>KVS.Apply</c>, log entry 2). The reply says whether a condition held.
+/// Changes the key/value store (<c>KVS.Apply</c>, log entry 2). The reply is false if the operation's condition failed.
 /// </summary>
 [WireRecord]
 public sealed partial record KvsRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>One of the constants of <see cref="KvOp"/>.</summary>

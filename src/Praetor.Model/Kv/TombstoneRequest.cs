@@ -7,12 +7,12 @@ namespace Praetor.Model.Kv;
 [WireRecord]
 public sealed partial record TombstoneRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>Always <c>reap</c>.</summary>
     public string Op { get; init; } = "";
 
-    /// <summary>Tombstones up to this index go.</summary>
+    /// <summary>Tombstones up to this index are removed.</summary>
     public ulong ReapIndex { get; init; }
 }

@@ -4,10 +4,12 @@ using Praetor.Foundation.Ids;
 
 namespace Praetor.Model.Machines;
 
-/// <summary>The one word that an operator carries to a new machine: docs/internals/machines.md.</summary>
+/// <summary>
+/// The string that an operator copies to a new machine so that it can join. See docs/internals/machines.md.
+/// </summary>
 public sealed record JoinToken
 {
-    /// <summary>No address begins so, which tells <c>join TOKEN</c> from <c>join ADDRESS</c>.</summary>
+    /// <summary>No address has this prefix, which distinguishes <c>join TOKEN</c> from <c>join ADDRESS</c>.</summary>
     public const string Prefix = "praetor1+";
 
     /// <summary>
@@ -17,7 +19,7 @@ public sealed record JoinToken
 
     public required string Datacenter { get; init; }
 
-    /// <summary>The secret of an ACL token that has no rights, and expires.</summary>
+    /// <summary>The secret of an ACL token that has no permissions, and expires.</summary>
     public required string Secret { get; init; }
 
     /// <summary>From <see cref="PinOf"/>.</summary>
@@ -29,11 +31,13 @@ public sealed record JoinToken
     public string Text =>
         $"{Prefix}{MachineTokens.RoleOf(IsForServers)}+{Datacenter}+{Secret}+{Pin}+{string.Join('+', Servers)}";
 
-    /// <summary>The hash of the whole text of the authorities, so that an attacker cannot add one.</summary>
+    /// <summary>
+    /// Hashes the whole PEM text of the CA certificates, so that an attacker cannot add a certificate.
+    /// </summary>
     public static string PinOf(string caCertificates) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(caCertificates)));
 
-    /// <summary>Null if the text is not a whole token.</summary>
+    /// <summary>Returns null if the text is not a complete join token.</summary>
     public static JoinToken? Parse(string text) =>
         text.StartsWith(Prefix, StringComparison.Ordinal)
         && text.Split('+')

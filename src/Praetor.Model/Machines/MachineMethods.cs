@@ -16,7 +16,7 @@ public static class MachineMethods
         MachineCACertificates
     >("Machine.Authorities", MethodTraits.Read);
 
-    /// <summary>Gives the bearer of a join token what a new agent needs.</summary>
+    /// <summary>Gives the bearer of a join token the secrets and settings of a new agent.</summary>
     public static readonly RpcMethod<MachineRequest, Admission> Join = Family.Add<MachineRequest, Admission>(
         "Machine.Join",
         MethodTraits.Write
@@ -28,13 +28,13 @@ public static class MachineMethods
         MachineGossipKeys
     >("Machine.GossipKeys", MethodTraits.Read);
 
-    /// <summary>Whether a method is one of these.</summary>
+    /// <summary>Whether the method belongs to this class.</summary>
     public static bool Has(RpcMethod method) => Family.Methods.Contains(method);
 }
 
 /// <summary>
-/// What a new machine asks to be. Its token is the secret of a <see cref="JoinToken"/>. Empty for
-/// <c>Machine.Authorities</c>.
+/// The name and role that a new machine requests. The token is the secret of a <see cref="JoinToken"/>. The request is
+/// empty for <c>Machine.Authorities</c>.
 /// </summary>
 [WireRecord]
 public sealed partial record MachineRequest : WriteRequest

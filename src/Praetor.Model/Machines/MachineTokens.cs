@@ -23,10 +23,10 @@ public static class MachineTokens
     public static string AccessorOfJoin(string secret, bool isServer) =>
         UuidText.Derive($"join/{RoleOf(isServer)}/{secret}");
 
-    /// <summary>It follows from the name, so each name is given only once.</summary>
+    /// <summary>Derives the accessor from the node name, so that each name is admitted only once.</summary>
     public static string AccessorOfMachine(string node) => UuidText.Derive($"machine/{NameCase.Lower(node)}");
 
-    /// <summary>What the servers store of a join token.</summary>
+    /// <summary>Creates the ACL token that the servers store for a join token.</summary>
     /// <param name="secret">The secret in the token's text.</param>
     /// <param name="isServer">Whether the token admits servers instead of client agents.</param>
     /// <param name="lifetime">The time after which the token expires.</param>

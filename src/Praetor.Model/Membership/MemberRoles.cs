@@ -1,6 +1,6 @@
 namespace Praetor.Model.Membership;
 
-/// <summary>What a member of a pool says it is, in its tag <c>role</c>.</summary>
+/// <summary>The values of a gossip member's <c>role</c> tag.</summary>
 public static class MemberRoles
 {
     public const string Server = "consul";

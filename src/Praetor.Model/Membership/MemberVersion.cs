@@ -5,7 +5,7 @@ using Praetor.Model.Versions;
 namespace Praetor.Model.Membership;
 
 /// <summary>
-/// The version of Consul that a member of a gossip pool announces, by which others decide what it understands.
+/// Reads the version that a gossip member announces. Other members use it to decide which features the member supports.
 /// </summary>
 public static class MemberVersion
 {

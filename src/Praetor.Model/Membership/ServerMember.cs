@@ -14,13 +14,14 @@ public sealed record ServerMember
     /// <summary>Its node ID, which is its ID in Raft.</summary>
     public required string Id { get; init; }
 
-    /// <summary>How it is reached.</summary>
     public required ServerAddress Address { get; init; }
 
     /// <summary>Whether it was started with <c>bootstrap</c>.</summary>
     public required bool IsBootstrap { get; init; }
 
-    /// <summary>How many servers it expects before it founds a group; 0 if it does not.</summary>
+    /// <summary>
+    /// How many servers it expects before it bootstraps the cluster, or 0 if it has no <c>bootstrap_expect</c>.
+    /// </summary>
     public required int Expect { get; init; }
 
     /// <summary>Whether it never votes.</summary>
@@ -40,10 +41,14 @@ public sealed record ServerMember
     /// </summary>
     public bool KnowsFederationStates { get; init; }
 
-    /// <summary>Whether it answers pre-votes: Praetor's servers do, Consul 1.16's close the connection.</summary>
+    /// <summary>
+    /// Whether it responds to pre-votes. Praetor's servers do, whereas Consul 1.16 closes the connection.
+    /// </summary>
     public bool SupportsPreVote => IsPraetor;
 
-    /// <summary>The server that a member is; null if it is none, or its tags cannot be read.</summary>
+    /// <summary>
+    /// Parses a gossip member's tags. Returns null if the member is not a server or has no valid port.
+    /// </summary>
     /// <param name="name">The member's name.</param>
     /// <param name="address">The member's address.</param>
     /// <param name="tags">The member's tags.</param>

@@ -7,7 +7,7 @@ namespace Praetor.Model.Mesh;
 [JsonRecord(DecodesItself = true)]
 public sealed partial record CAConfiguration : IRaftIndexed
 {
-    /// <summary>The first label of the trust domain. A write without one keeps the stored one.</summary>
+    /// <summary>The first label of the trust domain. A write that omits it keeps the stored value.</summary>
     [JsonField(Ignore = true)]
     public string ClusterID { get; init; } = "";
 

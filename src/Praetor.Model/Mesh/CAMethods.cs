@@ -13,13 +13,13 @@ public static class CAMethods
         IndexedCARoots
     >("ConnectCA.Roots", MethodTraits.Read);
 
-    /// <summary>Signs a leaf for a service, an agent, a server or a mesh gateway.</summary>
+    /// <summary>Signs a leaf certificate for a service, an agent, a server or a mesh gateway.</summary>
     public static readonly RpcMethod<CASignRequest, IssuedCert> Sign = Family.Add<CASignRequest, IssuedCert>(
         "ConnectCA.Sign",
         MethodTraits.Write
     );
 
-    /// <summary>Signs the intermediate of a secondary datacenter, and answers it in PEM.</summary>
+    /// <summary>Signs the intermediate certificate of a secondary datacenter, and returns it in PEM.</summary>
     public static readonly RpcMethod<CASignRequest, string> SignIntermediate = Family.Add<CASignRequest, string>(
         "ConnectCA.SignIntermediate",
         MethodTraits.Write,
@@ -32,7 +32,7 @@ public static class CAMethods
         CAConfiguration
     >("ConnectCA.ConfigurationGet", MethodTraits.Read);
 
-    /// <summary>Replaces the configuration, which may rotate the root.</summary>
+    /// <summary>Replaces the configuration, which may rotate the root certificate.</summary>
     public static readonly RpcMethod<CARequest, EmptyReply> ConfigurationSet = Family.Add<CARequest, EmptyReply>(
         "ConnectCA.ConfigurationSet",
         MethodTraits.Write

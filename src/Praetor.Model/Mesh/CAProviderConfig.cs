@@ -5,20 +5,20 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// The <see cref="CAConfiguration.Config"/> of the built-in provider, with types. Vault has the same keys, but for key
-/// and root.
+/// The typed <see cref="CAConfiguration.Config"/> of the built-in provider. Vault has the same settings, except for the
+/// private key and the root certificate.
 /// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record CAProviderConfig
 {
-    /// <summary>The key of the root in PEM; empty to generate one.</summary>
+    /// <summary>The root certificate's private key in PEM, or empty to generate one.</summary>
     public string PrivateKey { get; init; } = "";
 
-    /// <summary>The root in PEM; empty to generate one.</summary>
+    /// <summary>The root certificate in PEM, or empty to generate one.</summary>
     public string RootCert { get; init; } = "";
 
-    /// <summary>Of a generated key: <c>ec</c> or <c>rsa</c>.</summary>
+    /// <summary>The type of a generated key: <c>ec</c> or <c>rsa</c>.</summary>
     public string PrivateKeyType { get; init; } = "";
 
     /// <summary>The length of a generated key.</summary>
@@ -30,15 +30,18 @@ public sealed partial record CAProviderConfig
 
     public GoDuration RootCertTTL { get; init; }
 
-    /// <summary>How many leaves the leader signs in a second; 0 for no limit.</summary>
+    /// <summary>How many leaf certificates the leader signs per second, or 0 for no limit.</summary>
     public double CSRMaxPerSecond { get; init; }
 
-    /// <summary>How many leaves the leader signs at once, if the rate has no limit; 0 for any number.</summary>
+    /// <summary>
+    /// How many leaf certificates the leader signs concurrently, or 0 for no limit. It applies only without a rate
+    /// limit.
+    /// </summary>
     public int CSRMaxConcurrent { get; init; }
 
-    /// <summary>Whether this provider refuses to cross-sign the root that replaces its own.</summary>
+    /// <summary>Prevents this provider from cross-signing the root certificate that replaces its own.</summary>
     public bool DisableCrossSigning { get; init; }
 
-    /// <summary>Whether lifetimes are taken without the usual bounds.</summary>
+    /// <summary>Whether to accept TTLs outside the usual bounds.</summary>
     public bool SkipValidate { get; init; }
 }

@@ -2,11 +2,11 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>What the built-in certificate authority keeps for itself. No reply may contain it.</summary>
+/// <summary>The private state of the built-in CA. No reply may contain it.</summary>
 [WireRecord]
 public sealed partial record CAProviderState : IRaftIndexed
 {
-    /// <summary>A hash of the settings whose change is a rotation.</summary>
+    /// <summary>A hash of the settings that cause a rotation when they change.</summary>
     public string ID { get; init; } = "";
 
     /// <summary>The provider's private key, in PEM.</summary>

@@ -5,18 +5,18 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// Changes the state of the certificate authority (log entry 13), or asks for another configuration. The operation says
-/// which fields count.
+/// Changes the CA's state (log entry 13), or requests a new configuration. The operation determines which fields are
+/// used.
 /// </summary>
 [WireRecord]
 public sealed partial record CARequest : WriteRequest, IServerRequest
 {
     public string Op { get; init; } = "";
 
-    /// <summary>Where the request was to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The roots are replaced only if their last change was at this index.</summary>
+    /// <summary>The root certificates are replaced only if their last change was at this index.</summary>
     public ulong Index { get; init; }
 
     public IReadOnlyList<StoredRecord<CARoot>>? Roots { get; init; }

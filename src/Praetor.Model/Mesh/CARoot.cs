@@ -3,8 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// What everyone may know of a root certificate of the mesh. The stored record also has <c>SigningCert</c> and
-/// <c>SigningKey</c>: they are no fields here, so that no reply can contain them.
+/// The public fields of a mesh root certificate. The stored record also has <c>SigningCert</c> and <c>SigningKey</c>.
+/// This type omits them, so that no reply can contain them.
 /// </summary>
 [WireRecord]
 [JsonRecord]

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Asks for a leaf, or for the intermediate of a secondary datacenter.</summary>
+/// <summary>Requests a leaf certificate, or the intermediate certificate of a secondary datacenter.</summary>
 [WireRecord]
 public sealed partial record CASignRequest : WriteRequest, IServerRequest
 {

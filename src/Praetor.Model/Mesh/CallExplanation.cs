@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// What a call from one service to another depends on: the answer of <c>/v1/praetor/mesh/explain</c>.
+/// What a call from one service to another depends on: the response of <c>/v1/praetor/mesh/explain</c>.
 /// </summary>
 [JsonRecord]
 public sealed partial record CallExplanation

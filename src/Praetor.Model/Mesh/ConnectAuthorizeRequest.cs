@@ -22,7 +22,7 @@ public sealed partial record ConnectAuthorizeRequest
     public string ClientCertSerial { get; init; } = "";
 }
 
-/// <summary>The answer to a <see cref="ConnectAuthorizeRequest"/>.</summary>
+/// <summary>The response to a <see cref="ConnectAuthorizeRequest"/>.</summary>
 [JsonRecord]
 public sealed partial record ConnectAuthorizeResponse
 {

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// What the built-in proxies have observed between two services. Rates are requests and new TCP connections a second.
+/// What the built-in proxies have observed between two services. Rates are requests and new TCP connections per second.
 /// </summary>
 [WireRecord]
 [JsonRecord]
@@ -63,7 +63,7 @@ public sealed partial record IntentionHits
     public GoTime Last { get; init; } = GoTime.Zero;
 }
 
-/// <summary>The calls a second to one subset of a service.</summary>
+/// <summary>The calls per second to one subset of a service.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record SubsetRate
@@ -78,7 +78,7 @@ public sealed partial record SubsetRate
     public double FailedRate { get; init; }
 }
 
-/// <summary>Answers <c>Praetor.ListTraffic</c>.</summary>
+/// <summary>The reply of <c>Praetor.ListTraffic</c>.</summary>
 [WireRecord]
 public sealed partial record ReportedTraffic : QueryMeta
 {

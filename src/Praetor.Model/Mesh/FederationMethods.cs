@@ -35,20 +35,20 @@ public static class FederationMethods
     >("FederationState.ListMeshGateways", MethodTraits.Read);
 }
 
-/// <summary>Asks <c>FederationState.Get</c>.</summary>
+/// <summary>The request of <c>FederationState.Get</c>.</summary>
 [WireRecord]
 public sealed partial record FederationStateQuery : QueryOptions, IServerRequest
 {
-    /// <summary>The datacenter whose state is meant. Unlike in other requests, it does not say who answers.</summary>
+    /// <summary>The datacenter whose state is read. Unlike in other requests, it does not route the request.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string TargetDatacenter { get; init; } = "";
 
     string IServerRequest.Datacenter => TargetDatacenter;
 }
 
-/// <summary>Answers <c>FederationState.Get</c>.</summary>
+/// <summary>The reply of <c>FederationState.Get</c>.</summary>
 [WireRecord]
 public sealed partial record FederationStateReply : QueryMeta
 {
@@ -56,18 +56,18 @@ public sealed partial record FederationStateReply : QueryMeta
     public FederationState? State { get; init; }
 }
 
-/// <summary>Answers <c>FederationState.List</c>.</summary>
+/// <summary>The reply of <c>FederationState.List</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedFederationStates : QueryMeta
 {
-    /// <summary>In the order of the names of their datacenters.</summary>
+    /// <summary>Sorted by datacenter name.</summary>
     public IReadOnlyList<FederationState>? States { get; init; }
 }
 
-/// <summary>Answers <c>FederationState.ListMeshGateways</c>.</summary>
+/// <summary>The reply of <c>FederationState.ListMeshGateways</c>.</summary>
 [WireRecord]
 public sealed partial record DatacenterGateways : QueryMeta
 {
-    /// <summary>By datacenter; one without gateways is left out.</summary>
+    /// <summary>The gateways by datacenter. A datacenter without gateways is omitted.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<CheckServiceNode>?>? DatacenterNodes { get; init; }
 }

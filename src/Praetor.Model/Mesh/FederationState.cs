@@ -34,7 +34,7 @@ public sealed partial record FederationStateRequest : WriteRequest, IServerReque
     public const string Upsert = "upsert";
     public const string Delete = "delete";
 
-    /// <summary>Where the request was to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary><see cref="Upsert"/> or <see cref="Delete"/>.</summary>

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Answers <c>ConnectCA.Roots</c>.</summary>
+/// <summary>The reply of <c>ConnectCA.Roots</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedCARoots : QueryMeta
 {

@@ -8,8 +8,8 @@ using Praetor.Model.ConfigEntries.Intentions;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// An intention with both of its ends: a row of the table from before Consul 1.9, and the form in which Consul's
-/// methods answer one <see cref="IntentionSource"/> of an entry.
+/// An intention with its source and destination. It is a row of the table from before Consul 1.9, and the form in which
+/// RPC methods return one <see cref="IntentionSource"/> of a config entry.
 /// </summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true, Ignores = ["DefaultAddr", "DefaultPort"])]
@@ -104,7 +104,7 @@ public sealed partial record Intention : IRaftIndexed
     public ulong ModifyIndex { get; init; }
 
     /// <summary>
-    /// The intention with the <see cref="Hash"/> that Consul gives it: over these fields, joined without separators.
+    /// Returns a copy with Consul's <see cref="Hash"/>, which covers the fields below, joined without separators.
     /// </summary>
     public Intention WithHash()
     {

@@ -7,7 +7,9 @@ public static class IntentionMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Changes one intention, and answers its ID; empty if its services name it.</summary>
+    /// <summary>
+    /// Changes one intention and returns its ID. The ID is empty for an intention that is identified by its services.
+    /// </summary>
     public static readonly RpcMethod<IntentionRequest, string> Apply = Family.Add<IntentionRequest, string>(
         "Intention.Apply",
         MethodTraits.Write,
@@ -20,7 +22,7 @@ public static class IntentionMethods
         IndexedIntentions
     >("Intention.Get", MethodTraits.Read);
 
-    /// <summary>All intentions, in the order in which they decide.</summary>
+    /// <summary>Lists all intentions in order of precedence.</summary>
     public static readonly RpcMethod<IntentionListRequest, IndexedIntentions> List = Family.Add<
         IntentionListRequest,
         IndexedIntentions

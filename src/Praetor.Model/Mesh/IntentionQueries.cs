@@ -49,7 +49,7 @@ public abstract record IntentionEnds
     public string DestinationPartition { get; init; } = "";
 }
 
-/// <summary>Names one intention by its services; <c>*</c> means only the intention that has this name.</summary>
+/// <summary>Identifies one intention by its services. A <c>*</c> is matched literally.</summary>
 [WireRecord]
 public sealed partial record IntentionQueryExact : IntentionEnds
 {
@@ -59,7 +59,7 @@ public sealed partial record IntentionQueryExact : IntentionEnds
     public string SourceSamenessGroup { get; init; } = "";
 }
 
-/// <summary>A connection that is to be decided.</summary>
+/// <summary>A connection to check against the intentions.</summary>
 [WireRecord]
 public sealed partial record IntentionQueryCheck : IntentionEnds
 {
@@ -74,9 +74,7 @@ public sealed partial record IntentionQueryMatch
     public const string BySource = "source";
     public const string ByDestination = "destination";
 
-    /// <summary>
-    /// Which end of the intentions the services are: <see cref="BySource"/> or <see cref="ByDestination"/>.
-    /// </summary>
+    /// <summary>How the services are matched: <see cref="BySource"/> or <see cref="ByDestination"/>.</summary>
     public string Type { get; init; } = "";
 
     public IReadOnlyList<IntentionMatchEntry>? Entries { get; init; }
@@ -85,8 +83,8 @@ public sealed partial record IntentionQueryMatch
     public bool WithSamenessGroups { get; init; }
 
     /// <summary>
-    /// It names the namespace, as Consul's agents do: without one, a server of Consul 1.7 finds no intention, and so no
-    /// deny.
+    /// Sets the namespace, as Consul's agents do. Without it, a Consul 1.7 server finds no intentions, not even those
+    /// that deny.
     /// </summary>
     public static IntentionQueryMatch OfDestination(string service) =>
         new() { Type = ByDestination, Entries = [new() { Namespace = Intention.DefaultNamespace, Name = service }] };
@@ -98,13 +96,13 @@ public sealed partial record IntentionMatchEntry
 {
     public string Partition { get; init; } = "";
 
-    /// <summary>Empty or <c>default</c>; any other is refused.</summary>
+    /// <summary>Empty or <c>default</c>. Any other value is rejected.</summary>
     public string Namespace { get; init; } = "";
 
     public string Name { get; init; } = "";
 }
 
-/// <summary>Answers <c>Intention.Get</c> and <c>Intention.List</c>.</summary>
+/// <summary>The reply of <c>Intention.Get</c> and <c>Intention.List</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedIntentions : QueryMeta
 {
@@ -116,17 +114,17 @@ public sealed partial record IndexedIntentions : QueryMeta
     public string DataOrigin { get; init; } = "";
 }
 
-/// <summary>The answer of <c>Intention.Match</c>.</summary>
+/// <summary>The reply of <c>Intention.Match</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedIntentionMatches : QueryMeta
 {
     /// <summary>
-    /// For each service of the request its intentions, in the order in which they decide; null or empty for none.
+    /// The intentions of each requested service, in order of precedence. A list may be null or empty.
     /// </summary>
     public IReadOnlyList<IReadOnlyList<Intention>?>? Matches { get; init; }
 }
 
-/// <summary>The answer of <c>Intention.Check</c>.</summary>
+/// <summary>The reply of <c>Intention.Check</c>.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record IntentionCheckResponse

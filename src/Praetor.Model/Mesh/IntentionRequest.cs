@@ -22,18 +22,20 @@ public sealed partial record IntentionRequest : WriteRequest, IServerRequest
     /// <summary>Deletes the intention with an ID, or else the one between two services.</summary>
     public const string Delete = "delete";
 
-    /// <summary>Deletes all intentions of the form from before Consul 1.9, and notes that there are none.</summary>
+    /// <summary>Deletes all legacy intentions from before Consul 1.9, and records that none remain.</summary>
     public const string DeleteAll = "delete-all";
 
-    /// <summary>Where the request was to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     public string Op { get; init; } = "";
 
-    /// <summary>What a caller asks for. In the log it is a row of the old table, and null beside a mutation.</summary>
+    /// <summary>
+    /// The requested intention. In the Raft log, it is a row of the legacy table, or null if the entry has a mutation.
+    /// </summary>
     public StoredRecord<Intention>? Intention { get; init; }
 
-    /// <summary>A change of a configuration entry; null for all other operations.</summary>
+    /// <summary>A change of a config entry; null for all other operations.</summary>
     public IntentionMutation? Mutation { get; init; }
 }
 
@@ -43,7 +45,9 @@ public sealed partial record IntentionRequest : WriteRequest, IServerRequest
 [WireRecord]
 public sealed partial record IntentionMutation
 {
-    /// <summary>The <see cref="IntentionSource.LegacyID"/> of the source; empty if the services name it.</summary>
+    /// <summary>
+    /// The <see cref="IntentionSource.LegacyID"/> of the source, or empty if the two services identify it.
+    /// </summary>
     public string ID { get; init; } = "";
 
     public ServiceName Destination { get; init; } = ServiceName.Empty;

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Gives a service virtual addresses beside its own (<c>Internal.AssignManualServiceVIPs</c>).</summary>
+/// <summary>Assigns additional virtual IP addresses to a service (<c>Internal.AssignManualServiceVIPs</c>).</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ManualVirtualIPsRequest : IServerRequest
@@ -21,7 +21,7 @@ public sealed partial record ManualVirtualIPsRequest : IServerRequest
     public IReadOnlyList<string>? ManualVIPs { get; init; }
 }
 
-/// <summary>Answers <c>Internal.AssignManualServiceVIPs</c>.</summary>
+/// <summary>The reply of <c>Internal.AssignManualServiceVIPs</c>.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ManualVirtualIPsReply

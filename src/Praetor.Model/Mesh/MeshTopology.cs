@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// The services of a mesh and the calls between them: the answer of <c>/v1/praetor/mesh/topology</c>.
+/// The services of a mesh and the calls between them: the response of <c>/v1/praetor/mesh/topology</c>.
 /// </summary>
 [JsonRecord]
 public sealed partial record MeshTopology

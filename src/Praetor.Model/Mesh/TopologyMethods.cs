@@ -17,7 +17,7 @@ public static class TopologyMethods
         IndexedServiceList
     >("Internal.IntentionUpstreams", MethodTraits.Read);
 
-    /// <summary>The same for the destinations outside of the catalog, which <c>service-defaults</c> describe.</summary>
+    /// <summary>Lists the allowed destinations outside the catalog, which <c>service-defaults</c> define.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceList> IntentionDestinations = Family.Add<
         ServiceSpecificRequest,
         IndexedServiceList
@@ -50,13 +50,15 @@ public static class TopologyMethods
             MethodTraits.Write
         );
 
-    /// <summary>The services that are imported from peers. Consul's agents ask for each transparent proxy.</summary>
+    /// <summary>
+    /// The services that are imported from peers. Consul's agents call it for each transparent proxy.
+    /// </summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedPeeredServices> PeeredUpstreams = Family.Add<
         DCSpecificRequest,
         IndexedPeeredServices
     >("Internal.PeeredUpstreams", MethodTraits.Read);
 
-    /// <summary>The services that are exported, by peer. Consul's agents ask for each mesh gateway.</summary>
+    /// <summary>The services that are exported, by peer. Consul's agents call it for each mesh gateway.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedExportedServices> ExportedPeeredServices = Family.Add<
         DCSpecificRequest,
         IndexedExportedServices
@@ -68,19 +70,21 @@ public static class TopologyMethods
         IndexedServiceList
     >("Internal.ExportedServicesForPeer", MethodTraits.Read);
 
-    /// <summary>Tells the leader the states of an agent's proxies. Praetor's own.</summary>
+    /// <summary>Tells the leader the states of an agent's proxies. Consul lacks this method.</summary>
     public static readonly RpcMethod<ProxyReport, EmptyReply> ReportProxies = Family.Add<ProxyReport, EmptyReply>(
         "Praetor.ReportProxies",
         MethodTraits.Write
     );
 
-    /// <summary>The reported proxies of a service, or of all if the request names none. Praetor's own.</summary>
+    /// <summary>
+    /// The reported proxies of a service, or of all if the request names none. Consul lacks this method.
+    /// </summary>
     public static readonly RpcMethod<ServiceSpecificRequest, ReportedProxies> ListProxies = Family.Add<
         ServiceSpecificRequest,
         ReportedProxies
     >("Praetor.ListProxies", MethodTraits.Read);
 
-    /// <summary>The reported traffic, summed for each pair of services. Praetor's own.</summary>
+    /// <summary>The reported traffic, summed for each pair of services. Consul lacks this method.</summary>
     public static readonly RpcMethod<DCSpecificRequest, ReportedTraffic> ListTraffic = Family.Add<
         DCSpecificRequest,
         ReportedTraffic

@@ -4,18 +4,18 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Answers <c>Internal.ServiceTopology</c>.</summary>
+/// <summary>The reply of <c>Internal.ServiceTopology</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedServiceTopology : QueryMeta
 {
     public ServiceTopology? ServiceTopology { get; init; }
 
-    /// <summary>Repeats <see cref="QueryMeta.ResultsFilteredByAcls"/>, and is told to anonymous callers too.</summary>
+    /// <summary>Repeats <see cref="QueryMeta.ResultsFilteredByAcls"/>, but is also sent to anonymous callers.</summary>
     [FieldName("FilteredByACLs")]
     public bool FilteredByAcls { get; init; }
 }
 
-/// <summary>The neighbours of one service. The keys of the maps are their names.</summary>
+/// <summary>The upstreams and downstreams of one service. The maps are keyed by service name.</summary>
 [WireRecord]
 public sealed partial record ServiceTopology
 {
@@ -28,19 +28,19 @@ public sealed partial record ServiceTopology
 
     public IReadOnlyDictionary<string, IntentionSummary>? DownstreamDecisions { get; init; }
 
-    /// <summary>Why each is a neighbour: one of <see cref="TopologySources"/>.</summary>
+    /// <summary>Why each service is an upstream: one of <see cref="TopologySources"/>.</summary>
     public IReadOnlyDictionary<string, string>? UpstreamSources { get; init; }
 
     public IReadOnlyDictionary<string, string>? DownstreamSources { get; init; }
 
-    /// <summary>The protocol of the service; empty for a gateway without an entry.</summary>
+    /// <summary>The protocol of the service; empty for a gateway without a config entry.</summary>
     public string MetricsProtocol { get; init; } = "";
 
     /// <summary>Whether the service has proxies, and all of them are transparent.</summary>
     public bool TransparentProxy { get; init; }
 }
 
-/// <summary>Why a service is the neighbour of another, in Consul's words.</summary>
+/// <summary>Consul's reasons why a service is an upstream or a downstream of another.</summary>
 public static class TopologySources
 {
     public const string Registration = "proxy-registration";
@@ -71,14 +71,14 @@ public sealed partial record IntentionSummary
     public bool DefaultAllow { get; init; }
 }
 
-/// <summary>Answers <c>Internal.PeeredUpstreams</c>.</summary>
+/// <summary>The reply of <c>Internal.PeeredUpstreams</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedPeeredServices : QueryMeta
 {
     public IReadOnlyList<PeeredServiceName>? Services { get; init; }
 }
 
-/// <summary>Answers <c>Internal.ExportedPeeredServices</c>.</summary>
+/// <summary>The reply of <c>Internal.ExportedPeeredServices</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedExportedServices : QueryMeta
 {

@@ -4,8 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// The keys of <see cref="CAConfiguration.Config"/> that only the provider <c>vault</c> has. Empty texts stand for
-/// none.
+/// The keys of <see cref="CAConfiguration.Config"/> that only the provider <c>vault</c> has. An empty string means that
+/// the key is not set.
 /// </summary>
 [WireRecord]
 [ShapedRecord]
@@ -19,10 +19,10 @@ public sealed partial record VaultConfig
 
     public VaultAuthMethod? AuthMethod { get; init; }
 
-    /// <summary>The mount that holds the root. Only the primary datacenter uses it.</summary>
+    /// <summary>The mount that holds the root certificate. Only the primary datacenter uses it.</summary>
     public string RootPKIPath { get; init; } = "";
 
-    /// <summary>The mount that signs the leaves of this datacenter.</summary>
+    /// <summary>The mount that signs the leaf certificates of this datacenter.</summary>
     public string IntermediatePKIPath { get; init; } = "";
 
     /// <summary>The namespace of the token, and of a mount that names none.</summary>
@@ -32,13 +32,13 @@ public sealed partial record VaultConfig
 
     public string IntermediatePKINamespace { get; init; } = "";
 
-    /// <summary>The file with the authorities of Vault's own certificate.</summary>
+    /// <summary>The file with the CA certificates that verify Vault's certificate.</summary>
     public string CAFile { get; init; } = "";
 
-    /// <summary>A folder of such files; has no effect beside <see cref="CAFile"/>.</summary>
+    /// <summary>A directory of CA certificates. It is ignored if <see cref="CAFile"/> is set.</summary>
     public string CAPath { get; init; } = "";
 
-    /// <summary>The file with the certificate that is shown to Vault.</summary>
+    /// <summary>The file with the client certificate for Vault.</summary>
     public string CertFile { get; init; } = "";
 
     public string KeyFile { get; init; } = "";
@@ -57,9 +57,9 @@ public sealed partial record VaultAuthMethod
     /// <summary>Such as <c>kubernetes</c> or <c>approle</c>.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>Where the method is mounted under <c>auth/</c>; empty for its type.</summary>
+    /// <summary>The method's mount path under <c>auth/</c>. The default is the method's type.</summary>
     public string MountPath { get; init; } = "";
 
-    /// <summary>The body of the login, or for some types what it is made from.</summary>
+    /// <summary>The body of the login request or, for some types, the parameters from which it is built.</summary>
     public IReadOnlyDictionary<string, object?>? Params { get; init; }
 }

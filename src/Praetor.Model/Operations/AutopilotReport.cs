@@ -25,7 +25,7 @@ public sealed partial record AutopilotReport
     /// <summary>The IDs of the servers that vote.</summary>
     public IReadOnlyList<string>? Voters { get; init; }
 
-    /// <summary>The state of other servers in this form.</summary>
+    /// <summary>Converts the RPC reply to the format of the HTTP API.</summary>
     public static AutopilotReport Of(AutopilotState state) =>
         new()
         {

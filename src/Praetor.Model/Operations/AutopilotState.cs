@@ -12,7 +12,7 @@ public sealed partial record AutopilotState
     /// <summary>Whether all servers are healthy.</summary>
     public bool Healthy { get; init; }
 
-    /// <summary>How many servers can fail before the group has no majority.</summary>
+    /// <summary>How many servers can fail before the cluster loses its quorum.</summary>
     public int FailureTolerance { get; init; }
 
     /// <summary>The servers by ID.</summary>
@@ -32,13 +32,11 @@ public sealed partial record AutopilotState
 [WireRecord]
 public sealed partial record AutopilotServerState
 {
-    /// <summary>What the server is.</summary>
     public AutopilotServer Server { get; init; } = AutopilotServer.Empty;
 
     /// <summary><c>leader</c>, <c>voter</c>, <c>non-voter</c> or <c>none</c>.</summary>
     public string State { get; init; } = "";
 
-    /// <summary>How far it has come with the log.</summary>
     public AutopilotServerStats Stats { get; init; } = AutopilotServerStats.Empty;
 
     public AutopilotServerHealth Health { get; init; } = AutopilotServerHealth.Empty;
@@ -74,7 +72,7 @@ public sealed partial record AutopilotServer
     public object? Ext { get; init; }
 }
 
-/// <summary>How far a server has come with the log.</summary>
+/// <summary>A server's progress in replicating the Raft log.</summary>
 [WireRecord]
 public sealed partial record AutopilotServerStats
 {

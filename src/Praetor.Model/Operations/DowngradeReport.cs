@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Operations;
 
 /// <summary>
-/// What the state has that a server of Consul 1.16 would stop at, drop or ignore (<c>Praetor.DowngradeReport</c>).
+/// The records that a Consul 1.16 server would fail on, drop or ignore (<c>Praetor.DowngradeReport</c>).
 /// </summary>
 [WireRecord]
 public sealed partial record DowngradeReport : QueryMeta

@@ -6,7 +6,7 @@ namespace Praetor.Model.Operations;
 [WireRecord]
 public sealed partial record IndexEntry
 {
-    /// <summary>Which one: <c>kvs</c>, <c>service.web</c>, ...</summary>
+    /// <summary>The table or part, such as <c>kvs</c> or <c>service.web</c>.</summary>
     public string Key { get; init; } = "";
 
     /// <summary>The Raft index of the last change to what the key names.</summary>

@@ -7,7 +7,7 @@ namespace Praetor.Model.Operations;
 [WireRecord]
 public sealed partial record LogChecksumRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Empty: the server that gets the request answers.</summary>
+    /// <summary>Left empty, so that the receiving server handles the request itself.</summary>
     public string Datacenter { get; init; } = "";
 
     public ulong FirstIndex { get; init; }

@@ -1,7 +1,7 @@
 namespace Praetor.Model.Operations;
 
 /// <summary>
-/// The first byte of each log entry and each snapshot record: what follows it. The numbers are Consul's.
+/// The first byte of each log entry and each snapshot record, which identifies its type. The numbers are Consul's.
 /// </summary>
 public enum MessageType : byte
 {
@@ -10,7 +10,7 @@ public enum MessageType : byte
     Kvs = 2,
     Session = 3,
 
-    /// <summary>Access control of Consul before 1.4. Consul answers such an entry with an error.</summary>
+    /// <summary>The ACLs of Consul before 1.4. Consul returns an error for such an entry.</summary>
     LegacyAcl = 4,
     Tombstone = 5,
     CoordinateBatchUpdate = 6,
@@ -69,8 +69,8 @@ public enum MessageType : byte
     UpdateVirtualIP = 43,
 
     /// <summary>
-    /// Our own, and only in the log: an event of the journal that changes no record. The last number below Consul
-    /// Enterprise's.
+    /// A journal event that changes no record. Only Praetor writes it, and only to the log. It has the last number
+    /// below Consul Enterprise's range.
     /// </summary>
     Journal = 63,
 }

@@ -2,24 +2,24 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>The methods for the Raft group, autopilot and usage: <c>Operator.*</c>.</summary>
+/// <summary>The methods for the Raft peers, autopilot and usage: <c>Operator.*</c>.</summary>
 public static class OperatorMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>The servers of the Raft group.</summary>
+    /// <summary>Lists the Raft peers.</summary>
     public static readonly RpcMethod<DCSpecificRequest, RaftConfiguration> RaftGetConfiguration = Family.Add<
         DCSpecificRequest,
         RaftConfiguration
     >("Operator.RaftGetConfiguration", MethodTraits.Read);
 
-    /// <summary>Removes the server with an ID from the Raft group.</summary>
+    /// <summary>Removes a Raft peer by its ID.</summary>
     public static readonly RpcMethod<RaftPeerRequest, EmptyReply> RaftRemovePeerByID = Family.Add<
         RaftPeerRequest,
         EmptyReply
     >("Operator.RaftRemovePeerByID", MethodTraits.Write);
 
-    /// <summary>Removes the server with an address from the Raft group.</summary>
+    /// <summary>Removes a Raft peer by its address.</summary>
     public static readonly RpcMethod<RaftPeerRequest, EmptyReply> RaftRemovePeerByAddress = Family.Add<
         RaftPeerRequest,
         EmptyReply
@@ -37,7 +37,7 @@ public static class OperatorMethods
         AutopilotConfig
     >("Operator.AutopilotGetConfiguration", MethodTraits.Read);
 
-    /// <summary>Changes the configuration of autopilot; says whether a condition held.</summary>
+    /// <summary>Changes the configuration of autopilot. The reply is false if a check-and-set failed.</summary>
     public static readonly RpcMethod<AutopilotSetConfigRequest, bool> AutopilotSetConfiguration = Family.Add<
         AutopilotSetConfigRequest,
         bool

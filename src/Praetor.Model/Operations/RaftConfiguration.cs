@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>The servers of a datacenter's Raft group (<c>Operator.RaftGetConfiguration</c>).</summary>
+/// <summary>The Raft peers of a datacenter (<c>Operator.RaftGetConfiguration</c>).</summary>
 [WireRecord]
 [JsonRecord(GoType = "api.RaftConfiguration")]
 public sealed partial record RaftConfiguration
@@ -14,7 +14,7 @@ public sealed partial record RaftConfiguration
     public ulong Index { get; init; }
 }
 
-/// <summary>A server of the Raft group.</summary>
+/// <summary>A server in the Raft configuration.</summary>
 [WireRecord]
 [JsonRecord(GoType = "api.RaftServer")]
 public sealed partial record RaftServerEntry

@@ -4,13 +4,12 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Operations;
 
 /// <summary>
-/// Removes a server from the Raft group (<c>Operator.RaftRemovePeerByID</c> and <c>ByAddress</c>), or gives it the
-/// leadership.
+/// Removes a Raft peer (<c>Operator.RaftRemovePeerByID</c> and <c>ByAddress</c>), or gives it the leadership.
 /// </summary>
 [WireRecord]
 public sealed partial record RaftPeerRequest : WriteRequest, IServerRequest
 {
-    /// <summary>The datacenter that answers the request.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>Host and port of the server; empty if it is named by <see cref="ID"/>.</summary>

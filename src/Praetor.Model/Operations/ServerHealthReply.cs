@@ -10,7 +10,7 @@ public sealed partial record ServerHealthReply
     /// <summary>Whether all servers are healthy.</summary>
     public bool Healthy { get; init; }
 
-    /// <summary>How many servers can fail before the group has no majority.</summary>
+    /// <summary>How many servers can fail before the cluster loses its quorum.</summary>
     public int FailureTolerance { get; init; }
 
     public IReadOnlyList<ServerHealthEntry>? Servers { get; init; }
@@ -45,11 +45,10 @@ public sealed partial record ServerHealthEntry
     /// <summary>The index of the last entry in its log.</summary>
     public ulong LastIndex { get; init; }
 
-    /// <summary>Whether it is healthy.</summary>
     public bool Healthy { get; init; }
 
     public bool Voter { get; init; }
 
-    /// <summary>Since when <see cref="Healthy"/> has its value.</summary>
+    /// <summary>When <see cref="Healthy"/> last changed.</summary>
     public GoTime StableSince { get; init; } = GoTime.Zero;
 }

@@ -9,15 +9,13 @@ public sealed partial record ServiceVirtualIP : IRaftIndexed
 {
     public PeeredServiceName Service { get; init; } = PeeredServiceName.Empty;
 
-    /// <summary>The address, counted from the start of the range, in 16 bytes.</summary>
+    /// <summary>The offset from the start of the address range, in 16 bytes.</summary>
     public byte[]? IP { get; init; }
 
-    /// <summary>Addresses that someone gave it.</summary>
+    /// <summary>The addresses that were assigned manually.</summary>
     public IReadOnlyList<string>? ManualIPs { get; init; }
 
-    /// <summary>The Raft index that made it.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
     public ulong ModifyIndex { get; init; }
 }

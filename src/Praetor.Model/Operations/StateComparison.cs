@@ -2,9 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>
-/// The hashes of the states of all servers of a Raft group at one index. Praetor's own: Consul does not have it.
-/// </summary>
+/// <summary>The state hashes of all servers at one Raft index. Consul does not have this record.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record StateComparison

@@ -7,7 +7,7 @@ namespace Praetor.Model.Operations;
 [WireRecord]
 public sealed partial record StateHashRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Empty: the server that gets the request answers.</summary>
+    /// <summary>Left empty, so that the receiving server handles the request itself.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The index of the checkpoint.</summary>

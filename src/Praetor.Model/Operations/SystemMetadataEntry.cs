@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>A fact that servers keep for themselves.</summary>
+/// <summary>A key/value pair for the servers' internal use.</summary>
 [WireRecord]
 public sealed partial record SystemMetadataEntry : IRaftIndexed
 {
@@ -10,9 +10,7 @@ public sealed partial record SystemMetadataEntry : IRaftIndexed
 
     public string Value { get; init; } = "";
 
-    /// <summary>The Raft index that made it.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
     public ulong ModifyIndex { get; init; }
 }

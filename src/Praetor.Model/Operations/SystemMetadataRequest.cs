@@ -3,11 +3,11 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>Changes a fact that servers keep for themselves (log entry 31).</summary>
+/// <summary>Changes the servers' internal metadata (log entry 31).</summary>
 [WireRecord]
 public sealed partial record SystemMetadataRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary><c>upsert</c> or <c>delete</c>.</summary>

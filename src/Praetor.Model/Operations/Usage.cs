@@ -7,7 +7,7 @@ namespace Praetor.Model.Operations;
 [WireRecord]
 public sealed partial record UsageRequest : QueryOptions, IServerRequest
 {
-    /// <summary>The datacenter that answers the request.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>Only nodes with all of these metadata pairs; has no effect here, as in Consul.</summary>

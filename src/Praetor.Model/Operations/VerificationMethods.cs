@@ -7,25 +7,25 @@ public static class VerificationMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>The hashes of the states of all servers at one index. Praetor's own.</summary>
+    /// <summary>The hashes of the states of all servers at one index. Consul lacks this method.</summary>
     public static readonly RpcMethod<DCSpecificRequest, StateComparison> CompareStates = Family.Add<
         DCSpecificRequest,
         StateComparison
     >("Praetor.CompareStates", MethodTraits.Read);
 
-    /// <summary>What in the state bars the way back to Consul 1.16. Praetor's own.</summary>
+    /// <summary>Lists the records that prevent a downgrade to Consul 1.16. Consul lacks this method.</summary>
     public static readonly RpcMethod<DCSpecificRequest, DowngradeReport> DowngradeReport = Family.Add<
         DCSpecificRequest,
         DowngradeReport
     >("Praetor.DowngradeReport", MethodTraits.Read);
 
-    /// <summary>The checksum of a range of the server's Raft log. Praetor's own.</summary>
+    /// <summary>The checksum of a range of the server's Raft log. Consul lacks this method.</summary>
     public static readonly RpcMethod<LogChecksumRequest, LogChecksumReply> LogChecksum = Family.Add<
         LogChecksumRequest,
         LogChecksumReply
     >("Praetor.LogChecksum", MethodTraits.Read);
 
-    /// <summary>The hashes of the server's tables at a checkpoint. Praetor's own.</summary>
+    /// <summary>The hashes of the server's tables at a checkpoint. Consul lacks this method.</summary>
     public static readonly RpcMethod<StateHashRequest, TableHashes> TableHashes = Family.Add<
         StateHashRequest,
         TableHashes

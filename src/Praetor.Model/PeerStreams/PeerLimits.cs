@@ -8,12 +8,12 @@ namespace Praetor.Model.PeerStreams;
 /// </summary>
 public static class PeerLimits
 {
-    /// <summary>What a dialer says of its place: a datacenter, a partition, a region and a zone.</summary>
+    /// <summary>Limits the location that a dialer reports: its datacenter, partition, region and zone.</summary>
     public const int RemoteBytesMax = 1024;
 
     /// <summary>
     /// The result of sending a message above <see cref="SizeLimits.Peers.MessageBytes"/>. Nothing was sent, and the
-    /// stream goes on.
+    /// stream stays open.
     /// </summary>
     public static CallStatus TooLong { get; } = new(CallCode.ResourceExhausted, "the message is too long for a peer");
 }

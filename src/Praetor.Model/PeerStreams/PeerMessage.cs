@@ -18,20 +18,21 @@ public sealed record PeerOpen : PeerMessage
 
     public required string Secret { get; init; }
 
-    /// <summary>Where the dialer is.</summary>
+    /// <summary>The location of the dialer.</summary>
     public RemoteInfo? Remote { get; init; }
 }
 
 /// <summary>
-/// The first one of a type subscribes to it. Each later one answers a response: an ACK, or with an error a NACK.
+/// The first request for a resource type subscribes to it. Each later request is the ACK of a response or, if it has an
+/// error, a NACK.
 /// </summary>
-/// <param name="Url">The type of resource: one of <see cref="ResourceUrls"/>, if the sender is right.</param>
+/// <param name="Url">The resource type. A valid request has one of <see cref="ResourceUrls"/>.</param>
 public sealed record PeerRequest(string Url) : PeerMessage
 {
     /// <summary>Only in the dialer's subscriptions.</summary>
     public string PeerId { get; init; } = "";
 
-    /// <summary>Of the response that is answered.</summary>
+    /// <summary>The nonce of the response that this request acknowledges.</summary>
     public string Nonce { get; init; } = "";
 
     public CallStatus? Error { get; init; }
@@ -64,6 +65,6 @@ public sealed record PeerHeartbeat : PeerMessage;
 /// <summary>A message of a kind that this version does not know. It is skipped, and never sent.</summary>
 public sealed record UnknownPeerMessage : PeerMessage;
 
-/// <summary>The last thing that is read from a stream; never sent.</summary>
+/// <summary>Marks the end of a stream for the reader. It is never sent.</summary>
 /// <param name="Status">Ok if the other side has closed its direction.</param>
 public sealed record PeerStreamEnd(CallStatus Status) : PeerMessage;

@@ -12,7 +12,7 @@ public sealed record InstancesResource(IReadOnlyList<CheckServiceNode> Instances
 /// <summary>The names of all services that are exported to the receiver.</summary>
 public sealed record NamesResource(IReadOnlyList<string> Names) : PeerResource;
 
-/// <summary>The roots of the sender's mesh.</summary>
+/// <summary>The root certificates of the sender's mesh.</summary>
 public sealed record RootsResource(PeeringTrustBundle Bundle) : PeerResource;
 
 /// <summary>Where the dialer reaches the acceptor, as <c>host:port</c>.</summary>

@@ -50,7 +50,7 @@ public sealed partial record PeeringDetails : IRaftIndexed
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? PeerServerAddresses { get; init; }
 
-    /// <summary>At the dialer: if there are any, only these are dialed.</summary>
+    /// <summary>If this list is not empty, the dialer uses only these addresses.</summary>
     [JsonField(Ignore = true)]
     public IReadOnlyList<string>? ManualServerAddresses { get; init; }
 
@@ -66,14 +66,14 @@ public sealed partial record PeeringDetails : IRaftIndexed
     /// <summary>The location of the other cluster.</summary>
     public PeeringRemote Remote { get; init; } = PeeringRemote.Empty;
 
-    /// <summary>Whether neither side has deleted it. It may have no stream nevertheless.</summary>
+    /// <summary>Whether neither side has deleted the peering. An active peering may still have no stream.</summary>
     public bool IsActive => DeletedAt is null && State != "TERMINATED";
 
     /// <summary>Whether this cluster has used the token, and so opens the stream.</summary>
     public bool IsDialer => PeerServerAddresses is { Count: > 0 };
 }
 
-/// <summary>What the server that answers knows of the stream of a peering. Only the leader has streams.</summary>
+/// <summary>The status of a peering's stream on the responding server. Only the leader has streams.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringStreamStatus

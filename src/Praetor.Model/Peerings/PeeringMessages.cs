@@ -47,7 +47,7 @@ public static class PeeringMessages
             Remote = message.Remote is { } remote ? ToRecord(remote) : PeeringRemote.Empty,
         };
 
-    /// <summary>The message for the log. It has no status of the stream, and no indexes.</summary>
+    /// <summary>Converts a peering for the Raft log, without the stream status and the indexes.</summary>
     public static Peering ToStored(this PeeringDetails peering) =>
         new()
         {

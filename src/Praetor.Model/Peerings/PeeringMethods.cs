@@ -3,13 +3,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Peerings;
 
 /// <summary>
-/// The methods for peerings. Consul has them by gRPC only, where each is a method of the same name. A peering belongs
-/// to one datacenter, so no request names one.
+/// The methods for peerings. Consul offers them only through gRPC, under the same names. A peering belongs to one
+/// datacenter, so the requests have no datacenter field.
 /// </summary>
 public static class PeeringMethods
 {
     /// <summary>
-    /// The limit of a request, in bytes: enough for the largest metadata and a token with dozens of roots.
+    /// The limit of a request, in bytes: enough for the largest metadata and a token with dozens of root certificates.
     /// </summary>
     public const int RequestLengthMax = 128 * 1024;
 
@@ -23,19 +23,19 @@ public static class PeeringMethods
         PeeringTokenReply
     >("Peering.GenerateToken", MethodTraits.Write);
 
-    /// <summary>Uses the token of another cluster.</summary>
+    /// <summary>Establishes a peering with another cluster's token.</summary>
     public static readonly RpcMethod<EstablishPeeringRequest, EmptyReply> Establish = Family.AddGrpc<
         EstablishPeeringRequest,
         EmptyReply
     >("Peering.Establish", MethodTraits.Write);
 
-    /// <summary>The peering with the name, with the state of its stream as the server that answers knows it.</summary>
+    /// <summary>Reads one peering by name, with its stream status on the responding server.</summary>
     public static readonly RpcMethod<PeeringQuery, IndexedPeering> Read = Family.AddGrpc<PeeringQuery, IndexedPeering>(
         "Peering.PeeringRead",
         MethodTraits.Read
     );
 
-    /// <summary>The same for all peerings, sorted by name.</summary>
+    /// <summary>Lists all peerings with their stream status, sorted by name.</summary>
     public static readonly RpcMethod<PeeringQuery, IndexedPeerings> List = Family.AddGrpc<
         PeeringQuery,
         IndexedPeerings
@@ -48,26 +48,30 @@ public static class PeeringMethods
     );
 
     /// <summary>
-    /// Marks the peering with the name for deletion. The leader then removes what was imported, and the record.
+    /// Marks a peering for deletion. The leader then removes the imported data and the peering's record.
     /// </summary>
     public static readonly RpcMethod<PeeringChange, EmptyReply> Delete = Family.AddGrpc<PeeringChange, EmptyReply>(
         "Peering.PeeringDelete",
         MethodTraits.Write
     );
 
-    /// <summary>The roots of the peer with the name.</summary>
+    /// <summary>Reads the root certificates of one peer.</summary>
     public static readonly RpcMethod<PeeringQuery, IndexedTrustBundle> ReadTrustBundle = Family.AddGrpc<
         PeeringQuery,
         IndexedTrustBundle
     >("Peering.TrustBundleRead", MethodTraits.Read);
 
-    /// <summary>The roots of the peers that may call a service; for a mesh gateway those of all peers.</summary>
+    /// <summary>
+    /// Lists the trust bundles of the peers that may call a service. A mesh gateway gets the bundles of all peers.
+    /// </summary>
     public static readonly RpcMethod<TrustBundleQuery, IndexedTrustBundles> TrustBundlesOfService = Family.AddGrpc<
         TrustBundleQuery,
         IndexedTrustBundles
     >("Peering.TrustBundleListByService", MethodTraits.Read);
 
-    /// <summary>Called by the other cluster: gives the secret of the stream for that of the token.</summary>
+    /// <summary>
+    /// Exchanges the peering token's secret for the stream secret. The other cluster calls this method.
+    /// </summary>
     public static readonly RpcMethod<ExchangeSecretCall, ExchangedSecret> ExchangeSecret = Family.AddGrpc<
         ExchangeSecretCall,
         ExchangedSecret

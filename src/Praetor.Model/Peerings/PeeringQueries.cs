@@ -11,7 +11,7 @@ public sealed partial record PeeringQuery : QueryOptions
     public string Name { get; init; } = "";
 }
 
-/// <summary>Answers <see cref="PeeringMethods.Read"/>.</summary>
+/// <summary>The reply of <see cref="PeeringMethods.Read"/>.</summary>
 [WireRecord]
 public sealed partial record IndexedPeering : QueryMeta
 {
@@ -19,7 +19,7 @@ public sealed partial record IndexedPeering : QueryMeta
     public PeeringDetails? Peering { get; init; }
 }
 
-/// <summary>Answers <see cref="PeeringMethods.List"/>.</summary>
+/// <summary>The reply of <see cref="PeeringMethods.List"/>.</summary>
 [WireRecord]
 public sealed partial record IndexedPeerings : QueryMeta
 {

@@ -10,14 +10,14 @@ public sealed partial record PeeringTokenRequest : WriteRequest
     /// <summary>This cluster's name for the peer.</summary>
     public string PeerName { get; init; } = "";
 
-    /// <summary>Counts only for a new peering.</summary>
+    /// <summary>Used only if the peering is new.</summary>
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
-    /// <summary>The only addresses that the peer is to dial, such as that of a load balancer.</summary>
+    /// <summary>The only addresses that the peer should dial, such as that of a load balancer.</summary>
     public IReadOnlyList<string>? ServerExternalAddresses { get; init; }
 }
 
-/// <summary>Answers <see cref="PeeringMethods.GenerateToken"/>.</summary>
+/// <summary>The reply of <see cref="PeeringMethods.GenerateToken"/>.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringTokenReply
@@ -33,15 +33,15 @@ public sealed partial record EstablishPeeringRequest : WriteRequest
     /// <summary>This cluster's name for the peer.</summary>
     public string PeerName { get; init; } = "";
 
-    /// <summary>What the peer has generated.</summary>
+    /// <summary>The token that the peer has generated.</summary>
     public string PeeringToken { get; init; } = "";
 
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 }
 
 /// <summary>
-/// The request of <see cref="PeeringMethods.Write"/>, and of <see cref="PeeringMethods.Delete"/>, where only the name
-/// counts.
+/// The request of <see cref="PeeringMethods.Write"/>, and of <see cref="PeeringMethods.Delete"/>, which uses only the
+/// name.
 /// </summary>
 [WireRecord]
 public sealed partial record PeeringChange : WriteRequest
@@ -59,7 +59,7 @@ public sealed partial record ExchangeSecretCall
     public string EstablishmentSecret { get; init; } = "";
 }
 
-/// <summary>Answers <see cref="PeeringMethods.ExchangeSecret"/>.</summary>
+/// <summary>The reply of <see cref="PeeringMethods.ExchangeSecret"/>.</summary>
 [WireRecord]
 public sealed partial record ExchangedSecret
 {

@@ -14,10 +14,14 @@ namespace Praetor.Model.Peerings;
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringToken
 {
-    /// <summary>The roots of the mesh, in PEM. Without any the servers are dialed without TLS.</summary>
+    /// <summary>
+    /// The root certificates of the mesh, in PEM. If there are none, the servers are dialed without TLS.
+    /// </summary>
     public IReadOnlyList<string>? CA { get; init; }
 
-    /// <summary>If there are any, only these are dialed, whatever the servers say later.</summary>
+    /// <summary>
+    /// If this list is not empty, only these addresses are dialed, even if the servers later announce others.
+    /// </summary>
     public IReadOnlyList<string>? ManualServerAddresses { get; init; }
 
     /// <summary>The gRPC ports of the servers, or the mesh gateways.</summary>
@@ -37,7 +41,7 @@ public sealed partial record PeeringToken
     public static string ServerNameOf(string datacenter, string trustDomain) =>
         $"server.{datacenter}.peering.{trustDomain}";
 
-    /// <summary>The token, or Consul's error. <see cref="Fault"/> says whether it can be used.</summary>
+    /// <summary>Decodes a token, or returns Consul's error. <see cref="Fault"/> says whether it can be used.</summary>
     public static RpcResult<PeeringToken> Decode(string text)
     {
         var doing = "failed to decode token: ";
@@ -57,7 +61,8 @@ public sealed partial record PeeringToken
     public string Encode() => Convert.ToBase64String(GoJson.Encode(this, GoJson.Compact));
 
     /// <summary>
-    /// Consul's error text if something is missing or no address; null otherwise. The certificates are not read.
+    /// Returns Consul's error text for a missing field or an invalid address, and otherwise null. The certificates are
+    /// not validated.
     /// </summary>
     public string? Fault()
     {
@@ -91,14 +96,14 @@ public sealed partial record PeeringToken
             ? $"{wrong} is not a valid peering server address"
             : null;
 
-    /// <summary>Whether the text is a host and a port. An IPv6 address stands in brackets.</summary>
+    /// <summary>Whether the text is a host and a port. An IPv6 address must be in brackets.</summary>
     private static bool IsAddress(string text) =>
         HostPort.TrySplit(text, out var host, out _)
         && (text[0] == '[' || !host.Contains(':', StringComparison.Ordinal));
 }
 
 /// <summary>
-/// Where the cluster is that made a token. Unlike <see cref="PeeringRemote"/> it always has all its members.
+/// The location of the cluster that generated a token. Unlike <see cref="PeeringRemote"/>, it never omits a member.
 /// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringTokenRemote

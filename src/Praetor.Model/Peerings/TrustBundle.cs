@@ -23,7 +23,7 @@ public sealed partial record TrustBundle : IRaftIndexed
 
     public ulong ModifyIndex { get; init; }
 
-    /// <summary>From the message of the state and of gRPC.</summary>
+    /// <summary>Converts the protobuf message that the state store and gRPC use.</summary>
     public static TrustBundle Of(PeeringTrustBundle message) =>
         new()
         {
@@ -52,7 +52,7 @@ public sealed partial record TrustBundle : IRaftIndexed
 public sealed partial record TrustBundleQuery : QueryOptions
 {
     /// <summary>
-    /// The service behind a sidecar, or the name of a mesh gateway. The caller needs the right to write it.
+    /// The service behind a sidecar, or the name of a mesh gateway. The caller needs write permission for it.
     /// </summary>
     public string ServiceName { get; init; } = "";
 
@@ -60,15 +60,15 @@ public sealed partial record TrustBundleQuery : QueryOptions
     public string Kind { get; init; } = "";
 }
 
-/// <summary>Answers <see cref="PeeringMethods.ReadTrustBundle"/>.</summary>
+/// <summary>The reply of <see cref="PeeringMethods.ReadTrustBundle"/>.</summary>
 [WireRecord]
 public sealed partial record IndexedTrustBundle : QueryMeta
 {
-    /// <summary>Null until the peer has sent its roots.</summary>
+    /// <summary>Null until the peer has sent its root certificates.</summary>
     public TrustBundle? Bundle { get; init; }
 }
 
-/// <summary>Answers <see cref="PeeringMethods.TrustBundlesOfService"/>.</summary>
+/// <summary>The reply of <see cref="PeeringMethods.TrustBundlesOfService"/>.</summary>
 [WireRecord]
 public sealed partial record IndexedTrustBundles : QueryMeta
 {

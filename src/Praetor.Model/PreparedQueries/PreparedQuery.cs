@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.PreparedQueries;
 
-/// <summary>A look-up of a service that was defined before, and is executed by its name or ID.</summary>
+/// <summary>A stored service lookup, which clients execute by name or ID.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record PreparedQuery : IRaftIndexed
@@ -41,7 +41,7 @@ public sealed partial record PreparedQuery : IRaftIndexed
     public ulong ModifyIndex { get; init; }
 }
 
-/// <summary>Makes a query answer all names that begin with its own.</summary>
+/// <summary>Makes a prepared query match all names that begin with its own name.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record QueryTemplateOptions
@@ -62,7 +62,7 @@ public sealed partial record QueryTemplateOptions
     public bool RemoveEmptyTags { get; init; }
 }
 
-/// <summary>How the DNS interface answers a query.</summary>
+/// <summary>The settings of DNS responses for a prepared query.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record QueryDnsOptions

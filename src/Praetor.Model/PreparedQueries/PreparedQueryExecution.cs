@@ -10,16 +10,16 @@ namespace Praetor.Model.PreparedQueries;
 [WireRecord]
 public sealed partial record PreparedQueryExecuteRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The query's ID, its name, or a name that a template answers.</summary>
+    /// <summary>The query's ID, its name, or a name that a template matches.</summary>
     public string QueryIDOrName { get; init; } = "";
 
-    /// <summary>How many instances are wanted at most; 0 for all.</summary>
+    /// <summary>The maximum number of instances, or 0 for all.</summary>
     public int Limit { get; init; }
 
-    /// <summary>Whether instances for mesh traffic are wanted, whatever the query says.</summary>
+    /// <summary>Whether to return mesh instances even if the query does not request them.</summary>
     public bool Connect { get; init; }
 
     /// <summary>The node to sort by, which takes precedence over the query's own, and the client's address.</summary>
@@ -29,24 +29,26 @@ public sealed partial record PreparedQueryExecuteRequest : QueryOptions, IServer
     public QuerySource Agent { get; init; } = QuerySource.Empty;
 }
 
-/// <summary>Has another datacenter execute a query that is defined here (<c>PreparedQuery.ExecuteRemote</c>).</summary>
+/// <summary>
+/// Asks another datacenter to execute a query that is defined here (<c>PreparedQuery.ExecuteRemote</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record PreparedQueryExecuteRemoteRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The query, rendered if it is a template.</summary>
     public PreparedQuery Query { get; init; } = PreparedQuery.Empty;
 
-    /// <summary>How many instances are wanted at most; 0 for all.</summary>
+    /// <summary>The maximum number of instances, or 0 for all.</summary>
     public int Limit { get; init; }
 
-    /// <summary>Whether instances for mesh traffic are wanted, whatever the query says.</summary>
+    /// <summary>Whether to return mesh instances even if the query does not request them.</summary>
     public bool Connect { get; init; }
 }
 
-/// <summary>What a query found.</summary>
+/// <summary>The result of executing a prepared query.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record PreparedQueryExecuteResponse : QueryMeta

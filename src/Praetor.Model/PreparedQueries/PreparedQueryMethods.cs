@@ -7,7 +7,7 @@ public static class PreparedQueryMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Creates, changes or deletes a prepared query; gives its ID.</summary>
+    /// <summary>Creates, changes or deletes a prepared query, and returns its ID.</summary>
     public static readonly RpcMethod<PreparedQueryRequest, string> Apply = Family.Add<PreparedQueryRequest, string>(
         "PreparedQuery.Apply",
         MethodTraits.Write,

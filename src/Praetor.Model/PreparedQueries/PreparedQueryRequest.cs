@@ -9,7 +9,7 @@ namespace Praetor.Model.PreparedQueries;
 [WireRecord]
 public sealed partial record PreparedQueryRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>One of the constants of <see cref="PreparedQueryOp"/>.</summary>
@@ -19,7 +19,7 @@ public sealed partial record PreparedQueryRequest : WriteRequest, IServerRequest
     public PreparedQuery Query { get; init; } = PreparedQuery.Empty;
 }
 
-/// <summary>What can be done to a prepared query.</summary>
+/// <summary>The operations on a prepared query.</summary>
 public static class PreparedQueryOp
 {
     public const string Create = "create";
@@ -31,13 +31,13 @@ public static class PreparedQueryOp
 [WireRecord]
 public sealed partial record PreparedQuerySpecificRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     public string QueryID { get; init; } = "";
 }
 
-/// <summary>Answers <c>PreparedQuery.Get</c> and <c>PreparedQuery.List</c>.</summary>
+/// <summary>The reply of <c>PreparedQuery.Get</c> and <c>PreparedQuery.List</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedPreparedQueries : QueryMeta
 {

@@ -10,7 +10,7 @@ public static class AccessLogJson
 {
     private const string TypePrefix = "type.googleapis.com/envoy.extensions.access_loggers.";
 
-    /// <summary>Consul's line if the user names no format.</summary>
+    /// <summary>Consul's default format of a log line.</summary>
     public const string DefaultFormat = """
         {
           "start_time": "%START_TIME%",
@@ -40,8 +40,8 @@ public static class AccessLogJson
         }
         """;
 
-    /// <summary>The log; null if access logs are off.</summary>
-    /// <exception cref="JsonException">The format is no JSON object.</exception>
+    /// <summary>Builds the access log's configuration. Returns null if access logs are disabled.</summary>
+    /// <exception cref="JsonException">The format is not a JSON object.</exception>
     public static JsonObject? Of(AccessLogsConfig? logs)
     {
         if (logs is not { Enabled: true })

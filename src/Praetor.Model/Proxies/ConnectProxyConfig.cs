@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>What a sidecar or gateway is a proxy for, and how.</summary>
+/// <summary>The proxy configuration of a sidecar or a gateway.</summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true)]
 [FilterRecord]

@@ -9,8 +9,8 @@ namespace Praetor.Model.Proxies;
 /// <summary>
 /// Finds the settings that run code in a proxy or replace a part of its configuration: Lua, Wasm, the keys
 /// <c>envoy_…_json</c>, and the file of the access log. With them a caller could read or write the proxy's files and
-/// switch intentions off, so they need <c>mesh:write</c>. Each setting is one text with its key and its value, and
-/// equal settings give equal texts.
+/// switch intentions off, so they need <c>mesh:write</c>. Each setting is returned as one string with its key and
+/// value, so that settings can be compared.
 /// </summary>
 public static class ProxyCode
 {
@@ -38,7 +38,9 @@ public static class ProxyCode
                 })
         );
 
-    /// <summary>The format of a log is any text, so its path could name a script or a crontab.</summary>
+    /// <summary>
+    /// A log format can contain any text, so a log path could be used to write a script or a crontab.
+    /// </summary>
     private static IEnumerable<string> In(AccessLogsConfig logs) =>
         logs.Path.Length > 0 ? [TextOf("AccessLogs.Path", logs.Path)] : [];
 

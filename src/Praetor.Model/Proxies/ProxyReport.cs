@@ -14,7 +14,7 @@ public sealed partial record ProxyReport : WriteRequest, IServerRequest
     public const int SizeMax = 2 * 1024 * 1024;
 
     /// <summary>
-    /// How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls a second.
+    /// How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls per second.
     /// </summary>
     public static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(30);
 
@@ -25,7 +25,7 @@ public sealed partial record ProxyReport : WriteRequest, IServerRequest
     public IReadOnlyList<ProxyStatus>? Proxies { get; init; }
 }
 
-/// <summary>Answers <c>Praetor.ListProxies</c>.</summary>
+/// <summary>The reply of <c>Praetor.ListProxies</c>.</summary>
 [WireRecord]
 public sealed partial record ReportedProxies : QueryMeta
 {

@@ -2,24 +2,24 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>How one proxy stands with its configuration: a row of <c>/v1/praetor/proxies</c>.</summary>
+/// <summary>The xDS status of one proxy: a row of <c>/v1/praetor/proxies</c>.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ProxyStatus
 {
-    /// <summary>It is registered with this agent, and has no xDS stream.</summary>
+    /// <summary>The proxy is registered with this agent, and has no xDS stream.</summary>
     public const string Disconnected = "disconnected";
 
-    /// <summary>It gets nothing new, for the first of its notes.</summary>
+    /// <summary>The proxy gets no new configuration. Its first note gives the reason.</summary>
     public const string Waiting = "waiting";
 
-    /// <summary>It has not yet acknowledged the last response.</summary>
+    /// <summary>The proxy has not yet acknowledged the last response.</summary>
     public const string Updating = "updating";
 
-    /// <summary>It has rejected a response.</summary>
+    /// <summary>The proxy has rejected a response.</summary>
     public const string Rejecting = "rejecting";
 
-    /// <summary>It has all that it has asked for.</summary>
+    /// <summary>The proxy has all the configuration that it has requested.</summary>
     public const string Current = "current";
 
     /// <summary>The name by which the built-in proxy identifies its program in xDS.</summary>
@@ -68,8 +68,8 @@ public sealed partial record ProxyStatus
     public GoTime ValidBefore { get; init; } = GoTime.Zero;
 
     /// <summary>
-    /// What a built-in proxy has last reported; null for nothing. Readers get only sums, which have rights of their
-    /// own.
+    /// The traffic that a built-in proxy last reported, or null. Readers get only sums, which have a separate
+    /// permission check.
     /// </summary>
     [JsonField(Ignore = true)]
     public IReadOnlyList<CallCount>? Traffic { get; init; }
@@ -92,7 +92,10 @@ public sealed partial record ProxyStatus
 
     public ProxyStatus WithoutTraffic() => Traffic is null ? this : this with { Traffic = null };
 
-    /// <summary>Its characters, and an allowance for each text: about half of its bytes in memory.</summary>
+    /// <summary>
+    /// Estimates the size as the number of characters plus an allowance for each string. This is about half of the
+    /// bytes in memory.
+    /// </summary>
     public long Size() =>
         new[] { ID, Node, Service, Kind, Build, State, SigningKeyID, Certificate?.Name ?? "" }
             .Concat(Notes ?? [])

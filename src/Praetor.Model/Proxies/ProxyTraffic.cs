@@ -12,17 +12,20 @@ public sealed partial record ProxyTraffic
     public const string TypeUrl = "praetor.ProxyTraffic";
 
     /// <summary>
-    /// The identifier in the responses of an agent that takes such requests. Consul's agents get none.
+    /// The identifier in the xDS responses of an agent that accepts traffic reports. Proxies send no reports to
+    /// Consul's agents.
     /// </summary>
     public const string ControlPlane = "praetor";
 
     /// <summary>Enough for several hundred callers and upstreams of one service.</summary>
     public const int CountsMax = 512;
 
-    /// <summary>For the service and the subset of a count together. Twice what DNS allows.</summary>
+    /// <summary>
+    /// Limits the combined length of a count's service and subset names. It is twice what DNS allows.
+    /// </summary>
     public const int NamesLengthMax = 256;
 
-    // The most counts with the longest names in ASCII.
+    // Enough for the maximum number of counts with the longest ASCII names.
     private const int TextLengthMax = CountsMax * 512;
 
     public IReadOnlyList<CallCount>? Counts { get; init; }
@@ -53,8 +56,8 @@ public sealed partial record ProxyTraffic
 }
 
 /// <summary>
-/// The requests and TCP connections between a proxy's own service, which it cannot name here, and one other, with one
-/// outcome.
+/// Counts the requests and TCP connections with one outcome between a proxy's own service and one other service. The
+/// proxy cannot name its own service here.
 /// </summary>
 [WireRecord]
 public sealed partial record CallCount
@@ -69,15 +72,15 @@ public sealed partial record CallCount
     /// <summary>Enough for the service, the address and the error of a connection.</summary>
     public const int ErrorLengthMax = 200;
 
-    // The sum of all counts that a leader has room for does not overflow.
+    // Low enough that the sum of all counts that a leader can hold does not overflow.
     private const long NumberMax = 1L << 42;
 
     public bool IsInbound { get; init; }
 
-    /// <summary>The caller of inbound calls, the destination of others.</summary>
+    /// <summary>The source of inbound calls, or the destination of outbound calls.</summary>
     public string Service { get; init; } = "";
 
-    /// <summary>That of the destination of outbound calls; else empty.</summary>
+    /// <summary>The destination's subset for outbound calls, and otherwise empty.</summary>
     public string Subset { get; init; } = "";
 
     /// <summary>One of the constants above.</summary>
@@ -85,7 +88,7 @@ public sealed partial record CallCount
 
     public long Total { get; init; }
 
-    /// <summary>Calls a second, in the proxy's last interval.</summary>
+    /// <summary>Calls per second, in the proxy's last interval.</summary>
     public double Rate { get; init; }
 
     /// <summary>The mean duration of the HTTP requests in the last interval, or 0 if there were none.</summary>

@@ -11,8 +11,7 @@ namespace Praetor.Model.Proxies;
 public static class TelemetrySocket
 {
     /// <summary>
-    /// The keys of a proxy's configuration that name the folder; the second is the older name. The first that is set
-    /// counts.
+    /// The proxy configuration keys for the socket's directory, in order of precedence. The second is the older name.
     /// </summary>
     private static readonly string[] Keys =
     [
@@ -20,12 +19,12 @@ public static class TelemetrySocket
         "envoy_hcp_metrics_bind_socket_dir",
     ];
 
-    /// <summary>The folder of the socket; null if the proxy sends nothing to the collector.</summary>
-    /// <param name="textOf">Gives the text of a key of the proxy's configuration, or an empty one.</param>
+    /// <summary>The directory of the socket; null if the proxy sends nothing to the collector.</summary>
+    /// <param name="textOf">Returns the value of a key in the proxy's configuration, or an empty string.</param>
     public static string? FolderOf(Func<string, string> textOf) =>
         Keys.Select(textOf).FirstOrDefault(static it => it.Length > 0);
 
-    /// <summary>The name is a hash of namespace and ID, because the path of a socket is short.</summary>
+    /// <summary>The name is a hash of namespace and ID, because the path of a socket must be short.</summary>
     public static string PathOf(string folder, string proxyId)
     {
 #pragma warning disable CA5350 // Consul's name for the file, which protects nothing.

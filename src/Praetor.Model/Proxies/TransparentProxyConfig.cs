@@ -4,7 +4,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>How outgoing traffic is caught.</summary>
+/// <summary>How a transparent proxy intercepts outbound traffic.</summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>A service that a proxy reaches out to.</summary>
+/// <summary>A service that a proxy connects to.</summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true)]
 [FilterRecord]
@@ -71,7 +71,7 @@ public sealed partial record Upstream
     [JsonField(Aliases = ["mesh_gateway"])]
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
-    /// <summary>The host names an ingress gateway answers to.</summary>
+    /// <summary>The host names that an ingress gateway serves.</summary>
     [JsonField(Ignore = true)]
     [FilterField(Ignore = true)]
     public IReadOnlyList<string>? IngressHosts { get; init; }

@@ -4,19 +4,21 @@ using System.Text.Json.Nodes;
 namespace Praetor.Model.Proxies;
 
 /// <summary>
-/// JSON that a user wrote into a text of a proxy's configuration, as nodes that can be placed in another document.
+/// Parses the JSON in a string of a proxy's configuration into nodes that can be inserted into another document.
 /// </summary>
 public static class UserJson
 {
-    // Envoy refuses a repeated member too.
+    // Envoy also rejects duplicate members.
     private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
 
     /// <exception cref="JsonException">The text is not exactly one object.</exception>
     public static JsonObject ObjectOf(string json) =>
         ObjectsOf(json) is [var only] ? only : throw new JsonException("expected one JSON object");
 
-    /// <summary>Objects with commas between them, as in a list without its brackets; none for an empty text.</summary>
-    /// <exception cref="JsonException">The text is something else.</exception>
+    /// <summary>
+    /// Parses comma-separated objects without enclosing brackets. An empty string gives an empty list.
+    /// </summary>
+    /// <exception cref="JsonException">The text is not such a list.</exception>
     public static List<JsonObject> ObjectsOf(string json)
     {
         try
@@ -24,7 +26,7 @@ public static class UserJson
             // Not null: the text begins with a bracket.
             var items = JsonNode.Parse($"[{json}]", documentOptions: Options)!.AsArray();
 
-            // Texts are decoded only when they are used, and half of a surrogate pair would fail then.
+            // Strings are decoded lazily. Decode them now, so that an unpaired surrogate does not fail later.
             _ = items.ToJsonString();
             List<JsonObject> objects =
             [

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.RemoteExecution;
 
-/// <summary>What agents are to run: one of command, arguments and script.</summary>
+/// <summary>The job that agents run: a command line, an argument list or a script.</summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record RemoteExecJob
 {
@@ -20,7 +20,7 @@ public sealed partial record RemoteExecJob
     public byte[]? Script { get; init; }
 
     /// <summary>
-    /// How long <c>consul exec</c> waits for a node that reports nothing: a command without output reports that it
+    /// How long <c>consul exec</c> waits for a node that reports nothing. A command without output reports that it
     /// still runs.
     /// </summary>
     public GoDuration Wait { get; init; }

@@ -3,9 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.RemoteExecution;
 
 /// <summary>
-/// The payload of the event <c>_rexec</c>, with which <c>consul exec</c> has agents run a command. What is to be run
-/// and what came of it are entries of the key/value store below <c>PREFIX/SESSION/</c>, which the session deletes when
-/// it ends.
+/// The payload of the event <c>_rexec</c>, by which <c>consul exec</c> makes agents run a command. The job and its
+/// results are KV entries under <c>PREFIX/SESSION/</c>, which are deleted together with the session.
 /// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record RemoteExecRequest

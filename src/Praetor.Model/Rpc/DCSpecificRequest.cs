@@ -2,11 +2,11 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>A read of something that a datacenter has one of.</summary>
+/// <summary>A read request that applies to a whole datacenter.</summary>
 [WireRecord]
 public sealed partial record DCSpecificRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>Only nodes with all of these metadata pairs.</summary>
@@ -15,6 +15,6 @@ public sealed partial record DCSpecificRequest : QueryOptions, IServerRequest
     /// <summary>Where the read comes from.</summary>
     public QuerySource Source { get; init; } = QuerySource.Empty;
 
-    /// <summary>The peer whose imported data is meant; empty for our own.</summary>
+    /// <summary>The peer whose imported data is read, or empty for local data.</summary>
     public string PeerName { get; init; } = "";
 }

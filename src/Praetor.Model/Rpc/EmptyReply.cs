@@ -2,6 +2,6 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>A reply that says nothing but that it was done.</summary>
+/// <summary>A reply without fields, which only confirms success.</summary>
 [WireRecord]
 public sealed partial record EmptyReply;

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>A request that says nothing.</summary>
+/// <summary>A request without fields.</summary>
 [WireRecord]
 public sealed partial record EmptyRequest : IServerRequest
 {

@@ -1,13 +1,11 @@
 namespace Praetor.Model.Rpc;
 
-/// <summary>
-/// What every request says about itself, so that a server can route it and decide whether it may be done.
-/// </summary>
+/// <summary>The fields that a server needs to route and authorize a request.</summary>
 public interface IServerRequest
 {
     /// <summary>The secret of the caller's token; empty for the anonymous token.</summary>
     string Token { get; }
 
-    /// <summary>Where it is to be answered; empty for where it arrives.</summary>
+    /// <summary>The datacenter that handles the request, or empty for the receiving server's datacenter.</summary>
     string Datacenter => "";
 }

@@ -38,11 +38,11 @@ internal sealed class MethodFamily
             }
         );
 
-    /// <summary>Declares a method whose reply is a text, a number or a list.</summary>
+    /// <summary>Declares a method whose reply is a string, a number or a list.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, MethodTraits traits, WireCodec<TReply> reply)
         where TRequest : IWireRecord<TRequest> => Add(name, traits, WireCodecs.Record<TRequest>(), reply);
 
-    /// <summary>Declares a method whose request is no record either.</summary>
+    /// <summary>Declares a method with custom codecs for both the request and the reply.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(
         string name,
         MethodTraits traits,

@@ -6,13 +6,13 @@ namespace Praetor.Model.Rpc;
 [WireRecord]
 public sealed partial record NodeSpecificRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The node's name or ID.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>The peer the node was imported from; empty for our own.</summary>
+    /// <summary>The peer the node was imported from, or empty for a local node.</summary>
     public string PeerName { get; init; } = "";
 
     /// <summary>Whether central configuration is merged into the services.</summary>

@@ -29,7 +29,9 @@ public static class OverloadErrors
     /// <summary>The error for a request that <see cref="QueueClient.AdmitAsync"/> has rejected.</summary>
     public static RpcError Of(RejectionReason reason) => reason == RejectionReason.MemoryPressure ? HeapFull : NoSeat;
 
-    /// <summary>Counts the rejection of a claim that found no room for so many bytes, and returns its error.</summary>
+    /// <summary>
+    /// Counts the rejection of a claim that found no room for this many bytes, and returns its error.
+    /// </summary>
     public static RpcError Reject(BudgetClaim claim, long bytes)
     {
         Rejections.Count(RejectionReason.RequestMemory);

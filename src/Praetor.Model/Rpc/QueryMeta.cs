@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>What every answer to a read carries: how fresh it is, and what to wait for next.</summary>
+/// <summary>
+/// The metadata of every read reply: how fresh the data is, and the index for the next blocking query.
+/// </summary>
 public abstract record QueryMeta
 {
     /// <summary>The version of the result. A blocking query waits for a higher index.</summary>

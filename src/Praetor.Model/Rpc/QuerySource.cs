@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>Where a read comes from, for answers sorted by distance.</summary>
+/// <summary>Where a read comes from, for results sorted by distance.</summary>
 [WireRecord]
 public sealed partial record QuerySource
 {

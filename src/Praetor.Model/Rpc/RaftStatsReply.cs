@@ -2,13 +2,13 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>How far a server has come with the log (<c>Status.RaftStats</c>).</summary>
+/// <summary>A server's progress in replicating the Raft log (<c>Status.RaftStats</c>).</summary>
 [WireRecord]
 public sealed partial record RaftStatsReply
 {
     /// <summary>
-    /// The time since the last contact with the leader, as Go text; <c>0</c> on the leader, <c>never</c> before the
-    /// first.
+    /// The time since the last contact with the leader, as a Go duration. It is <c>0</c> on the leader, and
+    /// <c>never</c> before the first contact.
     /// </summary>
     public string LastContact { get; init; } = "";
 
@@ -18,14 +18,12 @@ public sealed partial record RaftStatsReply
     /// <summary>The index of its last entry.</summary>
     public ulong LastIndex { get; init; }
 
-    /// <summary>
-    /// The node ID of the server that answers. Only Praetor sends it; empty from Consul, which ignores it.
-    /// </summary>
+    /// <summary>The node ID of the responding server. Consul does not send this field, and ignores it.</summary>
     [WireField(OmitEmpty = true)]
     public string ID { get; init; } = "";
 
     /// <summary>
-    /// The quota of the state by this server's setting and memory; 0 if it has none. Only Praetor sends it.
+    /// The state quota that follows from this server's setting and memory, or 0 for none. Only Praetor sends it.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public long StateQuotaBytes { get; init; }

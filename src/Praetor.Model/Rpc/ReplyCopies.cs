@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Model.Rpc;
 
 /// <summary>
-/// The memory of the large replies that an agent has received from a server. Unlike local replies they share nothing
-/// with the state, so code that keeps one counts it for a budget. From any thread.
+/// Tracks the memory of large replies that an agent has received from a server. Unlike local replies, they share
+/// nothing with the state store, so code that keeps one must charge it to a budget. Thread-safe.
 /// </summary>
 public static class ReplyCopies
 {
@@ -12,11 +12,13 @@ public static class ReplyCopies
 
     public static void Add(object reply, long bytes) => Bytes.TryAdd(reply, new(bytes));
 
-    /// <summary>Zero for any other reply.</summary>
+    /// <summary>Returns the size of a tracked reply, and zero for any other reply.</summary>
     public static long BytesOf(object? reply) =>
         reply is not null && Bytes.TryGetValue(reply, out var bytes) ? bytes.Length : 0;
 
-    /// <summary>The same for the first caller, and zero for later ones. Equal requests can share one reply.</summary>
+    /// <summary>
+    /// Returns the size to the first caller and zero to later callers, because equal requests can share one reply.
+    /// </summary>
     public static long ClaimOnce(object reply) =>
         Bytes.TryGetValue(reply, out var copy) && copy.TryClaim() ? copy.Length : 0;
 

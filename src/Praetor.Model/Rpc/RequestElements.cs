@@ -4,8 +4,8 @@ namespace Praetor.Model.Rpc;
 
 /// <summary>
 /// Limits the elements of all lists and maps in a request from the server port. A request is decoded before its token
-/// is known, and one byte can decode to a record of 160 bytes. Not for log entries, snapshots or replies: what a
-/// cluster has stored must stay readable.
+/// is known, and one byte can decode to a record of 160 bytes. Do not apply the limit to log entries, snapshots or
+/// replies, because what a cluster has stored must stay readable.
 /// </summary>
 internal static class RequestElements
 {
@@ -21,7 +21,7 @@ internal static class RequestElements
             return;
         }
 
-        // A request with a configuration entry is wrapped in a raw string, and the entry in it may be wrapped again.
+        // A request with a config entry is wrapped in a raw string, and the entry in it may be wrapped again.
         var reader = new MsgPackReader(request);
         var isWrapped = reader.NextKind == MsgPackKind.Raw;
         if (Count(isWrapped ? reader.ReadRaw() : request, unwraps: isWrapped) > CountMax)

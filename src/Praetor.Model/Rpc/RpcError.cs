@@ -31,7 +31,9 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
     /// <summary>Whether the request or its reply does not fit the memory of a server on its way.</summary>
     public bool IsTooLarge => Code == RpcErrorCode.TooLarge;
 
-    /// <summary>Whether the server lacks the method, as those of Consul lack Praetor's own.</summary>
+    /// <summary>
+    /// Whether the server lacks the method. For example, Consul's servers lack the methods that Praetor adds.
+    /// </summary>
     public bool IsUnknownMethod => Code == RpcErrorCode.UnknownMethod;
 
     /// <summary>

@@ -6,7 +6,7 @@ using Praetor.Model.PreparedQueries;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>A method that servers answer, whatever its request and reply are.</summary>
+/// <summary>An RPC method of the servers, without the types of its request and reply.</summary>
 public abstract class RpcMethod
 {
     private protected RpcMethod(string name, MethodTraits traits)
@@ -35,8 +35,8 @@ public abstract class RpcMethod
     public CallPriority Priority { get; }
 
     /// <summary>
-    /// Whether agents and servers send it to each other by gRPC, the only way in which Consul has it. Its name is then
-    /// Praetor's own.
+    /// Whether the method is called through gRPC, because Consul offers it only there. Its name is then specific to
+    /// Praetor.
     /// </summary>
     public bool IsGrpc { get; internal init; }
 
@@ -69,14 +69,14 @@ public interface IRpcMethodVisitor<out TResult>
     TResult Visit<TRequest, TReply>(RpcMethod<TRequest, TReply> method);
 }
 
-/// <summary>A method that servers answer, with the types of its request and reply and their bytes.</summary>
-/// <typeparam name="TRequest">What is asked.</typeparam>
-/// <typeparam name="TReply">What is answered.</typeparam>
+/// <summary>An RPC method with the types and codecs of its request and reply.</summary>
+/// <typeparam name="TRequest">The type of the request.</typeparam>
+/// <typeparam name="TReply">The type of the reply.</typeparam>
 public sealed class RpcMethod<TRequest, TReply> : RpcMethod
 {
-    // Budgets count a request as it arrived, so it must not be much longer when it is forwarded or logged. This is
-    // enough for two checks with binary output. A request with more is not refused: an agent of Consul could then not
-    // report the status of such checks.
+    // Memory budgets charge a request by its size on arrival, so it must not grow much when it is forwarded or logged.
+    // This is enough for two checks with binary output. A request with more is not rejected, because a Consul agent
+    // could then not report the status of such checks.
     private const int TextGrowthMax = 16 * 1024;
 
     internal RpcMethod(string name, MethodTraits traits, WireCodec<TRequest> request, WireCodec<TReply> reply)
@@ -96,8 +96,8 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     /// <inheritdoc/>
     public override long MemoryOf(object reply)
     {
-        // Counted by its pieces, a short tag has only 20 of its 32 bytes, and the codec of instances with checks writes
-        // them in one piece.
+        // Counting encoded pieces would underestimate these replies. A short tag would count as only 20 of its 32
+        // bytes, and instances with checks are written as one piece.
         switch (reply)
         {
             case IndexedCheckServiceNodes instances:
@@ -121,14 +121,14 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
         RequestCodec.Write(ref writer, request);
     }
 
-    /// <exception cref="WireFormatException">The bytes are no such reply.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid reply.</exception>
     public TReply DecodeReply(ReadOnlySpan<byte> bytes)
     {
         var reader = new MsgPackReader(bytes);
         return ReplyCodec.Read(ref reader);
     }
 
-    /// <exception cref="WireFormatException">The bytes are no such request, or have too many elements.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid request, or have too many elements.</exception>
     public TRequest DecodeRequest(ReadOnlySpan<byte> bytes)
     {
         RequestElements.Check(bytes);

@@ -3,7 +3,7 @@ using Praetor.Foundation;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>What a call gave: a value or an error. Made by the implicit conversions from either.</summary>
+/// <summary>The value or the error of a call. Both convert implicitly to this type.</summary>
 /// <typeparam name="T">The method's reply.</typeparam>
 public readonly struct RpcResult<T>
 {
@@ -21,7 +21,7 @@ public readonly struct RpcResult<T>
     public RpcError? Error { get; }
 
     /// <summary>The reply of a call that succeeded.</summary>
-    /// <exception cref="InvariantException">It failed; the caller did not look.</exception>
+    /// <exception cref="InvariantException">The call failed.</exception>
     public T Value
     {
         get
@@ -35,7 +35,7 @@ public readonly struct RpcResult<T>
 
     /// <summary>Takes the value or the error.</summary>
     /// <param name="value">The reply, if it succeeded.</param>
-    /// <param name="error">Why not, if it failed.</param>
+    /// <param name="error">The error, if the call failed.</param>
     public bool TryGet([MaybeNullWhen(false)] out T value, [NotNullWhen(false)] out RpcError? error)
     {
         Invariant.Check(_isMade, "a result is made of a value or an error");
@@ -44,7 +44,7 @@ public readonly struct RpcResult<T>
         return error is null;
     }
 
-    /// <summary>Does one or the other.</summary>
+    /// <summary>Calls one of two functions, depending on whether the call succeeded.</summary>
     public TResult Match<TResult>(Func<T, TResult> succeeded, Func<RpcError, TResult> failed) =>
         TryGet(out var value, out var error) ? succeeded(value) : failed(error);
 
@@ -53,7 +53,7 @@ public readonly struct RpcResult<T>
     public static implicit operator RpcResult<T>(RpcError error) => new(default, error);
 }
 
-/// <summary>Makes results where the compiler does not convert by itself: from interfaces.</summary>
+/// <summary>Creates results from values of interface types, which C# does not convert implicitly.</summary>
 public static class RpcResult
 {
     /// <summary>A call that succeeded.</summary>

@@ -23,8 +23,8 @@ using Praetor.Model.Versions;
 namespace Praetor.Model.Rpc;
 
 /// <summary>
-/// The catalogue of what servers answer. Each feature declares its methods beside their records: names, requests and
-/// replies are Consul's, except where it says otherwise.
+/// Lists all RPC methods. Each feature declares its methods next to their records. The names, requests and replies are
+/// Consul's, unless a comment says otherwise.
 /// </summary>
 public static class ServerMethods
 {

@@ -6,10 +6,10 @@ namespace Praetor.Model.Rpc;
 [WireRecord]
 public sealed partial record ServiceSpecificRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The peer the service was imported from; empty for our own.</summary>
+    /// <summary>The peer the service was imported from, or empty for a local service.</summary>
     public string PeerName { get; init; } = "";
 
     /// <summary>The sameness group to fail over in; servers of Consul 1.16 ignore it.</summary>
@@ -21,7 +21,7 @@ public sealed partial record ServiceSpecificRequest : QueryOptions, IServerReque
 
     public string ServiceName { get; init; } = "";
 
-    /// <summary>Only instances of this kind, where the method says so.</summary>
+    /// <summary>Only instances of this kind. Not every method uses this field.</summary>
     public string ServiceKind { get; init; } = "";
 
     /// <summary>Only instances with this tag: the old form of <see cref="ServiceTags"/>.</summary>
@@ -40,20 +40,23 @@ public sealed partial record ServiceSpecificRequest : QueryOptions, IServerReque
     [WireField(OmitEmpty = true)]
     public bool IgnoreTaggedAddresses { get; init; }
 
-    /// <summary>Whether the tags count.</summary>
+    /// <summary>Whether to filter by the tags.</summary>
     public bool TagFilter { get; init; }
 
-    /// <summary>0 all, 1 only passing, 2 no critical ones; from Consul 1.20 on.</summary>
+    /// <summary>
+    /// 0 selects all instances, 1 selects passing instances, and 2 excludes critical instances. Consul added this field
+    /// in version 1.20.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     public int HealthFilterType { get; init; }
 
     /// <summary>Where the read comes from.</summary>
     public QuerySource Source { get; init; } = QuerySource.Empty;
 
-    /// <summary>Whether instances that speak for the service in the mesh are meant.</summary>
+    /// <summary>Whether to return the instances that accept the service's mesh traffic.</summary>
     public bool Connect { get; init; }
 
-    /// <summary>Whether ingress gateways that expose the service are meant.</summary>
+    /// <summary>Whether to return the ingress gateways that expose the service.</summary>
     public bool Ingress { get; init; }
 
     /// <summary>Whether central configuration is merged into the services.</summary>

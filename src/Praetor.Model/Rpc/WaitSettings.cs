@@ -2,9 +2,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>How long blocking queries wait, at servers and at agents that answer them on their own.</summary>
-/// <param name="Default">Those that do not say how long (<c>default_query_time</c>).</param>
-/// <param name="Max">Those that say more than this (<c>max_query_time</c>).</param>
+/// <summary>How long blocking queries wait, at servers and at agents that serve them locally.</summary>
+/// <param name="Default">The wait time of a query that specifies none (<c>default_query_time</c>).</param>
+/// <param name="Max">The longest allowed wait time (<c>max_query_time</c>).</param>
 public readonly record struct WaitSettings(TimeSpan Default, TimeSpan Max)
 {
     /// <summary>The requested wait time within the limits.</summary>

@@ -3,10 +3,10 @@ namespace Praetor.Model.Rpc;
 /// <summary>Texts that clients of Consul match on; none may change.</summary>
 public static class WellKnownErrors
 {
-    /// <summary>The group has no leader at the moment.</summary>
+    /// <summary>The cluster has no leader at the moment.</summary>
     public const string NoLeader = "No cluster leader";
 
-    /// <summary>The leader changed while a write was under way, which may have been done.</summary>
+    /// <summary>The leader changed during a write, which may have been applied.</summary>
     public const string LeadershipLost = "leadership lost while committing log";
 
     /// <summary>The datacenter asked for is unknown.</summary>
@@ -31,25 +31,24 @@ public static class WellKnownErrors
     public const string IntentionNotFound = "Intention not found";
 
     /// <summary>
-    /// Begins the answer to the removal of a service that the catalog does not have, unless the token may write the
-    /// node.
+    /// The prefix of the error for deregistering an unknown service with a token that cannot write the node.
     /// </summary>
     public const string UnknownServiceId = "Unknown service ID";
 
-    /// <summary>Begins the same answer for a check.</summary>
+    /// <summary>The prefix of the same error for a check.</summary>
     public const string UnknownCheckId = "Unknown check ID";
 
-    /// <summary>The token does not allow it; more follows in newer texts.</summary>
+    /// <summary>The token lacks a permission. Newer versions append details.</summary>
     public const string PermissionDenied = "Permission denied";
 
     /// <summary>The token is unknown.</summary>
     public const string AclNotFound = "ACL not found";
 
-    /// <summary>A call of a dataplane needs no rights, but another token than the anonymous one.</summary>
+    /// <summary>A dataplane call needs no permissions, but cannot use the anonymous token.</summary>
     public const string TokenRequired =
         "An ACL token must be provided (via the `x-consul-token` metadata field) to call this endpoint";
 
-    /// <summary>ACLs are asked for where they are off.</summary>
+    /// <summary>The request needs ACLs, and they are disabled.</summary>
     public const string AclDisabled = "ACL support disabled";
 
     /// <summary>
@@ -60,19 +59,19 @@ public static class WellKnownErrors
     /// <summary>The server's configuration turns the mesh off.</summary>
     public const string MeshDisabled = "Connect must be enabled in order to use this endpoint";
 
-    /// <summary>The datacenter has no active root yet.</summary>
+    /// <summary>The datacenter has no active root certificate yet.</summary>
     public const string CANotInitialized = "CA has not finished initializing";
 
-    /// <summary>
-    /// The configuration or the roots of the certificate authority have changed since they were read.
-    /// </summary>
+    /// <summary>The CA's configuration or root certificates have changed since they were read.</summary>
     public const string CAConfigurationChanged = "ModifyIndex did not match existing";
 
     /// <summary>A new configuration of the certificate authority has another <c>State</c>.</summary>
     public const string CAStateReadOnly =
         "Provider State is read-only. It must be omitted or identical to the current value";
 
-    /// <summary>The leader signs as many leaves as it may. Consul's agents compare this text.</summary>
+    /// <summary>
+    /// The leader has reached its limit for signing leaf certificates. Consul's agents compare this text.
+    /// </summary>
     public const string SigningRateLimited = "Rate limit reached, try again later";
 
     /// <summary>The secret of a peering token has been used or replaced, or the peering is gone.</summary>
@@ -84,27 +83,27 @@ public static class WellKnownErrors
     /// <summary>A request about peerings names a partition, which the community edition does not have.</summary>
     public const string PartitionsNotSupported = "Partitions are a Consul Enterprise feature";
 
-    /// <summary>Segments are asked for, which the community edition does not have.</summary>
+    /// <summary>The request names a network segment, which the community edition does not have.</summary>
     public const string SegmentsNotSupported = "Network segments are not supported in this version of Consul";
 
-    /// <summary>The server has too much to do; another one may not.</summary>
+    /// <summary>This server has reached a rate limit. Another server may accept the request.</summary>
     public const string RateLimited = "rate limit exceeded, try again later or against a different server";
 
-    /// <summary>The leader has too much to do, and only the leader can do it.</summary>
+    /// <summary>The leader has reached a rate limit, and no other server can handle the request.</summary>
     public const string LeaderRateLimited =
         "rate limit exceeded for operation that can only be performed by the leader, try again later";
 
-    /// <summary>Praetor's own: unlike after a rate limit, asking again does not help.</summary>
+    /// <summary>Consul lacks this error. Unlike after a rate limit, a retry does not help.</summary>
     public const string ReplyTooLong =
         "The request or its response is too large for the memory of an agent. Request less, for example with a filter or a longer prefix, or raise the container's memory limit or DOTNET_GCHeapHardLimit";
 
     /// <summary>This agent sends more requests to servers than it may.</summary>
     public const string CallsRateLimited = "RPC rate limit exceeded";
 
-    /// <summary>The prefix that a forwarding server adds to the error of the server that answered.</summary>
+    /// <summary>The prefix that a forwarding server adds to the error of the server that handled the request.</summary>
     public const string CallPrefix = "rpc error making call: ";
 
-    /// <summary>What a caller puts before the reason why it got no connection.</summary>
+    /// <summary>The prefix of the error for a failed connection attempt.</summary>
     public const string ConnectPrefix = "rpc error getting client: ";
 
     /// <summary>The prefix of errors from applying a log entry.</summary>

@@ -3,9 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>How a request or reply is written and read, records and bare values alike.</summary>
-/// <param name="write">Appends one.</param>
-/// <param name="read">Reads one.</param>
+/// <summary>Encodes and decodes a request or a reply, which may be a record or a bare value.</summary>
+/// <param name="write">Encodes a value.</param>
+/// <param name="read">Decodes a value.</param>
 /// <typeparam name="T">The request or reply.</typeparam>
 public sealed class WireCodec<T>(MsgPackWrite<T> write, MsgPackRead<T> read)
 {
@@ -23,11 +23,11 @@ public sealed class WireCodec<T>(MsgPackWrite<T> write, MsgPackRead<T> read)
     }
 
     /// <summary>Reads one value and moves the reader past it.</summary>
-    /// <exception cref="WireFormatException">The bytes are no such value.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a value of this type.</exception>
     public T Read(ref MsgPackReader reader) => read(ref reader);
 }
 
-/// <summary>The codecs that methods are made of.</summary>
+/// <summary>The standard codecs for declaring RPC methods.</summary>
 internal static class WireCodecs
 {
     public static readonly WireCodec<string> Text = new(
@@ -49,7 +49,7 @@ internal static class WireCodecs
         where T : IWireRecord<T> =>
         new(static (ref MsgPackWriter writer, T value) => value.WriteMsgPack(ref writer), T.ReadMsgPack);
 
-    /// <summary>A message of protobuf, as a string of msgpack.</summary>
+    /// <summary>Encodes a protobuf message inside a msgpack string.</summary>
     public static WireCodec<T> Message<T>(MessageParser<T> parser)
         where T : IMessage<T> =>
         new(

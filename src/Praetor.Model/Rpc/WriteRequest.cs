@@ -1,6 +1,6 @@
 namespace Praetor.Model.Rpc;
 
-/// <summary>What every write carries.</summary>
+/// <summary>The fields that all write requests share.</summary>
 public abstract record WriteRequest : IServerRequest
 {
     /// <summary>

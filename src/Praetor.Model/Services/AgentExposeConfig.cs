@@ -15,7 +15,6 @@ public sealed partial record AgentExposeConfig
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<AgentExposePath>? Paths { get; init; }
 
-    /// <summary>What the agent shows of exposed paths.</summary>
     public static AgentExposeConfig From(ExposeConfig expose) =>
         new()
         {

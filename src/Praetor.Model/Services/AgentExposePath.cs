@@ -26,7 +26,6 @@ public sealed partial record AgentExposePath
     /// <inheritdoc cref="ExposePath.ParsedFromCheck"/>
     public bool ParsedFromCheck { get; init; }
 
-    /// <summary>What the agent shows of an exposed path.</summary>
     public static AgentExposePath From(ExposePath path) =>
         new()
         {

@@ -56,7 +56,6 @@ public sealed partial record AgentHealthCheck
     /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 
-    /// <summary>What the agent shows of a check.</summary>
     public static AgentHealthCheck From(HealthCheck check) =>
         new()
         {

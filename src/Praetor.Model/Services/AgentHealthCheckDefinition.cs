@@ -3,9 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Services;
 
-/// <summary>
-/// How a check is done, within <see cref="AgentHealthCheck"/>: its JSON has every member, also the empty ones.
-/// </summary>
+/// <summary>The definition in an <see cref="AgentHealthCheck"/>. Its JSON includes empty members.</summary>
 [JsonRecord(GoType = "api.HealthCheckDefinition", DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record AgentHealthCheckDefinition
 {

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Services;
 
-/// <summary>How an instance is, as its own agent sees it (<c>/v1/agent/health/service</c>).</summary>
+/// <summary>The health of an instance, as its own agent sees it (<c>/v1/agent/health/service</c>).</summary>
 [JsonRecord(GoType = "api.AgentServiceChecksInfo")]
 public sealed partial record AgentServiceHealth
 {

@@ -4,8 +4,8 @@ using Praetor.Model.Proxies;
 namespace Praetor.Model.Services;
 
 /// <summary>
-/// What an instance is a proxy for, as its own agent shows it: as <see cref="ConnectProxyConfig"/>, but with other
-/// members left out.
+/// A proxy configuration in the format of the agent API. It omits different members than
+/// <see cref="ConnectProxyConfig"/> does.
 /// </summary>
 [JsonRecord(GoType = "api.AgentServiceConnectProxyConfig")]
 public sealed partial record AgentServiceProxy
@@ -60,7 +60,6 @@ public sealed partial record AgentServiceProxy
     [JsonField(OmitEmpty = true)]
     public AccessLogsConfig? AccessLogs { get; init; }
 
-    /// <summary>What the agent shows of a proxy's configuration.</summary>
     public static AgentServiceProxy From(ConnectProxyConfig proxy) =>
         new()
         {

@@ -3,7 +3,7 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.Services;
 
-/// <summary>A service that a proxy reaches out to, as the proxy's own agent shows it.</summary>
+/// <summary>A service that a proxy connects to, as the proxy's own agent shows it.</summary>
 [JsonRecord(GoType = "api.Upstream")]
 public sealed partial record AgentUpstream
 {
@@ -61,7 +61,6 @@ public sealed partial record AgentUpstream
     [JsonField(OmitEmpty = true)]
     public bool CentrallyConfigured { get; init; }
 
-    /// <summary>What the agent shows of an upstream.</summary>
     public static AgentUpstream From(Upstream upstream) =>
         new()
         {

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Services;
 
-/// <summary>A check that stands alone, as clients of the agent and configuration files define it.</summary>
+/// <summary>A standalone check, as clients of the agent and configuration files define it.</summary>
 [JsonRecord(DecodesItself = true)]
 public sealed partial record CheckDefinition
 {
@@ -17,7 +17,7 @@ public sealed partial record CheckDefinition
     /// <inheritdoc cref="ServiceDefinition.Token"/>
     public string Token { get; init; } = "";
 
-    /// <summary>Its name and how it is done. The ID stands above.</summary>
+    /// <summary>The check's name and settings. The ID is a separate property.</summary>
     [JsonField(
         Inline = true,
         Except = [nameof(CheckType.CheckID), nameof(CheckType.ProxyHttp), nameof(CheckType.ProxyGrpc)]

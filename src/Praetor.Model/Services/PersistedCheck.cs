@@ -9,7 +9,7 @@ public sealed partial record PersistedCheck
 {
     public HealthCheck? Check { get; init; }
 
-    /// <summary>How it is done; null for a maintenance check, which is never run.</summary>
+    /// <summary>The check's settings, or null for a maintenance check, which is never run.</summary>
     public CheckType? ChkType { get; init; }
 
     /// <summary>The token it was registered with.</summary>

@@ -13,9 +13,9 @@ public sealed partial record PersistedCheckState
     /// <summary>The output of the check's last update.</summary>
     public string Output { get; init; } = "";
 
-    /// <summary>How it was; see <see cref="Catalog.HealthStatus"/>.</summary>
+    /// <summary>The last reported status. See <see cref="Catalog.HealthStatus"/>.</summary>
     public string Status { get; init; } = "";
 
-    /// <summary>Until when that is good, in seconds since 1970.</summary>
+    /// <summary>When the status expires, in seconds since 1970.</summary>
     public long Expires { get; init; }
 }

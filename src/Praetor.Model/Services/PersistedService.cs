@@ -15,7 +15,7 @@ public sealed partial record PersistedService
     /// <summary><c>remote</c> for one that a client registered, <c>local</c> for one from a file.</summary>
     public string Source { get; init; } = "";
 
-    /// <summary>Whether it came along with the service it stands beside.</summary>
+    /// <summary>Whether it was registered as the sidecar in another service's definition.</summary>
     [JsonField(OmitEmpty = true)]
     public bool LocallyRegisteredAsSidecar { get; init; }
 }

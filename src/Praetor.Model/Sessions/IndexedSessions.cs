@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Sessions;
 
-/// <summary>Answers reads of sessions.</summary>
+/// <summary>The reply of the methods that read sessions.</summary>
 [WireRecord]
 public sealed partial record IndexedSessions : QueryMeta
 {

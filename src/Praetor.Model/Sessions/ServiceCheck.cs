@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Sessions;
 
-/// <summary>A service's check that a session hangs on.</summary>
+/// <summary>A service's check that a session depends on.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ServiceCheck

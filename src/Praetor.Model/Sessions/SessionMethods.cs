@@ -7,7 +7,7 @@ public static class SessionMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Makes or ends a session; gives its ID.</summary>
+    /// <summary>Creates or destroys a session, and returns its ID.</summary>
     public static readonly RpcMethod<SessionRequest, string> Apply = Family.Add<SessionRequest, string>(
         "Session.Apply",
         MethodTraits.VitalWrite,
@@ -30,7 +30,7 @@ public static class SessionMethods
         IndexedSessions
     >("Session.NodeSessions", MethodTraits.Read);
 
-    /// <summary>Starts a session's time again.</summary>
+    /// <summary>Restarts a session's TTL.</summary>
     public static readonly RpcMethod<SessionSpecificRequest, IndexedSessions> Renew = Family.Add<
         SessionSpecificRequest,
         IndexedSessions

@@ -1,6 +1,6 @@
 namespace Praetor.Model.Sessions;
 
-/// <summary>What can be done with a session.</summary>
+/// <summary>The operations on a session.</summary>
 public static class SessionOp
 {
     public const string Create = "create";
@@ -8,10 +8,10 @@ public static class SessionOp
     public const string Destroy = "destroy";
 }
 
-/// <summary>What becomes of a session's locks when it ends.</summary>
+/// <summary>What happens to a session's locks when it is invalidated.</summary>
 public static class SessionBehavior
 {
-    /// <summary>They are released, and the keys stay.</summary>
+    /// <summary>The locks are released, and the keys stay.</summary>
     public const string Release = "release";
 
     /// <summary>The keys are deleted.</summary>

@@ -9,7 +9,7 @@ namespace Praetor.Model.Sessions;
 [WireRecord]
 public sealed partial record SessionSpecificRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     public string SessionID { get; init; } = "";

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Snapshots;
 
-/// <summary>Stands before the archive that a server sends.</summary>
+/// <summary>Precedes the archive that a server sends.</summary>
 [WireRecord]
 public sealed partial record SnapshotReply : QueryMeta
 {

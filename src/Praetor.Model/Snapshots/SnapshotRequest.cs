@@ -8,13 +8,13 @@ namespace Praetor.Model.Snapshots;
 [WireRecord]
 public sealed partial record SnapshotRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The secret of the caller's token.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Whether a server that is not the leader may save what it has.</summary>
+    /// <summary>Whether a server that is not the leader may save its own state.</summary>
     public bool AllowStale { get; init; }
 
     /// <summary>One of <see cref="SnapshotOp"/>.</summary>

@@ -2,12 +2,12 @@ namespace Praetor.Model.Subscriptions;
 
 /// <summary>How a gRPC call ended.</summary>
 /// <param name="Code">The reason, by which callers decide what to do.</param>
-/// <param name="Text">The explanation, in Consul's words where it has some.</param>
+/// <param name="Text">The error message, which is Consul's text where one exists.</param>
 public sealed record CallStatus(CallCode Code, string Text)
 {
     public static CallStatus Ok { get; } = new(CallCode.Ok, "");
 
-    /// <summary>The state was replaced: the caller must forget what it has, and subscribe again.</summary>
+    /// <summary>The state was replaced: the caller must discard its data, and subscribe again.</summary>
     public static CallStatus MustReset { get; } =
         new(CallCode.Aborted, "subscription closed by server, client must reset state and resubscribe");
 }

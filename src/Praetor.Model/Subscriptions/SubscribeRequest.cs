@@ -2,12 +2,10 @@ using System.Net;
 
 namespace Praetor.Model.Subscriptions;
 
-/// <summary>Asks a server for the instances of a service and for each change of them from then on.</summary>
+/// <summary>Subscribes to the instances of a service and to all later changes.</summary>
 public sealed record SubscribeRequest
 {
-    /// <summary>
-    /// What is followed, see <see cref="SubscriptionTopic"/>; a number that this version does not know is kept.
-    /// </summary>
+    /// <summary>The <see cref="SubscriptionTopic"/> to follow. An unknown number is preserved.</summary>
     public SubscriptionTopic Topic { get; init; }
 
     /// <summary>The service's name; empty if the request names none.</summary>
@@ -16,7 +14,7 @@ public sealed record SubscribeRequest
     /// <summary>Whether the request is for all subjects of the topic, instead of one key.</summary>
     public bool IsWildcard { get; init; }
 
-    /// <summary>The peer the service was imported from; empty for our own.</summary>
+    /// <summary>The peer the service was imported from, or empty for a local service.</summary>
     public string PeerName { get; init; } = "";
 
     /// <summary>The secret of the caller's token; empty for the anonymous token.</summary>
@@ -25,7 +23,7 @@ public sealed record SubscribeRequest
     /// <summary>The index of the last event that the caller got from an earlier subscription; 0 for none.</summary>
     public ulong Index { get; init; }
 
-    /// <summary>Where the request is to be answered; empty for the server's own datacenter.</summary>
+    /// <summary>The datacenter that handles the request, or empty for the server's own datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>

@@ -4,13 +4,13 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Model.Summaries;
 
-/// <summary>Finds the nodes and instances that contain each word of a search, in any case. Pure.</summary>
+/// <summary>Finds the nodes and instances that contain each word of a search, ignoring case. Pure.</summary>
 internal sealed class CatalogSearch(string search)
 {
     // Each word costs a pass over the text of the catalog. Further words are ignored.
     private const int WordsMax = 8;
 
-    // Of one node or instance, whose tags can be far longer. The text behind it is not searched.
+    // Limits the searched text of one node or instance, whose tags can be far longer.
     private const int TextLengthMax = 2048;
 
     private readonly string[] _words =

@@ -30,7 +30,8 @@ public sealed partial record IndexedCatalogSummary : QueryMeta
 }
 
 /// <summary>
-/// The part of a datacenter's own catalog that the caller may read. Rows are ordered by damage, then by name.
+/// The part of a datacenter's own catalog that the caller may read. Rows are ordered by health, worst first, then by
+/// name.
 /// </summary>
 [WireRecord]
 [JsonRecord]

@@ -2,7 +2,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Model.Summaries;
 
-/// <summary>In the order in which they need attention.</summary>
+/// <summary>The health states, with the most urgent first.</summary>
 internal enum Severity
 {
     Critical,
@@ -11,7 +11,7 @@ internal enum Severity
     Passing,
 }
 
-/// <summary>Judges nodes, instances and services by their checks. Pure.</summary>
+/// <summary>Evaluates nodes, instances and services by their checks. Pure.</summary>
 internal static class Damage
 {
     public const string SerfHealth = "serfHealth";
@@ -47,7 +47,7 @@ internal static class Damage
     }
 
     /// <summary>
-    /// A service is critical only if it is down: an instance has failed, and DNS has none left to answer with.
+    /// A service is critical only if it is down: an instance has failed, and DNS has none left to return.
     /// </summary>
     public static Severity OfService(StateCounts instances) =>
         instances switch

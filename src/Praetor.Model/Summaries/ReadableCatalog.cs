@@ -6,7 +6,7 @@ namespace Praetor.Model.Summaries;
 
 /// <summary>The records of a catalog that one caller may read, from which its summary is computed.</summary>
 /// <param name="services">The instances of each service, by name. No list is empty.</param>
-/// <param name="nodes">By name.</param>
+/// <param name="nodes">The nodes, sorted by name.</param>
 /// <param name="failing">The checks that do not pass.</param>
 /// <param name="dumpOf">Gives the services and checks of a node. Called only for the nodes that get a row.</param>
 public sealed class ReadableCatalog(
@@ -16,7 +16,7 @@ public sealed class ReadableCatalog(
     Func<Node, NodeDump> dumpOf
 )
 {
-    // About half a megabyte, which a console reads four times a second. The search finds the other rows.
+    // About half a megabyte, which the web UI reads four times a second. The search finds the other rows.
     public const int RowsMax = 2000;
     private const int SearchLengthMax = 256;
 
@@ -24,8 +24,8 @@ public sealed class ReadableCatalog(
     private const int ValuesMax = 32;
     private const int OutputLengthMax = 512;
 
-    // The state hands out the same list until an instance in it changes, so a change costs one service and not the
-    // catalog.
+    // The state store returns the same list until one of its instances changes, so a change recomputes only one
+    // service's row.
     private static readonly ConditionalWeakTable<IReadOnlyList<CheckServiceNode>, ServiceRow> Rows = [];
 
     public static string? FaultOf(CatalogSummaryRequest request) =>
@@ -33,7 +33,7 @@ public sealed class ReadableCatalog(
             ? null
             : $"A summary has 0 to {RowsMax} services and nodes, and a search of at most {SearchLengthMax} characters";
 
-    /// <summary>From the answer of a server of Consul, which has no summaries.</summary>
+    /// <summary>Builds the catalog from the node dump of a Consul server, which cannot compute summaries.</summary>
     public static ReadableCatalog Of(IReadOnlyList<NodeDump> dumps)
     {
         var byName = dumps.ToLookup(static dump => dump.Node, StringComparer.Ordinal);
@@ -144,7 +144,7 @@ public sealed class ReadableCatalog(
             Cause = Shortened(OwnCauseOf(node.Checks)),
         };
 
-    /// <summary>Each with only the checks that decide its state.</summary>
+    /// <summary>Returns a node's instances, each with only the checks that determine its state.</summary>
     private static IEnumerable<CheckServiceNode> InstancesOf(NodeDump dump)
     {
         var node = NodeOf(dump);

@@ -10,7 +10,7 @@ public sealed partial record TxnKvOp
     /// <summary>One of the constants of <see cref="KvOp"/>.</summary>
     public string Verb { get; init; } = "";
 
-    /// <summary>The key, and what to write to it; its index is what conditions compare with.</summary>
+    /// <summary>The key and the value to write. Conditions compare against this KV entry's index.</summary>
     [FieldName("DirEnt")]
     public DirEntry Entry { get; init; } = DirEntry.Empty;
 }

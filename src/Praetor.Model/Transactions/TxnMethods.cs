@@ -7,13 +7,13 @@ public static class TxnMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Does all of several operations or none.</summary>
+    /// <summary>Applies several operations atomically.</summary>
     public static readonly RpcMethod<TxnRequest, TxnResponse> Apply = Family.Add<TxnRequest, TxnResponse>(
         "Txn.Apply",
         MethodTraits.Write
     );
 
-    /// <summary>Does several reads in one go.</summary>
+    /// <summary>Runs a read-only transaction.</summary>
     public static readonly RpcMethod<TxnReadRequest, TxnReadResponse> Read = Family.Add<
         TxnReadRequest,
         TxnReadResponse

@@ -3,7 +3,7 @@ using Praetor.Model.Kv;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>One operation: exactly one of the members is there.</summary>
+/// <summary>One operation: exactly one of the members is set.</summary>
 [WireRecord]
 public sealed partial record TxnOp
 {
@@ -15,13 +15,13 @@ public sealed partial record TxnOp
 
     public TxnCheckOp? Check { get; init; }
 
-    /// <summary>On a session; only servers send it.</summary>
+    /// <summary>An operation on a session. Only servers send it.</summary>
     public TxnSessionOp? Session { get; init; }
 
-    /// <summary>On an intention; no client sends it any more.</summary>
+    /// <summary>An operation on an intention. No client sends it any more.</summary>
     public object? Intention { get; init; }
 
-    /// <summary>Whether the operation may change the state. Each such operation needs a right to write.</summary>
+    /// <summary>Whether the operation may change the state. Each such operation needs a write permission.</summary>
     public static bool IsWrite(TxnOp operation) =>
         operation switch
         {

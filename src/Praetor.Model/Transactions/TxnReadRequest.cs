@@ -3,11 +3,11 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>Does several reads in one go (<c>Txn.Read</c>).</summary>
+/// <summary>Runs a read-only transaction (<c>Txn.Read</c>).</summary>
 [WireRecord]
 public sealed partial record TxnReadRequest : QueryOptions, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The operations, in order.</summary>

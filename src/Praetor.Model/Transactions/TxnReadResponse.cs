@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>Answers <c>Txn.Read</c>.</summary>
+/// <summary>The reply of <c>Txn.Read</c>.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record TxnReadResponse : QueryMeta

@@ -3,11 +3,11 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>Does all of several operations or none (<c>Txn.Apply</c>, log entry 8).</summary>
+/// <summary>Applies several operations atomically (<c>Txn.Apply</c>, log entry 8).</summary>
 [WireRecord]
 public sealed partial record TxnRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter that handles the request.</summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The operations, in order.</summary>

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>Answers <c>Txn.Apply</c>.</summary>
+/// <summary>The reply of <c>Txn.Apply</c>.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record TxnResponse

@@ -4,7 +4,7 @@ using Praetor.Model.Kv;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>What one operation gave: one of the members is there.</summary>
+/// <summary>The result of one operation. One of the members is set.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record TxnResult

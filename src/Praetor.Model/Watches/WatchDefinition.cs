@@ -11,7 +11,7 @@ public sealed record WatchDefinition
     /// <summary>The ACL token that it reads with; empty for the agent's default token.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Whether any server may answer.</summary>
+    /// <summary>Whether any server may respond.</summary>
     public bool AllowsStale { get; init; }
 
     /// <summary>The command that is run on each change; empty if a URL is called.</summary>
@@ -27,15 +27,15 @@ public sealed record WatchDefinition
 /// <summary>A URL that a watch calls on each change.</summary>
 public sealed record WatchWebhook
 {
-    /// <summary>The URL, of HTTP or HTTPS.</summary>
+    /// <summary>An HTTP or HTTPS URL.</summary>
     public required Uri Url { get; init; }
 
     public string Method { get; init; } = "POST";
 
-    /// <summary>How long the answer may take.</summary>
+    /// <summary>How long the response may take.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Headers beside those that every call has.</summary>
+    /// <summary>Headers to send in addition to the standard ones.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Headers { get; init; } =
         new SortedList<string, IReadOnlyList<string>>();
 

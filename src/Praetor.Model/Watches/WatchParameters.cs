@@ -1,17 +1,17 @@
 namespace Praetor.Model.Watches;
 
 /// <summary>
-/// Reads the parameters of a watch by name. The first fault is kept, and parameters that were not read are a fault too.
+/// Reads the parameters of a watch by name, and keeps the first error. An unread parameter is an error too.
 /// </summary>
-/// <param name="values">Texts, booleans, lists and maps.</param>
+/// <param name="values">Strings, booleans, lists and maps.</param>
 public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
 {
     private readonly SortedList<string, object?> _rest = new(values.ToDictionary(), StringComparer.Ordinal);
 
-    /// <summary>What is wrong, in Consul's words; null if nothing is.</summary>
+    /// <summary>The first error in Consul's wording, or null.</summary>
     public string? Fault { get; private set; }
 
-    /// <summary>A text; empty where it is absent.</summary>
+    /// <summary>Reads a string, which is empty if missing.</summary>
     public string Text(string name)
     {
         var value = Take(name);
@@ -23,7 +23,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         return value as string ?? "";
     }
 
-    /// <summary>A text that must be there.</summary>
+    /// <summary>Reads a string, and records an error if it is missing or empty.</summary>
     /// <param name="name">The parameter.</param>
     /// <param name="what">What it names, for the error text.</param>
     public string Required(string name, string what)
@@ -37,7 +37,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         return text;
     }
 
-    /// <summary>One text or several.</summary>
+    /// <summary>Reads a string or a list of strings.</summary>
     public IReadOnlyList<string> Texts(string name)
     {
         switch (Take(name))
@@ -54,7 +54,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         }
     }
 
-    /// <summary>A boolean; false where it is absent.</summary>
+    /// <summary>Reads a boolean, which is false if missing.</summary>
     public bool Truth(string name)
     {
         var value = Take(name);
@@ -66,7 +66,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         return value is true;
     }
 
-    /// <summary>Parameters within a parameter; null where it is absent.</summary>
+    /// <summary>Reads a nested map of parameters, which is null if missing.</summary>
     public WatchParameters? Inner(string name)
     {
         switch (Take(name))
@@ -84,10 +84,10 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
     /// <summary>The names of the parameters that were not read yet.</summary>
     public IReadOnlyList<string> Names => [.. _rest.Keys];
 
-    /// <summary>Refuses the parameters for a reason that the caller found.</summary>
+    /// <summary>Records an error, unless there already is one.</summary>
     public void Refuse(string fault) => Fault ??= fault;
 
-    /// <summary>Refuses what was not read.</summary>
+    /// <summary>Records an error if any parameter was not read.</summary>
     public void End()
     {
         if (_rest.Count > 0)

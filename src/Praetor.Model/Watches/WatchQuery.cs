@@ -1,7 +1,7 @@
 namespace Praetor.Model.Watches;
 
 /// <summary>
-/// What a watch reads: of the command <c>watch</c>, and of the <c>watches</c> in configuration files.
+/// The query of a watch, from the <c>watch</c> command or from <c>watches</c> in a configuration file.
 /// </summary>
 public sealed record WatchQuery
 {
@@ -38,8 +38,8 @@ public sealed record WatchQuery
     /// <summary>The expression that results must match; empty for all.</summary>
     public string Filter { get; private init; } = "";
 
-    /// <summary>Reads the query from the parameters of a watch, among which no others may be left.</summary>
-    /// <returns>Null where something is wrong: the parameters then have a fault.</returns>
+    /// <summary>Reads the query from a watch's parameters, and rejects any that remain unread.</summary>
+    /// <returns>Null if the parameters are invalid. Their <c>Fault</c> then has the error.</returns>
     public static WatchQuery? Read(WatchParameters parameters)
     {
         var type = parameters.Text("type");

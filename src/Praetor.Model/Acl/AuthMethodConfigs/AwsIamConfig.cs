@@ -8,7 +8,10 @@ namespace Praetor.Model.Acl.AuthMethodConfigs;
 [ShapedRecord]
 public sealed partial record AwsIamConfig
 {
-    /// <summary>With entity details an ARN has its path and may end in <c>*</c>; without them it has neither.</summary>
+    /// <summary>
+    /// If entity details are enabled, an ARN includes its path and may end in <c>*</c>. Otherwise it has no path and no
+    /// wildcard.
+    /// </summary>
     [FieldName("BoundIAMPrincipalARNs")]
     public IReadOnlyList<string>? BoundIamPrincipalArns { get; init; }
 

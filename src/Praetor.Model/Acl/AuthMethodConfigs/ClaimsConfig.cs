@@ -12,17 +12,17 @@ public abstract record ClaimsConfig
     [FieldName("OIDCDiscoveryCACert")]
     public string OidcDiscoveryCACert { get; init; } = "";
 
-    /// <summary>Empty: each algorithm that fits the key.</summary>
+    /// <summary>If the list is empty, every algorithm that fits the key is accepted.</summary>
     [FieldName("JWTSupportedAlgs")]
     public IReadOnlyList<string>? JwtSupportedAlgs { get; init; }
 
     public IReadOnlyList<string>? BoundAudiences { get; init; }
 
     /// <summary>
-    /// From the name of a claim, or a JSON pointer, to the name after <c>value.</c> in binding rules.
+    /// Maps the name of a claim, or a JSON pointer, to the name after <c>value.</c> in binding rules.
     /// </summary>
     public IReadOnlyDictionary<string, string>? ClaimMappings { get; init; }
 
-    /// <summary>From the name of a claim, or a JSON pointer, to the name after <c>list.</c> in selectors.</summary>
+    /// <summary>Maps the name of a claim, or a JSON pointer, to the name after <c>list.</c> in selectors.</summary>
     public IReadOnlyDictionary<string, string>? ListClaimMappings { get; init; }
 }

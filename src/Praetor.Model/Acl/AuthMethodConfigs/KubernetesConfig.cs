@@ -13,7 +13,7 @@ public sealed partial record KubernetesConfig
 
     public string CACert { get; init; } = "";
 
-    /// <summary>The token with which servers review the tokens of others.</summary>
+    /// <summary>The token that the servers use to call the Kubernetes TokenReview API.</summary>
     [FieldName("ServiceAccountJWT")]
     public string ServiceAccountJwt { get; init; } = "";
 }

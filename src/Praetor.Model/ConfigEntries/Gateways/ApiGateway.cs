@@ -4,7 +4,7 @@ using Praetor.Model.ConfigEntries.Intentions;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>api-gateway</c>: listeners, to which routes bind themselves.</summary>
+/// <summary>The <c>api-gateway</c> config entry defines listeners, to which routes bind.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -95,7 +95,7 @@ public sealed partial record ApiGatewayListener
         };
 }
 
-/// <summary>What a listener demands of each request.</summary>
+/// <summary>The requirements that each request to a listener must meet.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -106,7 +106,7 @@ public sealed partial record ListenerPolicy
     public JwtRequirement? Jwt { get; init; }
 }
 
-/// <summary>How a listener accepts TLS; without certificates it does not.</summary>
+/// <summary>The TLS settings of a listener. Without certificates, TLS is disabled.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -4,7 +4,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>What an <see cref="ApiGateway"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+/// <summary>Validates an <see cref="ApiGateway"/> in isolation. The error texts and their order are Consul's.</summary>
 internal static class ApiGatewayRules
 {
     public static string? FaultOf(ApiGateway gateway)

@@ -4,14 +4,14 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// The entry <c>bound-api-gateway</c>: what the controller has bound to the gateway of the same name.
+/// The <c>bound-api-gateway</c> config entry lists what the controller has bound to the gateway of the same name.
 /// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
 public sealed partial record BoundApiGateway : ConfigEntryRecord, IConfigEntryRecord<BoundApiGateway>
 {
-    /// <summary>Why no client can write or delete such an entry, in Consul's words.</summary>
+    /// <summary>Consul's error text for a client that tries to write or delete this kind.</summary>
     public const string OnlyByController = "Permission denied: only writeable by controller";
 
     /// <summary>The kind must be <c>bound-api-gateway</c>. This field is required.</summary>

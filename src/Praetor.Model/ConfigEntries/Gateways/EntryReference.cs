@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>Names another configuration entry.</summary>
+/// <summary>Names another config entry.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -21,7 +21,7 @@ public sealed partial record EntryReference
     /// <summary>The name of one listener of the referenced gateway. The default is all listeners.</summary>
     public string SectionName { get; init; } = "";
 
-    /// <summary>The references, with a kind for those that name none.</summary>
+    /// <summary>Returns the references, with the given kind wherever the kind is empty.</summary>
     internal static IReadOnlyList<EntryReference>? WithKind(IReadOnlyList<EntryReference>? references, string kind) =>
         references?.Select(it => it.Kind.Length == 0 ? it with { Kind = kind } : it).ToList();
 }

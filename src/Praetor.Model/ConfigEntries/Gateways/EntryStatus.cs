@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>What the controller has found out about a gateway or a route. Clients cannot write it.</summary>
+/// <summary>The status that the controller has computed for a gateway or a route. Clients cannot write it.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -13,7 +13,7 @@ public sealed partial record EntryStatus
     public IReadOnlyList<EntryCondition>? Conditions { get; init; }
 }
 
-/// <summary>One statement of an <see cref="EntryStatus"/>.</summary>
+/// <summary>One condition of an <see cref="EntryStatus"/>.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -4,8 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// The entry <c>file-system-certificate</c>, from Consul 1.19: a certificate that api gateways read from their own
-/// disks. Servers never do.
+/// The <c>file-system-certificate</c> config entry (Consul 1.19) names a certificate that API gateways read from their
+/// own disks. Servers never read the files.
 /// </summary>
 [WireRecord]
 [JsonRecord]

@@ -49,7 +49,7 @@ public sealed partial record HttpResponseFilters
 }
 
 /// <summary>
-/// When a gateway repeats a request. The fields mean the same as in the route of a <c>service-router</c>.
+/// When a gateway retries a request. The fields mean the same as in the route of a <c>service-router</c>.
 /// </summary>
 [WireRecord]
 [JsonRecord]
@@ -69,7 +69,9 @@ public sealed partial record RetryFilter
     public bool RetryOnConnectFailure { get; init; }
 }
 
-/// <summary>How long a gateway waits for an answer; 0 for the proxy's default. Nanoseconds in JSON.</summary>
+/// <summary>
+/// How long a gateway waits for a response, or 0 for the proxy's default. The JSON values are nanoseconds.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

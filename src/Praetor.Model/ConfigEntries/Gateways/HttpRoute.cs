@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>http-route</c>: which HTTP requests to an api gateway go to which services.</summary>
+/// <summary>The <c>http-route</c> config entry routes an API gateway's HTTP requests to services.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -34,9 +34,9 @@ public sealed partial record HttpRoute : ConfigEntryRecord, IConfigEntryRecord<H
     public IEnumerable<string> ServiceNames() =>
         (Rules ?? []).SelectMany(static rule => rule.Services ?? []).Select(static it => it.Name);
 
-    /// <summary>The hosts for which the route answers at a listener; <c>*</c> for all.</summary>
+    /// <summary>Returns the hosts that the route serves at a listener, or <c>*</c> for all hosts.</summary>
     /// <remarks>
-    /// As in Consul, <c>*.example.com</c> takes every name that ends in <c>example.com</c>, also without a dot before
+    /// As in Consul, <c>*.example.com</c> matches every name that ends in <c>example.com</c>, even without a dot before
     /// it.
     /// </remarks>
     public IEnumerable<string> HostsAt(ApiGatewayListener listener) =>

@@ -23,7 +23,7 @@ public sealed partial record HttpRouteMatch
     /// <summary>Conditions on the request's query parameters.</summary>
     public IReadOnlyList<NamedValueMatch>? Query { get; init; }
 
-    /// <summary>As in Consul, a path without a kind of match loses its value.</summary>
+    /// <summary>As in Consul, a path without a match type becomes the prefix <c>/</c>.</summary>
     internal HttpRouteMatch Normalize() =>
         this with
         {

@@ -1,7 +1,7 @@
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// What the binding to an api gateway needs to know of an <see cref="HttpRoute"/> or a <see cref="TcpRoute"/>.
+/// The members of an <see cref="HttpRoute"/> or a <see cref="TcpRoute"/> that are needed to bind it to an API gateway.
 /// </summary>
 public interface IGatewayRoute
 {
@@ -12,6 +12,6 @@ public interface IGatewayRoute
 
     EntryStatus Status { get; }
 
-    /// <summary>The services to which it sends traffic, in its order and with repetitions.</summary>
+    /// <summary>Returns the route's destination services in order, including duplicates.</summary>
     IEnumerable<string> ServiceNames();
 }

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>ingress-gateway</c>: the ports on which a gateway lets traffic into the mesh.</summary>
+/// <summary>
+/// The <c>ingress-gateway</c> config entry defines the ports on which a gateway lets traffic into the mesh.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -4,7 +4,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// What an <see cref="IngressGateway"/> must satisfy by itself. The texts and their order are Consul's.
+/// Validates an <see cref="IngressGateway"/> in isolation. The error texts and their order are Consul's.
 /// </summary>
 internal static class IngressRules
 {

@@ -4,7 +4,7 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>inline-certificate</c>: a certificate that listeners of api gateways serve.</summary>
+/// <summary>The <c>inline-certificate</c> config entry holds a certificate for API gateway listeners.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -7,12 +7,12 @@ using Praetor.Model.Proxies;
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// That the certificate and the key of an <see cref="InlineCertificate"/> can be served. Nothing here trusts the
-/// certificate, and it may have expired. The texts and their order are Consul's.
+/// Checks that the certificate and the key of an <see cref="InlineCertificate"/> can be served. It checks neither trust
+/// nor expiry. The error texts and their order are Consul's.
 /// </summary>
 internal static class InlineCertificateRules
 {
-    // Envoy refuses a shorter key.
+    // Envoy rejects a shorter key.
     private const int RsaBitsMin = 2048;
 
     private const string AlternativeNamesOid = "2.5.29.17";
@@ -57,7 +57,7 @@ internal static class InlineCertificateRules
         }
         catch (CryptographicException)
         {
-            // A server of Consul may have stored what only Go can parse.
+            // A Consul server may have stored a certificate that only Go can parse.
             return [];
         }
     }

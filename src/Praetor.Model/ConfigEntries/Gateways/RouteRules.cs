@@ -5,9 +5,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>
-/// What the routes of api gateways must satisfy by themselves. The texts and their order are Consul's.
-/// </summary>
+/// <summary>Validates the routes of API gateways in isolation. The error texts and their order are Consul's.</summary>
 internal static class RouteRules
 {
     public static string? FaultOf(TcpRoute route) =>

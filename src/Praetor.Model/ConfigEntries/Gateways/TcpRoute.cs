@@ -4,7 +4,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>tcp-route</c>: the service to which the TCP listeners of an api gateway lead.</summary>
+/// <summary>The <c>tcp-route</c> config entry routes an API gateway's TCP listeners to a service.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

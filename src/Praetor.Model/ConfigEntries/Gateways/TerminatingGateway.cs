@@ -5,8 +5,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// The entry <c>terminating-gateway</c>: the services outside of the mesh to which a gateway forwards connections from
-/// the mesh.
+/// The <c>terminating-gateway</c> config entry lists the services outside of the mesh to which a gateway forwards
+/// connections from the mesh.
 /// </summary>
 [WireRecord]
 [JsonRecord]
@@ -44,9 +44,7 @@ public sealed partial record TerminatingGateway : ConfigEntryRecord, IConfigEntr
     }
 }
 
-/// <summary>
-/// A service behind a <see cref="TerminatingGateway"/>. The files are paths on the gateway's machine.
-/// </summary>
+/// <summary>A service behind a <see cref="TerminatingGateway"/>. The files are paths on the gateway's host.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -5,24 +5,26 @@ using Praetor.Model.Mesh;
 namespace Praetor.Model.ConfigEntries.Intentions;
 
 /// <summary>
-/// What makes intentions valid, with Consul's texts and in its order. Servers apply these rules when they apply a
-/// change of one intention from the log, so a rule that Consul 1.16 does not have would make the states of a mixed
-/// cluster differ.
+/// Validates intentions, with Consul's error texts and in its order. Servers apply these rules when they apply a change
+/// of one intention from the log, so a rule that Consul 1.16 does not have would make the states of a mixed cluster
+/// differ.
 /// </summary>
 public static class IntentionRules
 {
     // As in Consul.
     private const int DescriptionBytesMax = 512;
 
-    // Each of them is an intention for every member of its group: up to 16,000 for one destination.
+    // Each such source expands to one intention per member of its sameness group, which gives up to 16,000 for one
+    // destination.
     private const int GroupSourcesMax = 256;
 
     private const string ActionFault = "Action must be set to 'allow' or 'deny'";
 
-    /// <summary>The first fault of a normalized entry; null if it has none.</summary>
+    /// <summary>Returns the first validation error of a normalized config entry, or null.</summary>
     /// <param name="entry">The entry, with its sources sorted.</param>
     /// <param name="hasIds">
-    /// Whether the interface that names intentions by ID writes it: only then sources may have metadata.
+    /// Whether the write comes from the legacy API, which identifies intentions by ID. Only then may sources have
+    /// metadata.
     /// </param>
     public static string? FaultOf(ServiceIntentions entry, bool hasIds) =>
         (entry.Name.Length == 0 ? "Name is required" : null)
@@ -35,7 +37,7 @@ public static class IntentionRules
                 : "At least one source is required"
         );
 
-    /// <summary>All faults of an intention that is written by ID, as one text; null if it has none.</summary>
+    /// <summary>Returns all validation errors of a legacy intention as one text, or null.</summary>
     public static string? FaultOfLegacy(Intention intention) =>
         ListOf([
             intention.SourceName.Length == 0 ? "SourceName must be set" : null,

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Intentions;
 
-/// <summary>The entry <c>jwt-provider</c>: how proxies find and verify the JSON web tokens of one issuer.</summary>
+/// <summary>
+/// The <c>jwt-provider</c> config entry defines how proxies find and verify the JSON web tokens of one issuer.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -66,7 +68,7 @@ public sealed partial record JwtProvider : ConfigEntryRecord, IConfigEntryRecord
     public string? Fault() => JwtProviderRules.FaultOf(this);
 }
 
-/// <summary>One place of a token in a request. Exactly one field is set.</summary>
+/// <summary>One location of a token in a request. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -5,7 +5,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 namespace Praetor.Model.ConfigEntries.Intentions;
 
 /// <summary>
-/// What a <see cref="JwtProvider"/> must satisfy by itself. The texts, with their misspelling of JWKS, and their order
+/// Validates a <see cref="JwtProvider"/> in isolation. The error texts, with their misspelling of JWKS, and their order
 /// are Consul's.
 /// </summary>
 internal static class JwtProviderRules
@@ -30,7 +30,7 @@ internal static class JwtProviderRules
             return "must specify exactly one of String or filename for local keyset";
         }
 
-        // Go skips line ends only, where .NET skips blanks and tabs too.
+        // Go's base64 decoder skips only line breaks, whereas .NET also skips spaces and tabs.
         if (keys.Jwks.AsSpan().ContainsAny(' ', '\t') || !Base64.IsValid(keys.Jwks))
         {
             return "JWKS must be valid base64 encoded string";

@@ -28,7 +28,7 @@ public sealed partial record KeySetCluster
     public GoDuration ConnectTimeout { get; init; }
 }
 
-/// <summary>The authorities that verify the server. Exactly one field is set.</summary>
+/// <summary>The CAs that verify the server. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -65,7 +65,7 @@ public sealed partial record CertificateProviderInstance
     public string CertificateName { get; init; } = "";
 }
 
-/// <summary>Where the certificates of the authorities are. Exactly one field is set.</summary>
+/// <summary>The source of the CA certificates. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

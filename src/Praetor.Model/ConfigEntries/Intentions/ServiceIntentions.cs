@@ -4,14 +4,15 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries.Intentions;
 
 /// <summary>
-/// The entry <c>service-intentions</c>: who may call the service of its name, or with <c>*</c> any service.
+/// The <c>service-intentions</c> config entry defines who may call the service of the same name. The name <c>*</c>
+/// applies to all services.
 /// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
 public sealed partial record ServiceIntentions : ConfigEntryRecord, IConfigEntryRecord<ServiceIntentions>
 {
-    /// <summary>As the name of a source or a destination: every service.</summary>
+    /// <summary>The source or destination name that matches every service.</summary>
     public const string Wildcard = "*";
 
     /// <summary>The kind must be <c>service-intentions</c>. This field is required.</summary>
@@ -46,7 +47,7 @@ public sealed partial record ServiceIntentions : ConfigEntryRecord, IConfigEntry
 }
 
 /// <summary>
-/// One intention: what a calling service may do. The legacy fields belong to the interface that names intentions by ID.
+/// One intention: what a calling service may do. The legacy fields belong to the API that identifies intentions by ID.
 /// </summary>
 [WireRecord]
 [JsonRecord]
@@ -117,7 +118,7 @@ public sealed partial record IntentionSource
     public string SamenessGroup { get; init; } = "";
 
     /// <summary>
-    /// The source with its type, with its precedence at this destination, and with HTTP methods in upper case.
+    /// Fills in the type and the precedence for this destination, and converts HTTP methods to upper case.
     /// </summary>
     public IntentionSource Normalize(string destination) =>
         this with
@@ -134,7 +135,7 @@ public sealed partial record IntentionSource
         };
 
     /// <summary>
-    /// The source without its ID and times. Metadata stays, so that validation refuses the write that would lose it.
+    /// Removes the legacy ID and timestamps. The metadata stays, so that validation rejects a write that would lose it.
     /// </summary>
     public IntentionSource WithoutId() =>
         this with

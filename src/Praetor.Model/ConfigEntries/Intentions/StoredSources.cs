@@ -3,13 +3,13 @@ using Praetor.Model.Encoded;
 namespace Praetor.Model.ConfigEntries.Intentions;
 
 /// <summary>
-/// Takes the sources out of a <c>service-intentions</c> entry and puts them back, each with its own bytes: when one
-/// intention changes, the others keep the fields that only a newer Consul knows. Code that only reads uses
+/// Reads and replaces the sources of a <c>service-intentions</c> config entry in their encoded form. When one intention
+/// changes, the others keep the fields that only a newer Consul knows. Code that only reads uses
 /// <see cref="ServiceIntentions.Sources"/>.
 /// </summary>
 public static class StoredSources
 {
-    /// <summary>The entry of a destination before its first source is added.</summary>
+    /// <summary>Creates a destination's config entry without any sources.</summary>
     public static ConfigEntry NewEntry(string destination) =>
         ConfigEntry.Of(ConfigEntryKinds.ServiceIntentions, new ServiceIntentions { Name = destination });
 
@@ -17,7 +17,7 @@ public static class StoredSources
     public static List<StoredRecord<IntentionSource>> Of(ConfigEntry entry) =>
         [.. entry.Content.Records("Sources"u8).Select(static source => new StoredRecord<IntentionSource>(source))];
 
-    /// <summary>The entry with other sources, and with the hash of its new content.</summary>
+    /// <summary>Replaces the sources, and recomputes the hash.</summary>
     public static ConfigEntry Replace(ConfigEntry entry, IEnumerable<StoredRecord<IntentionSource>> sources)
     {
         var content = entry.Content.With("Sources"u8, [.. sources.Select(static source => source.Content)]);

@@ -4,7 +4,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 namespace Praetor.Model.ConfigEntries.Routing;
 
 /// <summary>
-/// Which settings of a <see cref="LoadBalancer"/> go together. The texts and their order are Consul's.
+/// Validates the settings of a <see cref="LoadBalancer"/>. The error texts and their order are Consul's.
 /// </summary>
 internal static class LoadBalancerRules
 {

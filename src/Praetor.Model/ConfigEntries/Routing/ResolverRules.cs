@@ -5,7 +5,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 namespace Praetor.Model.ConfigEntries.Routing;
 
 /// <summary>
-/// What a <see cref="ServiceResolver"/> must satisfy by itself. The texts and their order are Consul's.
+/// Validates a <see cref="ServiceResolver"/> in isolation. The error texts and their order are Consul's.
 /// </summary>
 internal static class ResolverRules
 {
@@ -79,7 +79,7 @@ internal static class ResolverRules
             ),
         };
 
-    /// <summary>The text continues the name of the failover, so it begins with a colon or a dot.</summary>
+    /// <summary>The error text is appended to the name of the failover, so it begins with a colon or a dot.</summary>
     private static string? FaultOf(ResolverFailover failover, string subset, ServiceResolver resolver) =>
         After(": ", FaultOfFields(failover, subset, resolver) ?? FaultOfCombination(failover))
         ?? FaultOfFirst(failover.Targets, (target, at) => After($".Targets[{at}]: ", FaultOf(target, resolver)))

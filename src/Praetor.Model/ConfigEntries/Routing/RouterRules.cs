@@ -4,7 +4,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 namespace Praetor.Model.ConfigEntries.Routing;
 
 /// <summary>
-/// What a <see cref="ServiceRouter"/> must satisfy by itself. The texts and their order are Consul's.
+/// Validates a <see cref="ServiceRouter"/> in isolation. The error texts and their order are Consul's.
 /// </summary>
 internal static class RouterRules
 {

@@ -4,7 +4,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Routing;
 
-/// <summary>The entry <c>service-resolver</c>: which instances answer for a service.</summary>
+/// <summary>The <c>service-resolver</c> config entry selects the instances that receive a service's traffic.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -72,7 +72,7 @@ public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRe
     public string? Fault() => ResolverRules.FaultOf(this);
 }
 
-/// <summary>A part of the instances of a service.</summary>
+/// <summary>Selects some of a service's instances.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Routing;
 
-/// <summary>The entry <c>service-router</c>: which HTTP requests to a service go where.</summary>
+/// <summary>The <c>service-router</c> config entry routes the HTTP requests to a service.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Routing;
 
-/// <summary>The entry <c>service-splitter</c>: which share of the requests to a service goes where.</summary>
+/// <summary>
+/// The <c>service-splitter</c> config entry divides a service's requests among destinations by weight.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -32,7 +34,7 @@ public sealed partial record ServiceSplitter : ConfigEntryRecord, IConfigEntryRe
     public string? Fault() => SplitterRules.FaultOf(this);
 }
 
-/// <summary>One share of a <see cref="ServiceSplitter"/>.</summary>
+/// <summary>One weighted destination of a <see cref="ServiceSplitter"/>.</summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -5,7 +5,7 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 namespace Praetor.Model.ConfigEntries.Routing;
 
 /// <summary>
-/// What a <see cref="ServiceSplitter"/> must satisfy by itself. The texts and their order are Consul's.
+/// Validates a <see cref="ServiceSplitter"/> in isolation. The error texts and their order are Consul's.
 /// </summary>
 internal static class SplitterRules
 {
@@ -19,7 +19,7 @@ internal static class SplitterRules
                 : "no splits configured"
         );
 
-    /// <summary>Splits to one destination are allowed if they differ by changing headers.</summary>
+    /// <summary>Rejects duplicate destinations. Splits that modify headers are exempt.</summary>
     private static string? FaultOfRepetition(IReadOnlyList<ServiceSplit> splits, string own)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
