@@ -19,7 +19,9 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
 {
     private const int RsaBitsMin = 2048;
 
-    /// <summary>The one identity that a request names, or why it cannot become a leaf.</summary>
+    /// <summary>
+    /// Returns the single SPIFFE ID in a signing request, or an error if no leaf certificate may be issued for it.
+    /// </summary>
     public static RpcResult<SpiffeId> IdentityOf(SigningRequest request)
     {
         if (request.Names.Uris is not [var uri])
@@ -48,12 +50,13 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
         return fault is null ? id : RpcError.Invalid(fault);
     }
 
-    /// <summary>Why a key is too weak to be signed; null if it is not.</summary>
+    /// <summary>Returns an error text if the key is too weak, and otherwise null.</summary>
     public static string? FaultOf(SubjectKey key) =>
         key is { Type: "rsa", Bits: < RsaBitsMin } ? "an RSA key must have at least 2048 bits" : null;
 
     /// <summary>
-    /// The names of the leaf, built from the checked identity and not copied from the request, or why they are refused.
+    /// Validates and returns the subject names of the leaf certificate. The URI is built from the checked identity, and
+    /// is not copied from the request.
     /// </summary>
     public RpcResult<SubjectNames> NamesOf(SpiffeId id, SubjectNames requested)
     {
@@ -106,9 +109,9 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
         name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.' or '*');
 
     /// <summary>
-    /// Whether a name is, or as a wildcard covers, one by which agents and peers know a server:
-    /// <c>server.DC.DOMAIN</c>, <c>NODE.server.DC.DOMAIN</c> or <c>server.DC.peering.TRUST-DOMAIN</c>. Ingress gateways
-    /// need <c>*.ingress.DOMAIN</c> and the wildcards of their own hosts.
+    /// Whether a name or wildcard matches a name that identifies a server to agents and peers: <c>server.DC.DOMAIN</c>,
+    /// <c>NODE.server.DC.DOMAIN</c> or <c>server.DC.peering.TRUST-DOMAIN</c>. Ingress gateways need
+    /// <c>*.ingress.DOMAIN</c> and the wildcards of their own hosts.
     /// </summary>
     private bool IsReserved(string name) =>
         NameCase.Lower(name).TrimEnd('.').Split('.') switch

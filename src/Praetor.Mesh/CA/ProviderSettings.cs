@@ -37,7 +37,7 @@ public static class ProviderSettings
     ];
 
     /// <summary>
-    /// The settings of a configuration, or why they cannot be used. Unknown keys are ignored, also those in snake case.
+    /// Parses and validates the settings. Unknown keys are ignored, including all keys in snake case.
     /// </summary>
     public static RpcResult<CAProviderConfig> Of(CAConfiguration configuration)
     {
@@ -75,7 +75,8 @@ public static class ProviderSettings
     }
 
     /// <summary>
-    /// Why one valid configuration cannot follow another; null if it can. Vault would keep the root that it has.
+    /// Returns an error text if one valid configuration cannot replace another, and otherwise null. Changing the key
+    /// settings needs a new root path, because Vault would keep its existing root certificate.
     /// </summary>
     public static string? FaultOfChange(CAConfiguration stored, CAConfiguration wanted)
     {
@@ -99,8 +100,8 @@ public static class ProviderSettings
     }
 
     /// <summary>
-    /// The ID of the record that holds the provider's key. A change of it is a rotation. It must be computed as Consul
-    /// does, or a leader of Consul would make another root.
+    /// Returns the ID of the record that holds the provider's key. A new ID causes a rotation. It must be computed as
+    /// Consul does, or a Consul leader would create another root certificate.
     /// </summary>
     public static string StateIdOf(CAProviderConfig settings, bool isPrimary) =>
         HashOf(
@@ -111,7 +112,7 @@ public static class ProviderSettings
         );
 
     /// <summary>
-    /// The IDs under which the provider's record may be stored: that of today, then those of older releases of Consul.
+    /// The IDs under which the provider's record may be stored: the current ID, then the IDs of older Consul releases.
     /// </summary>
     public static IReadOnlyList<string> StateIdsOf(CAProviderConfig settings, bool isPrimary) =>
         [
@@ -127,7 +128,7 @@ public static class ProviderSettings
                 NameCase.Same(pair.Key, nameof(VaultConfig.AuthMethod)) ? pair : WithoutContent(pair)
             );
 
-    /// <summary>The settings, unless the decoder or the given check has found a fault.</summary>
+    /// <summary>Returns the settings, or the error from decoding or validating them.</summary>
     internal static RpcResult<T> Checked<T>(T settings, DecodeErrors errors, Func<T, string?> faultOf)
     {
         var fault = errors.WrongValuesText is { Length: > 0 } wrong
@@ -141,7 +142,9 @@ public static class ProviderSettings
         return settings;
     }
 
-    /// <summary>The decoder quotes a value of the wrong type, which could be a key in a list or a map.</summary>
+    /// <summary>
+    /// Empties a list or a map. The decoder's error would quote its content, which could be a private key.
+    /// </summary>
     private static KeyValuePair<string, object?> WithoutContent(KeyValuePair<string, object?> pair) =>
         pair.Value is IReadOnlyDictionary<string, object?> or IReadOnlyList<object?>
             ? new(pair.Key, new SortedList<string, object?>())

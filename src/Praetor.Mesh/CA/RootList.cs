@@ -11,7 +11,7 @@ namespace Praetor.Mesh.CA;
 /// </summary>
 public static class RootList
 {
-    /// <summary>The record of a root that signs leaves itself.</summary>
+    /// <summary>Creates the record of a root certificate that signs leaf certificates directly.</summary>
     public static CARoot RecordOf(string pem, CertificateDetails details, CAConfiguration configuration) =>
         new()
         {
@@ -29,8 +29,8 @@ public static class RootList
         };
 
     /// <summary>
-    /// The list with this root as the active one. The root that was active before stays, for the leaves that it has
-    /// signed.
+    /// Makes a root certificate the active one. The previous root certificate stays in the list, so that its leaf
+    /// certificates remain valid.
     /// </summary>
     public static IReadOnlyList<StoredRecord<CARoot>> WithActive(
         IReadOnlyList<StoredRecord<CARoot>> roots,
@@ -48,7 +48,9 @@ public static class RootList
             new(active with { Active = true, RotatedOutAt = GoTime.Zero, CreateIndex = 0, ModifyIndex = 0 }),
         ];
 
-    /// <summary>The list without the roots that were replaced more than two lifetimes of a leaf ago.</summary>
+    /// <summary>
+    /// Removes the root certificates that were replaced more than two leaf certificate lifetimes ago.
+    /// </summary>
     public static IReadOnlyList<StoredRecord<CARoot>> Pruned(
         IReadOnlyList<StoredRecord<CARoot>> roots,
         TimeSpan leafLifetime,

@@ -10,15 +10,15 @@ namespace Praetor.Mesh.CA;
 /// </summary>
 public static class VaultSettings
 {
-    // Of Vault's own client.
+    // The default of Vault's own client.
     private const string DefaultAddress = "https://127.0.0.1:8200";
 
     private const string OnlyFromFiles =
         "this server uses local files or its host's identity for Vault only if its connect.ca_config has the same Address and";
 
     /// <summary>
-    /// The settings, whichever provider the configuration names. Paths have no slash at either end, and each mount has
-    /// its namespace.
+    /// Parses the Vault settings, whichever provider the configuration names. Trims the slashes around paths, and fills
+    /// in each mount's namespace.
     /// </summary>
     public static RpcResult<VaultConfig> Of(CAConfiguration configuration)
     {
@@ -38,7 +38,7 @@ public static class VaultSettings
     }
 
     /// <summary>
-    /// Whether the credential of a login is read from a file or from the identity of the machine, and is not among the
+    /// Whether the credential of a login is read from a file or from the identity of the host, and is not among the
     /// parameters.
     /// </summary>
     public static bool ReadsCredential(VaultAuthMethod method) =>
@@ -56,11 +56,13 @@ public static class VaultSettings
         && method.Params?.ContainsKey(key) != true;
 
     /// <summary>
-    /// Why a server must not use these settings; null if it may. Otherwise a caller with <c>operator:write</c> could
-    /// have any file of a server sent to an address of its choice.
+    /// Returns why a server must not use these settings, or null if it may. Without this check, a caller with
+    /// <c>operator:write</c> could make a server send any local file to any address.
     /// </summary>
     /// <param name="settings">Stored, or given through the API.</param>
-    /// <param name="ofFiles">From the server's own configuration files; null if they have none that is valid.</param>
+    /// <param name="ofFiles">
+    /// The settings from the server's own configuration files, or null if they are missing or invalid.
+    /// </param>
     public static string? DenialOf(VaultConfig settings, VaultConfig? ofFiles)
     {
         var own = ofFiles?.Address == settings.Address ? ofFiles : new VaultConfig();

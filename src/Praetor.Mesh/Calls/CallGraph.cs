@@ -5,18 +5,17 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.Calls;
 
-/// <summary>Makes the topology of a datacenter from its sidecars, gateways, intentions and traffic. Pure.</summary>
-/// <param name="intentions">In the order in which they decide.</param>
-/// <param name="allowsByDefault">What holds without an intention.</param>
-/// <param name="isKnown">
-/// Whether the intentions of a destination are all there; the caller's rights may have removed some.
-/// </param>
+/// <summary>Builds the topology of a datacenter from its sidecars, gateways, intentions and traffic. Pure.</summary>
+/// <param name="intentions">The intentions in order of precedence.</param>
+/// <param name="allowsByDefault">Whether a call is allowed if no intention matches.</param>
+/// <param name="isKnown">Whether a destination's intentions are complete. ACL filtering may have removed some.</param>
 public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsByDefault, Func<string, bool> isKnown)
 {
     private const string Any = ServiceIntentions.Wildcard;
 
-    // The characters of all edges' names, with an allowance for each edge: about 10,000, five times what the console is
-    // made for. One registration can name thousands of upstreams, each of which repeats its service's name.
+    // Limits the characters of all edges' names, with an allowance for each edge. This allows about 10,000 edges, five
+    // times what the web UI is designed for. One registration can name thousands of upstreams, each of which repeats
+    // its service's name.
     private const int SizeMax = 1_000_000;
     private const int EdgeSize = 64;
 
@@ -98,7 +97,8 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         proxy.Proxy.DestinationServiceName is { Length: > 0 } service ? service : proxy.Service;
 
     /// <summary>
-    /// Leaves out the edges of the services that have most, so that one service cannot displace those of others.
+    /// Applies the size limit. It first drops the edges of the services with the most edges, so that one service cannot
+    /// crowd out the others.
     /// </summary>
     private static IEnumerable<(string Source, string Destination)> Limited(
         List<(string Source, string Destination)> pairs

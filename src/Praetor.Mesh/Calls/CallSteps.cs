@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace Praetor.Mesh.Calls;
 
-/// <summary>Judges each condition of a call through the mesh, from what the servers have answered. Pure.</summary>
+/// <summary>Evaluates each condition of a call through the mesh, using the servers' replies. Pure.</summary>
 public static class CallSteps
 {
     // Most services fail a few calls, and an intention with permissions is meant to deny some.
@@ -53,7 +53,8 @@ public static class CallSteps
         caller.Service?.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway;
 
     /// <summary>
-    /// For each resolver that gets requests, its target and then those of its failover. A split of 0 % gets none.
+    /// Returns the target and then the failover targets of each resolver that gets requests. A split of 0% gets no
+    /// requests.
     /// </summary>
     public static List<List<ChainTarget>> TargetsOf(DiscoveryChain chain)
     {
@@ -122,8 +123,8 @@ public static class CallSteps
     }
 
     /// <summary>
-    /// The certificates and the configuration of a service's proxies. Only reports about instances of the catalog
-    /// count.
+    /// Evaluates the certificates and the configuration of a service's proxies. Reports about instances that are not in
+    /// the catalog are ignored.
     /// </summary>
     public static IEnumerable<CallStep> OfProxies(
         string service,

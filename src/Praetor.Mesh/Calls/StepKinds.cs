@@ -5,7 +5,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Mesh.Calls;
 
 /// <summary>
-/// Every kind of step of an explanation, with its texts. The console translates them by kind
+/// Every kind of step of an explanation, with its texts. The web UI translates them by kind
 /// (<c>ui/src/mesh/explain</c>).
 /// </summary>
 internal static class StepKinds

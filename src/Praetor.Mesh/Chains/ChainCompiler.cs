@@ -7,12 +7,14 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>
-/// Compiles the discovery chain of a service from the configuration entries; see docs/internals/discovery-chain.md.
+/// Compiles the discovery chain of a service from the config entries. See docs/internals/discovery-chain.md.
 /// </summary>
 /// <remarks>
-/// 1. Follow the router, splitters and resolvers from the service. 2. Look for cycles of splitters. 3. Check that the
-///    protocol allows routing.
-/// 4. Flatten nested splitters. The order decides which of several faults is reported, and is Consul's.
+/// 1. Follow the router, splitters and resolvers from the service.
+/// 2. Look for cycles of splitters.
+/// 3. Check that the protocol allows routing.
+/// 4. Flatten nested splitters.
+/// This is Consul's order. It determines which of several errors is reported.
 /// </remarks>
 public sealed class ChainCompiler
 {
@@ -35,12 +37,14 @@ public sealed class ChainCompiler
 
     private string OverrideProtocol => _compilation.Request.OverrideProtocol;
 
-    /// <summary>Compiles a chain, or says why that is impossible. The entries need not be valid.</summary>
-    /// <param name="entries">Only those that the chain depends on are read.</param>
+    /// <summary>Compiles a chain, or says why that is impossible. The config entries need not be valid.</summary>
+    /// <param name="entries">The config entries. Only those that the chain depends on are read.</param>
     /// <param name="request">The service, the datacenter of its targets, and the overrides.</param>
     /// <param name="trustDomain">The last part of the names of targets.</param>
-    /// <param name="chain">Without virtual addresses and the localities of peers, which are not in entries.</param>
-    /// <param name="fault">In Consul's words.</param>
+    /// <param name="chain">
+    /// The chain, without virtual IP addresses and peer localities, which config entries do not contain.
+    /// </param>
+    /// <param name="fault">Consul's error text.</param>
     public static bool TryCompile(
         EntrySet entries,
         DiscoveryChainRequest request,
@@ -54,7 +58,7 @@ public sealed class ChainCompiler
         return chain is not null;
     }
 
-    /// <summary>The chain, null if it cannot be compiled; and what the compiler has found on the way.</summary>
+    /// <summary>Returns the chain, which is null on failure, together with the compiler's final state.</summary>
     internal static (DiscoveryChain? Chain, Compilation Compilation) Run(
         EntrySet entries,
         DiscoveryChainRequest request,
@@ -104,7 +108,7 @@ public sealed class ChainCompiler
         return start;
     }
 
-    /// <summary>The router's routes, and a last one that takes all other requests to the service itself.</summary>
+    /// <summary>Builds a router's node, and appends a default route to the service itself.</summary>
     private ChainNode NodeOf(ServiceRouter router)
     {
         _compilation.Meet(Own.Service);

@@ -6,12 +6,12 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>
-/// Makes the resolver nodes of one chain: follows redirects and default subsets to a target, and adds its failover.
+/// Builds the resolver nodes of one chain: follows redirects and default subsets to a target, and adds its failover.
 /// </summary>
 internal sealed class ChainResolvers(Compilation compilation, ChainTargets targets)
 {
-    // What a step from one target to the next counts beside the length of the ID, so that the size of a chain bounds
-    // the time too.
+    // Each step to another target is charged this much plus the length of its ID, so that the size limit also bounds
+    // the compile time.
     private const int StepBytes = 64;
 
     /// <summary>Consul's text for a resolver that names a sameness group which does not exist.</summary>
@@ -51,8 +51,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     private string KeyOf(TargetName name) => $"resolver:{compilation.IdOf(name)}";
 
     /// <summary>
-    /// Applies the entry of the target's service until the target stays the same. Returns the last target and its
-    /// entry.
+    /// Applies resolvers until the target no longer changes. Returns the final target and its resolver.
     /// </summary>
     /// <param name="name">The first target.</param>
     /// <param name="group">
@@ -110,7 +109,9 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         }
     }
 
-    /// <summary>The target after the redirect, or else with the default subset; null if neither changes it.</summary>
+    /// <summary>
+    /// Applies the redirect or, failing that, the default subset. Returns null if neither changes the target.
+    /// </summary>
     private TargetName? Next(TargetName name, ResolverRedirect? redirect, string defaultSubset)
     {
         if (redirect is not null)
@@ -145,8 +146,8 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         && resolver.RequestTimeout == GoDuration.Zero;
 
     /// <summary>
-    /// The first member of a group to which a redirect has led fails over to the others, and a service without a
-    /// resolver to the default group.
+    /// Chooses a target's failover. After a redirect to a sameness group, the first member fails over to the other
+    /// members. A service without a resolver fails over to the default group.
     /// </summary>
     private ResolverFailover? ConfiguredFor(TargetName name, ServiceResolver resolver, string group) =>
         (group.Length > 0 ? group : DefaultGroupFor(name)) is { } members
@@ -176,7 +177,8 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             var other = name.With(change, compilation.Own.Datacenter);
             if (other.Id == own)
             {
-                // The target is left out, but its ID was made. Resolve counts those of the others.
+                // The target is omitted, but building its ID still counts toward the limit. Resolve counts the IDs of
+                // the targets that it follows.
                 compilation.Count(own.Length);
             }
             else if (other.Peer.Length > 0 && other.Service != name.Service)

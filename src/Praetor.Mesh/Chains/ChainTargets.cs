@@ -17,7 +17,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
     /// <summary>Those overrides of the request that have changed a target.</summary>
     public ChainOverrides Applied { get; private set; } = ChainOverrides.Empty;
 
-    /// <summary>Adds a target that no redirect or default subset changes any more, unless the chain has it.</summary>
+    /// <summary>Adds a fully resolved target, unless the chain already has it.</summary>
     public ChainTarget Add(TargetName name, ServiceResolver resolver) =>
         Add(name, resolver, compilation.Entries.DefaultsOf(name.Service) ?? ServiceDefaults.Empty);
 

@@ -16,15 +16,15 @@ internal enum ChainPurpose
     Check,
 
     /// <summary>
-    /// The same for a chain that exceeds a limit. A committed log entry must have the result that it has in Consul, so
-    /// no limit applies. Splitters are not flattened: that step finds no errors, and its cost can be exponential.
+    /// Validates a chain that exceeds a limit. A committed log entry must have the result that it has in Consul, so no
+    /// limit applies. Splitters are not flattened: that step finds no errors, and its cost can be exponential.
     /// </summary>
     UnboundedCheck,
 }
 
 /// <summary>
 /// What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so
-/// far and the first fault.
+/// far and the first error.
 /// </summary>
 internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request, ChainPurpose purpose)
 {
@@ -53,21 +53,21 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// <summary>The nodes so far, by key.</summary>
     public SortedDictionary<string, ChainNode> Nodes { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>That of the first service that was met; empty before.</summary>
+    /// <summary>The protocol of the first visited service. It is empty until a service is visited.</summary>
     public string Protocol { get; private set; } = "";
 
     /// <summary>
-    /// Why the chain cannot be compiled. Once it is set, every loop ends and what the parts return is discarded.
+    /// Why the chain cannot be compiled. Once it is set, all loops stop and their results are discarded.
     /// </summary>
     public string? Fault { get; private set; }
 
     /// <summary>
-    /// What the chain and the steps to it have counted so far. The time of the compiler is proportional to it.
+    /// The bytes charged so far for the chain and its resolution steps. The compile time is proportional to this value.
     /// </summary>
     public long Bytes { get; private set; }
 
     /// <summary>
-    /// Whether a server of Consul 1.16 stops when it compiles the chain, see <see cref="HeaderMerge.StopsConsul"/>.
+    /// Whether a Consul 1.16 server crashes when it compiles the chain. See <see cref="HeaderMerge.StopsConsul"/>.
     /// </summary>
     public bool StopsConsul { get; set; }
 
@@ -86,7 +86,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
 
     public void Fail(string fault) => Fault ??= fault;
 
-    /// <summary>Fails with a text that continues the name of the chain.</summary>
+    /// <summary>Fails with an error that begins with the chain's name and continues with the given text.</summary>
     public void FailChain(string predicate) => Fail($"discovery chain {GoQuote.Quote(request.Name)} {predicate}");
 
     /// <summary>Fails because of a limit, if limits apply.</summary>
@@ -99,7 +99,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
         }
     }
 
-    /// <summary>Notes a service that must have the protocol of the chain.</summary>
+    /// <summary>Checks that a service has the chain's protocol. The first service sets that protocol.</summary>
     public void Meet(string service)
     {
         var protocol = Protocols.Of(entries, service);

@@ -22,7 +22,7 @@ internal static class CustomizationHash
             return "";
         }
 
-        // A record's hash is that of its type's name and those of its fields. The outer record's type has no name.
+        // A struct's hash combines the hashes of its type name and its fields. The outer struct's type has no name.
         var gateway = OfText("MeshGatewayConfig") ^ OfField("Mode", OfText(applied.OverrideMeshGateway.Mode));
         var hash =
             OfText("")

@@ -2,7 +2,7 @@ using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Mesh.Chains;
 
-/// <summary>Joins two changes of headers that apply one after the other.</summary>
+/// <summary>Merges two sets of header changes that apply in sequence.</summary>
 public static class HeaderMerge
 {
     /// <summary>For a header that both add or both set, the later value wins. Null if neither change exists.</summary>

@@ -12,8 +12,8 @@ public static class Protocols
     public static bool IsHttp(string protocol) => protocol is "http" or "http2" or "grpc";
 
     /// <summary>
-    /// In lower case. A service whose <c>service-defaults</c> name no protocol has TCP, whatever <c>proxy-defaults</c>
-    /// say: so Consul 1.16 decides.
+    /// Returns the protocol in lower case. As in Consul 1.16, a service whose <c>service-defaults</c> have no protocol
+    /// uses TCP, regardless of <c>proxy-defaults</c>.
     /// </summary>
     public static string Of(EntrySet entries, string service)
     {

@@ -2,7 +2,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Mesh.Chains;
 
-/// <summary>The filter of a subset, as it applies to the instances that take the mesh's traffic.</summary>
+/// <summary>The filter of a subset, as it applies to the instances that accept mesh traffic.</summary>
 public static class SubsetFilter
 {
     /// <summary>

@@ -16,7 +16,7 @@ internal sealed record TargetName
 
     public string Partition { get; init; } = Default;
 
-    /// <summary>Empty at a peer.</summary>
+    /// <summary>Empty for a target at a peer.</summary>
     public required string Datacenter { get; init; }
 
     public string Peer { get; init; } = "";
@@ -30,7 +30,7 @@ internal sealed record TargetName
     private string SubsetLabel => Subset.Length > 0 ? $"{Subset}." : "";
 
     /// <summary>
-    /// The name that TLS connections to the target ask for. Empty at a peer, which chooses its own names.
+    /// Returns the SNI for connections to the target. It is empty for a target at a peer, which chooses its own names.
     /// </summary>
     public string SniIn(string trustDomain) =>
         Peer.Length > 0 ? ""
@@ -38,10 +38,10 @@ internal sealed record TargetName
         : $"{SubsetLabel}{Service}.{Namespace}.{Partition}.{Datacenter}.internal-v1.{trustDomain}";
 
     /// <summary>
-    /// The target to which a route, split, redirect or failover leads from this one. What the change names replaces the
-    /// old value; another service drops the subset, and the peer never stays.
+    /// Applies a route, split, redirect or failover to this target. Changing the service clears the subset, and the
+    /// peer is never inherited.
     /// </summary>
-    /// <param name="change">Its empty fields name nothing.</param>
+    /// <param name="change">Its non-empty fields replace the target's values.</param>
     /// <param name="chainDatacenter">The datacenter of a target that leaves a peer without naming one.</param>
     public TargetName With(FailoverTarget change, string chainDatacenter)
     {

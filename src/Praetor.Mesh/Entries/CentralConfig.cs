@@ -11,16 +11,18 @@ namespace Praetor.Mesh.Entries;
 /// </summary>
 public static class CentralConfig
 {
-    /// <summary>The mode in which a proxy catches all outgoing traffic.</summary>
+    /// <summary>The mode in which a proxy intercepts all outbound traffic.</summary>
     public const string Transparent = "transparent";
 
     private const string MeshGateway = "mesh_gateway";
     private const string Protocol = "protocol";
 
-    /// <summary>Whether entries say anything about services of a kind: only about proxies and gateways.</summary>
+    /// <summary>
+    /// Whether config entries apply to this kind of service. They apply only to proxies and gateways.
+    /// </summary>
     public static bool AppliesTo(string serviceKind) => serviceKind != ServiceKinds.Typical;
 
-    /// <summary>The registration with what it leaves open.</summary>
+    /// <summary>Fills the unset fields of a registration from the central configuration.</summary>
     public static ConnectProxyConfig Merge(ConnectProxyConfig proxy, ServiceConfigResponse central)
     {
         var mode = proxy.Mode.Length > 0 ? proxy.Mode : central.Mode;
@@ -44,7 +46,7 @@ public static class CentralConfig
                         : central.TransparentProxy.OutboundListenerPort,
             },
             AccessLogs = Merge(proxy.AccessLogs, central.AccessLogs),
-            // As in Consul, those of the registration are dropped.
+            // As in Consul, the registration's own extensions are dropped.
             EnvoyExtensions = central.EnvoyExtensions?.Select(WithoutConstraints).ToArray(),
             Upstreams = MergeUpstreams(proxy.Upstreams ?? [], central.UpstreamConfigs ?? [], mode == Transparent)
                 is { Count: > 0 } upstreams
@@ -88,7 +90,7 @@ public static class CentralConfig
             .ToList();
         if (isTransparent)
         {
-            // Such a proxy reaches services that its registration does not name.
+            // A transparent proxy reaches services that its registration does not name.
             var known = registered
                 .Where(ServiceConfigRequest.IsService)
                 .Select(ServiceConfigRequest.NameOf)
@@ -104,7 +106,7 @@ public static class CentralConfig
         var config = new SortedList<string, object?>(StringComparer.Ordinal);
         foreach (var (name, value) in Fill(upstream.Config, central.Config) ?? config)
         {
-            // It has a field of its own.
+            // The mesh gateway mode has its own field.
             if (name != MeshGateway)
             {
                 config.Add(name, value);
@@ -143,8 +145,8 @@ public static class CentralConfig
             : MeshGatewayConfig.Empty;
 
     /// <summary>
-    /// The settings of the registration, and the central ones where it has none or an empty value. Maps within them are
-    /// merged likewise.
+    /// Uses the central settings wherever the registration's value is missing or empty. Nested maps are merged
+    /// recursively.
     /// </summary>
     private static IReadOnlyDictionary<string, object?>? Fill(
         IReadOnlyDictionary<string, object?>? registered,

@@ -7,13 +7,13 @@ using Praetor.Model.ConfigEntries.Intentions;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// Checks one change against the discovery chains that it touches, and against the ingress gateways, intentions and
-/// exports that depend on those. Like Consul it looks one step back from the changed entry, so an accepted change can
-/// break a chain that is two steps away.
+/// Checks one change against the discovery chains that it affects, and against the ingress gateways, intentions and
+/// exports that depend on those chains. Like Consul, it follows only direct references to the changed config entry, so
+/// an accepted change can break a chain that refers to it indirectly.
 /// </summary>
-/// <param name="before">The entries without the change.</param>
-/// <param name="changed">The entry that is written or deleted.</param>
-/// <param name="isDeleted">Which of the two.</param>
+/// <param name="before">The config entries before the change.</param>
+/// <param name="changed">The config entry that is written or deleted.</param>
+/// <param name="isDeleted">Whether the change is a deletion.</param>
 /// <param name="limits">
 /// The default while the log is applied. The checks then see the change only under its exact name, as Consul's checks
 /// do. A leader that checks limits before it proposes the change sees it under every spelling, so that another spelling
@@ -30,10 +30,10 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
         needsExactName: limits == default
     );
 
-    // Of the chains that were compiled, what gateways and intentions depend on.
+    // The properties of the compiled chains that gateways and intentions depend on.
     private readonly Dictionary<string, (string Protocol, bool IsRouted)> _compiled = new(StringComparer.Ordinal);
 
-    /// <summary>The first fault, in Consul's words; null if there is none.</summary>
+    /// <summary>Returns the first error in Consul's wording, or null.</summary>
     public string? Fault()
     {
         if (Touched() is not var (services, gateways, intentions))
@@ -124,8 +124,8 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
         _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Of(_after, service), false);
 
     /// <summary>
-    /// A service behind a TCP listener may change its protocol while it has no router or splitter: so it can move to
-    /// HTTP first.
+    /// A service behind a TCP listener may change its protocol while it has no router or splitter. This lets it move to
+    /// HTTP before the listener does.
     /// </summary>
     private string? FaultOfListener((string Service, string Protocol) listed)
     {

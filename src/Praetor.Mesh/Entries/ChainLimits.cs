@@ -6,20 +6,20 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// What a leader demands of all discovery chains before it proposes a change, beyond the checks that every server makes
-/// when it applies the log. The default demands nothing.
+/// The limits that a leader checks for all discovery chains before it proposes a change. They add to the checks that
+/// every server runs when it applies the log. The default value sets no limits.
 /// </summary>
 /// <remarks>
 /// All chains count, not only those that this change makes the servers compile: a write of <c>proxy-defaults</c>
-/// compiles the others too, and a redirect of a hundred bytes repeats a whole chain. What is over a limit already may
-/// change as long as it does not grow.
+/// compiles the others too, and a redirect of a hundred bytes repeats a whole chain. A chain that already exceeds a
+/// limit may change as long as it does not grow.
 /// </remarks>
 /// <param name="BoundsCost">Whether the chains must be cheap to compile.</param>
 /// <param name="HasConsulServers">Whether servers of Consul will compile them too.</param>
 public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers)
 {
-    // So much of each chain, some 16 routes, does not count for the sum: a token that uses up the sum does not bar the
-    // usual entries of others.
+    // This much of each chain, about 16 routes, is exempt from the total. A token that exhausts the total therefore
+    // does not block the ordinary config entries of others.
     private const int BytesFree = 16 * 1024;
 
     /// <summary>
@@ -56,7 +56,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         }
     }
 
-    /// <summary>Why an entry is not written or deleted; null if the limits allow it.</summary>
+    /// <summary>Returns an error text if a write or a deletion would exceed the limits, and otherwise null.</summary>
     internal string? FaultOf(EntrySet before, ConfigEntry changed, bool isDeleted)
     {
         if (this == default)
@@ -101,7 +101,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
 
         return null;
 
-        // It makes the chain of its destination one that nearly every write compiles.
+        // Once a destination has intentions, nearly every write compiles its chain.
         bool IsFirstIntention(CheckedChain chain) =>
             changed.Kind == ConfigEntryKinds.ServiceIntentions
             && changed.Name == chain.Service

@@ -6,23 +6,23 @@ using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Mesh.Entries;
 
-/// <summary>What the checks between entries need to know of the chain of one service.</summary>
+/// <summary>The properties of one service's discovery chain that the checks between config entries need.</summary>
 /// <remarks>
-/// Nearly every change checks the chains of all destinations of intentions, and touches few of them. So the result is
-/// kept with the entries that it was computed from, and used again while a set has exactly those. It decides nothing
-/// that compiling again would not.
+/// Nearly every change checks the chains of all intention destinations, but affects few of them. A result is therefore
+/// cached, and reused while the config entries that it was computed from are unchanged. A cached result always equals
+/// that of a new compilation.
 /// </remarks>
 internal sealed class CheckedChain
 {
     // Consul checks with this name, whatever the datacenter is called. Errors show it.
     private const string Datacenter = "dc1";
 
-    // By the first routing entry of the service, so that a result is freed with that entry. From any thread.
+    // Keyed by the service's first routing entry, so that a result is freed with that config entry. Thread-safe.
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> KeptUnbounded = [];
 
-    // Null for an entry that did not exist. Weak: a result stays until its chain is checked again, and must not keep
-    // entries that were replaced.
+    // The value is null for a config entry that did not exist. The references are weak, because a result stays until
+    // its chain is checked again, and must not keep replaced config entries alive.
     private readonly Dictionary<(string Kind, string Name), WeakReference<ConfigEntry>?> _inputs;
 
     private CheckedChain(EntrySet entries, string service, ChainPurpose purpose)
@@ -81,11 +81,11 @@ internal sealed class CheckedChain
     /// <summary>
     /// The result for a service; null if it has no router, splitter or resolver, since such a chain cannot fail.
     /// </summary>
-    /// <param name="entries">With the change.</param>
+    /// <param name="entries">The config entries after the change.</param>
     /// <param name="service">The service of the chain.</param>
     /// <param name="changed">
-    /// The entry that is written or deleted, if any. A result that depends on it is not kept: the change may be
-    /// refused.
+    /// The config entry that is written or deleted, if any. A result that depends on it is not cached, because the
+    /// change may be rejected.
     /// </param>
     /// <param name="purpose">One of the two kinds of checks.</param>
     public static CheckedChain? Of(

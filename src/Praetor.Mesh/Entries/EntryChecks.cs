@@ -6,12 +6,12 @@ using Praetor.Model.ConfigEntries.Intentions;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// The checks of a configuration entry against the others. Every server makes them when it applies the log, where
-/// refused changes stand too, so they must decide exactly as Consul 1.16 does: neither more nor less may be checked.
+/// Checks a config entry against the others. Every server runs these checks when it applies the Raft log, which also
+/// contains rejected changes. The checks must therefore accept and reject exactly what Consul 1.16 does.
 /// </summary>
 public static class EntryChecks
 {
-    /// <summary>Why an entry cannot be written into a set, in Consul's words; null if it can.</summary>
+    /// <summary>Returns Consul's error text if the config entry cannot be written, and otherwise null.</summary>
     public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry, ChainLimits limits = default) =>
         FaultOfDecoded(() =>
             FaultOfKind(entries, entry)
@@ -20,7 +20,7 @@ public static class EntryChecks
             ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
         );
 
-    /// <summary>Why a stored entry cannot be deleted from a set, in Consul's words; null if it can.</summary>
+    /// <summary>Returns Consul's error text if the config entry cannot be deleted, and otherwise null.</summary>
     public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored, ChainLimits limits = default) =>
         FaultOfDecoded(() =>
             (stored.Kind == ConfigEntryKinds.JwtProvider ? FaultOfProviderInUse(entries, stored.Name) : null)
@@ -33,7 +33,7 @@ public static class EntryChecks
             ?? new ChainChecks(entries, stored, isDeleted: true, limits).Fault()
         );
 
-    /// <summary>The services whose chains stop a server of Consul 1.16 that compiles them.</summary>
+    /// <summary>The services whose chains crash a Consul 1.16 server that compiles them.</summary>
     public static IEnumerable<string> ChainsThatStopConsul(EntrySet entries) =>
         entries
             .OfKind(ConfigEntryKinds.ServiceSplitter)
@@ -68,8 +68,8 @@ public static class EntryChecks
         }
         catch (WireFormatException malformed)
         {
-            // Entries from a snapshot or another datacenter are first decoded here. Every server refuses alike, instead
-            // of stopping.
+            // Config entries from a snapshot or another datacenter are first decoded here. Every server rejects the
+            // change in the same way, instead of crashing.
             return $"failed to decode a config entry: {malformed.Message}";
         }
     }
@@ -84,7 +84,7 @@ public static class EntryChecks
             _ => null,
         };
 
-    /// <summary>An entry that is permissive already may stay so.</summary>
+    /// <summary>A config entry that is already permissive may remain permissive.</summary>
     private static string? FaultOfMutualTls(EntrySet entries, ConfigEntry entry) =>
         IsPermissive(entry)
         && !IsPermissive(entries.Find(entry.Kind, entry.Name))

@@ -9,8 +9,8 @@ namespace Praetor.Mesh.Entries;
 /// <summary>Validates and normalizes the config entry of a client, before the leader proposes it. Pure.</summary>
 public static class EntryDecision
 {
-    // They are shown unchecked: one without a JSON form breaks every listing of the kind, and a Go client takes "name"
-    // for the entry's name.
+    // Unknown fields are returned to clients without validation. A field without a JSON form breaks every listing of
+    // the kind, and a Go client mistakes a field "name" for the config entry's name.
     private const string UnknownFields =
         "The entry has a field that this version does not know, which needs mesh:write";
 
@@ -28,13 +28,14 @@ public static class EntryDecision
             return RpcError.Invalid(ConfigEntryKinds.InvalidKindText(entry.Kind));
         }
 
-        // In its command the entry is a raw string, so the check of all proposals does not see its levels.
+        // The Raft command wraps the config entry in a raw string, so the general check of proposals cannot see its
+        // nesting depth.
         if (StoredValues.FaultOf(entry.Content.Encoded) is { } unstorable)
         {
             return RpcError.Invalid(unstorable);
         }
 
-        // Before it is decoded: one byte of an empty record becomes kilobytes.
+        // Check this before decoding, because an empty record of one byte can decode to kilobytes.
         if (isLimited && StoredValues.RecordsIn(entry.Content.Encoded) > SizeLimits.ConfigEntries.Objects)
         {
             return RpcError.Invalid(
@@ -76,6 +77,6 @@ public static class EntryDecision
             : normalized;
     }
 
-    /// <summary>Computed again: a leader of Consul has stored another hash.</summary>
+    /// <summary>Recomputes the hash, because a Consul leader stores a different one.</summary>
     private static ulong HashOf(ConfigEntry entry) => entry.WithHash().Hash;
 }

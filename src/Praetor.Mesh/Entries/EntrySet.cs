@@ -4,14 +4,9 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Entries;
 
-/// <summary>
-/// The configuration entries as the rules of the mesh read them: one version of the state, or that version after a
-/// change.
-/// </summary>
-/// <param name="find">
-/// Gives the entry of a kind and a name, which it compares without regard to case; null if there is none.
-/// </param>
-/// <param name="list">Gives the entries of a kind, in an order that is the same on every server.</param>
+/// <summary>A read-only view of the config entries: one version of the state, or that version after a change.</summary>
+/// <param name="find">Finds a config entry by kind and case-insensitive name, or returns null.</param>
+/// <param name="list">Lists the config entries of a kind, in an order that is the same on every server.</param>
 /// <param name="linked">Looks up a kind and a key in the index of <see cref="EntryLinks"/>, if there is one.</param>
 public sealed class EntrySet(
     Func<string, string, ConfigEntry?> find,
@@ -57,7 +52,7 @@ public sealed class EntrySet(
     internal IEnumerable<ConfigEntry> Linked(string kind, string key) =>
         linked?.Invoke(kind, key) ?? (key == EntryLinks.Any ? list(kind) : []);
 
-    /// <summary>The set in which an entry is written, or deleted if it is null. This set stays as it is.</summary>
+    /// <summary>Returns a new set in which one config entry is written or deleted.</summary>
     /// <param name="changedKind">The kind of the config entry that changes.</param>
     /// <param name="changedName">The name of that config entry.</param>
     /// <param name="written">The new config entry, or null for a deletion.</param>

@@ -6,8 +6,8 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// What the chain of a service must not contain while the service is exported to a peer. The texts are Consul's. Not to
-/// be used again after a fault.
+/// Validates the discovery chains of services that are exported to peers, with Consul's error texts. Do not reuse an
+/// instance after it has returned an error.
 /// </summary>
 internal sealed class ExportChecks(EntrySet entries)
 {
@@ -26,8 +26,8 @@ internal sealed class ExportChecks(EntrySet entries)
         StringComparer.Ordinal
     );
 
-    // The services whose entries were followed already, and had no fault. Many exported services may lead to the same
-    // large entries.
+    // The services that have already passed the check. Many exported services may lead to the same large config
+    // entries.
     private readonly HashSet<string> _splitters = new(NameCase.Comparer);
     private readonly HashSet<string> _resolvers = new(NameCase.Comparer);
 
@@ -35,7 +35,7 @@ internal sealed class ExportChecks(EntrySet entries)
         service != Wildcard
         && (_listed.Contains(service) || (_listed.Contains(Wildcard) && RoutingEntries.ExistFor(entries, service)));
 
-    /// <summary>The first fault of the resolvers of any exported service.</summary>
+    /// <summary>Checks the resolvers of all exported services, and returns the first error or null.</summary>
     public string? FaultOfAll() =>
         _listed
             .Concat(RoutingEntries.AllIn(entries).Select(static entry => entry.Name))
@@ -44,9 +44,7 @@ internal sealed class ExportChecks(EntrySet entries)
             .Select(FaultOfResolvers)
             .FirstOrDefault(static fault => fault is not null);
 
-    /// <summary>
-    /// Looks at every resolver that the entries lead to, also at those that the compiled chain does not use.
-    /// </summary>
+    /// <summary>Checks every reachable resolver, even those that the compiled chain does not use.</summary>
     public string? FaultOfResolvers(string service)
     {
         List<string> reached = [service];
@@ -66,7 +64,8 @@ internal sealed class ExportChecks(EntrySet entries)
     }
 
     /// <summary>
-    /// The services, and all that entries of one kind lead to from them, without those that were seen before.
+    /// Returns the services and all services reachable from them through config entries of one kind. Services that were
+    /// already seen are skipped.
     /// </summary>
     private List<string> Extend(List<string> services, string kind, HashSet<string> seen)
     {
@@ -96,8 +95,8 @@ internal sealed class ExportChecks(EntrySet entries)
         failover.Datacenters?.Count > 0 || failover.Targets?.Any(static target => target.Datacenter.Length > 0) == true;
 
     /// <summary>
-    /// For a chain without HTTP. The peer's proxies connect to the target itself and expect the identity that they were
-    /// told, so the target must remain the same service.
+    /// Rejects a new target in a non-HTTP chain. The peer's proxies connect directly to the target and expect its
+    /// announced identity, so the target must remain the same service.
     /// </summary>
     public static string? FaultOfNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
     {
@@ -108,7 +107,7 @@ internal sealed class ExportChecks(EntrySet entries)
             : null;
     }
 
-    /// <summary>The targets of the resolver nodes, without those of failover.</summary>
+    /// <summary>The targets of the resolver nodes, excluding failover targets.</summary>
     private static IEnumerable<ChainTarget> TargetsOf(DiscoveryChain chain) =>
         (chain.Nodes?.Values ?? [])
             .Select(node => node.Resolver is { } resolver ? chain.Targets?[resolver.Target] : null)

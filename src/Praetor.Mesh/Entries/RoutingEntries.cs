@@ -33,8 +33,8 @@ public static class RoutingEntries
     }
 
     /// <summary>
-    /// The service, and those whose entries lead to it. No chain is compiled: that would cost a query the time of all
-    /// of them.
+    /// Returns the service and all services that route to it. It compiles no chains, because a query would have to
+    /// compile all of them.
     /// </summary>
     public static IReadOnlySet<string> ServicesLeadingTo(EntrySet entries, string service)
     {

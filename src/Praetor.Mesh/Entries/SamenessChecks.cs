@@ -10,7 +10,7 @@ namespace Praetor.Mesh.Entries;
 /// </summary>
 internal static class SamenessChecks
 {
-    /// <summary>Why an entry of any kind cannot be written; null if it can.</summary>
+    /// <summary>Returns an error text if a config entry of any kind cannot be written, and otherwise null.</summary>
     public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry) =>
         entry.Kind switch
         {
@@ -19,7 +19,7 @@ internal static class SamenessChecks
                 .Where(other => !NameCase.Same(other.Name, entry.Name))
                 .Select(other => FaultOfPair((other.As<SamenessGroup>(), entry.As<SamenessGroup>())))
                 .FirstOrDefault(static fault => fault is not null),
-            // Also for the failover of a subset that no chain uses yet.
+            // This also covers the failover of a subset that no chain uses yet.
             ConfigEntryKinds.ServiceResolver when MissingIn(entries, entry) is not null =>
                 ChainResolvers.MissingGroupText(entry.Name),
             _ => MissingIn(entries, entry) is { } group ? SamenessUses.MissingText(group) : null,

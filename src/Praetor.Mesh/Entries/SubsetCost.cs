@@ -33,7 +33,8 @@ internal static class SubsetCost
         return cost;
     }
 
-    // By the text alone, since compiling thousands of expressions would delay all other writes of entries.
+    // Estimates the cost from the text alone. Compiling thousands of expressions would delay all other config entry
+    // writes.
     private static int Of(string filter) =>
         filter.Length > RecordFilter.SmallMax || filter.Contains("matches", StringComparison.Ordinal)
             ? OfCostlyFilter

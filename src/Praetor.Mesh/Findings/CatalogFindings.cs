@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace Praetor.Mesh.Findings;
 
-/// <summary>Makes findings of the failing health checks of services, sidecars and nodes. Pure.</summary>
+/// <summary>Creates findings from the failing health checks of services, sidecars and nodes. Pure.</summary>
 public static class CatalogFindings
 {
     /// <summary>The service by which clients find the servers. The findings about servers cover it.</summary>
@@ -39,8 +39,8 @@ public static class CatalogFindings
     }
 
     /// <summary>
-    /// A sidecar fails together with its service, through an alias check or their node. That is news only if the
-    /// sidecar has another cause, or if more sidecars fail.
+    /// A sidecar fails together with its service, through an alias check or their node. It gets its own finding only if
+    /// the sidecar has another cause, or if more sidecars fail.
     /// </summary>
     private static bool RepeatsItsService(ServiceRow row, List<ServiceRow> failing)
     {

@@ -7,8 +7,8 @@ using Praetor.Model.Proxies;
 namespace Praetor.Mesh.Findings;
 
 /// <summary>
-/// Makes findings of what proxies report, which no health check sees. <see cref="CallSteps"/> evaluates the calls, so
-/// <c>status</c> and <c>troubleshoot call</c> agree. Pure.
+/// Creates findings from what proxies report, which no health check sees. <see cref="CallSteps"/> evaluates the calls,
+/// so <c>status</c> and <c>troubleshoot call</c> agree. Pure.
 /// </summary>
 public static class MeshFindings
 {
@@ -32,7 +32,9 @@ public static class MeshFindings
             Service = edge.Destination,
         };
 
-    /// <summary>A note if proxies are running, but the lack of failures rests on no observed call.</summary>
+    /// <summary>
+    /// Returns a note if proxies are running but have observed no recent calls, so failures would go unnoticed.
+    /// </summary>
     public static IEnumerable<Finding> OfIdleMesh(
         IEnumerable<ProxyStatus> proxies,
         IEnumerable<EdgeTraffic> edges,

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace Praetor.Mesh.Findings;
 
-/// <summary>Makes one finding of the agents' reports that the CA has not signed their certificates. Pure.</summary>
+/// <summary>Creates one finding from the agents' reports that the CA has not signed their certificates. Pure.</summary>
 public static class SigningFindings
 {
     // With the default lifetime of 72 hours, the first renewal fails at least seven hours before the expiry.

@@ -15,10 +15,10 @@ namespace Praetor.Mesh.Gateways;
 public static class ApiGatewayPlan
 {
     /// <summary>
-    /// The writes after which the entries are as they should be, each on the condition that its entry has not changed;
-    /// none if they are.
+    /// Returns the check-and-set writes that bring the statuses and bound gateways up to date. The list is empty if
+    /// nothing needs to change.
     /// </summary>
-    /// <exception cref="WireFormatException">A stored entry has fields of other types.</exception>
+    /// <exception cref="WireFormatException">A stored config entry has fields of the wrong types.</exception>
     public static List<ConfigEntryRequest> Changes(EntrySet entries, GoTime now)
     {
         List<GatewayBinding> gateways =

@@ -2,7 +2,10 @@ using Praetor.Model.ConfigEntries.Gateways;
 
 namespace Praetor.Mesh.Gateways;
 
-/// <summary>Makes the conditions of gateways and routes: about the entry itself, and without a time.</summary>
+/// <summary>
+/// Creates status conditions for gateways and routes. A new condition refers to the config entry itself, and has no
+/// timestamp.
+/// </summary>
 internal static class Conditions
 {
     public const string Accepted = "Accepted";

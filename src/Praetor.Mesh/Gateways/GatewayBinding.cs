@@ -7,8 +7,8 @@ using Praetor.Model.ConfigEntries.Gateways;
 namespace Praetor.Mesh.Gateways;
 
 /// <summary>
-/// Collects the routes that bind to one api gateway, and gives its conditions and its bound entry. The texts are
-/// Consul's.
+/// Collects the routes that bind to one API gateway, and computes its conditions and its <c>bound-api-gateway</c>
+/// config entry. The messages are Consul's.
 /// </summary>
 internal sealed class GatewayBinding
 {
@@ -85,7 +85,7 @@ internal sealed class GatewayBinding
                 .ToDictionary(static it => it.Key, ListOf, StringComparer.Ordinal),
         };
 
-    /// <summary>Each reference once; null for none, as Consul writes it.</summary>
+    /// <summary>Removes duplicates. Returns null instead of an empty list, as Consul does.</summary>
     private static IReadOnlyList<EntryReference>? ListOf(IEnumerable<EntryReference> references) =>
         references.Distinct().ToList() is { Count: > 0 } all ? all : null;
 

@@ -18,7 +18,7 @@ internal sealed class RouteBinding
 
     /// <param name="entries">All entries of the datacenter.</param>
     /// <param name="entry">An HTTP route or a TCP route.</param>
-    /// <param name="chainOf">The protocol of the chain of a service, or why it has none.</param>
+    /// <param name="chainOf">Returns the protocol of a service's chain, or its compile error.</param>
     public RouteBinding(EntrySet entries, ConfigEntry entry, Func<string, (string Protocol, string? Fault)> chainOf)
     {
         (_entries, Entry) = (entries, entry);
@@ -26,8 +26,8 @@ internal sealed class RouteBinding
         Route = (IGatewayRoute?)_http ?? entry.As<TcpRoute>();
         Reference = new EntryReference { Kind = entry.Kind, Name = Route.Name };
 
-        // Any service with a fault decides. In Consul 1.16 only the last one does, and a gateway then gets a chain that
-        // it cannot serve.
+        // An error in any service rejects the route. Consul 1.16 considers only the last service, so its gateway can
+        // get a chain that it cannot serve.
         var fault = Route
             .ServiceNames()
             .Select(chainOf)
@@ -48,14 +48,14 @@ internal sealed class RouteBinding
 
     private string Protocol => _http is null ? Protocols.Tcp : "http";
 
-    /// <summary>The first provider of the requirements that has no entry; null if all have one.</summary>
+    /// <summary>Returns the first required JWT provider that has no config entry, or null.</summary>
     public static string? MissingProviderOf(EntrySet entries, IEnumerable<JwtRequirement?> requirements) =>
         requirements
             .SelectMany(static it => it?.Providers ?? [])
             .Select(static it => it.Name)
             .FirstOrDefault(name => entries.Find(ConfigEntryKinds.JwtProvider, name) is null);
 
-    /// <summary>Adds the route to the listeners that take it, and returns its conditions.</summary>
+    /// <summary>Adds the route to the listeners that accept it, and returns its conditions.</summary>
     public List<EntryCondition> BindTo(IReadOnlyDictionary<string, GatewayBinding> gateways) =>
         [
             _accepted,
@@ -129,7 +129,7 @@ internal sealed class RouteBinding
         return Conditions.True(Conditions.Accepted, ("Accepted", "route is valid"));
     }
 
-    /// <summary>A listener of the other protocol is no fault unless the route names it.</summary>
+    /// <summary>A listener with a different protocol is an error only if the route names that listener.</summary>
     private string? FaultOf(GatewayBinding gateway, ApiGatewayListener listener, bool isNamed)
     {
         var name = gateway.Gateway.Name;

@@ -28,7 +28,7 @@ public static class ConsulEnforcement
         where exceptions.Count > 0
         from destination in byDestination
         where destination.Key != ServiceIntentions.Wildcard
-        // The sources of one peer decide among themselves as local sources do.
+        // Precedence among one peer's sources works as it does among local sources.
         let decidingFor = IntentionSet.DecidingAmong(
             IntentionSet.Ordered(destination.Concat(exceptions).Select(static it => it with { SourcePeer = "" })),
             static it => it.SourceName

@@ -10,15 +10,15 @@ using Praetor.Model.Rpc;
 namespace Praetor.Mesh.Intentions;
 
 /// <summary>
-/// What the change of one intention does to the entry of its destination. Every server computes it when it applies the
-/// log, as Consul's servers do, and our leader also before it proposes the change. Pure.
+/// The effect of changing one intention on its destination's config entry. Every server computes it when it applies the
+/// log, as Consul's servers do. A Praetor leader also computes it before it proposes the change. Pure.
 /// </summary>
-/// <param name="Entry">The entry to write, or to delete; null if the change is refused or changes nothing.</param>
+/// <param name="Entry">The config entry to write or delete, or null if the change is rejected or has no effect.</param>
 /// <param name="IsDeleted">Whether the entry has lost its last source.</param>
-/// <param name="Fault">Why the change is refused, in Consul's words; null if it is not.</param>
+/// <param name="Fault">Consul's error text if the change is rejected, and otherwise null.</param>
 public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, string? Fault)
 {
-    /// <summary>What is answered to a single intention whose source has a sameness group.</summary>
+    /// <summary>The error for a single intention whose source has a sameness group.</summary>
     public const string GroupRefused =
         "SourceSamenessGroup field is not supported on this endpoint. Use config entries instead";
 
@@ -28,7 +28,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
         var stored = entries.Find(ConfigEntryKinds.ServiceIntentions, mutation.Destination.Name);
         return op switch
         {
-            // A leader of Consul proposes such a source, and its servers refuse it here.
+            // A leader of Consul proposes such a source, and its servers reject it here.
             not IntentionRequest.Delete when source.Value.SamenessGroup.Length > 0 => Refused(GroupRefused),
             IntentionRequest.Create => Create(
                 stored ?? StoredSources.NewEntry(mutation.Destination.Name),
@@ -51,7 +51,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
 
     private static IntentionEdit Refused(string fault) => new(null, IsDeleted: false, fault);
 
-    /// <summary>Adds a source of the old interface to a destination that has only such sources.</summary>
+    /// <summary>Adds a legacy source. The destination must have only legacy sources.</summary>
     private static IntentionEdit Create(ConfigEntry entry, string destination, StoredRecord<IntentionSource> source)
     {
         var sources = StoredSources.Of(entry);
@@ -79,7 +79,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
         return WithoutIds(entry, sources);
     }
 
-    /// <summary>Replaces a source of the old interface. Its time of creation stays.</summary>
+    /// <summary>Replaces a legacy source, and keeps its creation time.</summary>
     private static IntentionEdit Update(ConfigEntry entry, int place, StoredRecord<IntentionSource> source)
     {
         var sources = StoredSources.Of(entry);
@@ -91,15 +91,15 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
     private static List<StoredRecord<IntentionSource>> SourcesWithout(ConfigEntry entry, int place) =>
         [.. StoredSources.Of(entry).Where((_, at) => at != place)];
 
-    /// <summary>A source of the old interface has a map of metadata also when it came without one.</summary>
+    /// <summary>A legacy source always has a metadata map, even if the request had none.</summary>
     private static StoredRecord<IntentionSource> WithLegacyMeta(StoredRecord<IntentionSource> source) =>
         source.With(source.Value with { LegacyMeta = source.Value.LegacyMeta ?? WireMap<string>.Empty });
 
-    /// <summary>A change by the newer interface removes the IDs and times from all sources.</summary>
+    /// <summary>A change through the name-based API removes the legacy IDs and timestamps from all sources.</summary>
     private static IntentionEdit WithoutIds(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources) =>
         With(entry, sources.ConvertAll(static it => it.With(it.Value.WithoutId())), hasIds: false);
 
-    /// <summary>Normalizes, sorts and validates the sources. An entry ends with its last source.</summary>
+    /// <summary>Normalizes, sorts and validates the sources. A config entry without sources is deleted.</summary>
     private static IntentionEdit With(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources, bool hasIds)
     {
         if (sources.Count == 0)
@@ -137,7 +137,8 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
     }
 
     /// <summary>
-    /// By name alone, as Consul 1.16 does: a change of a single intention can replace the source of a peer.
+    /// Matches by name alone, as Consul 1.16 does. A change of a single intention can therefore replace a peer's
+    /// source.
     /// </summary>
     private static int IndexOf(ConfigEntry entry, string name) =>
         (entry.As<ServiceIntentions>().Sources ?? []).ToList().FindIndex(it => it.Name == name);

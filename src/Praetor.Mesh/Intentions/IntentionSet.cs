@@ -6,14 +6,13 @@ using Praetor.Model.Mesh;
 namespace Praetor.Mesh.Intentions;
 
 /// <summary>
-/// Makes intentions of the sources of entries, puts them in the order in which they decide, and decides connections.
-/// Pure.
+/// Converts the sources in config entries to intentions, sorts them by precedence, and authorizes connections. Pure.
 /// </summary>
 public static class IntentionSet
 {
     /// <summary>
-    /// The intention that a source of an entry stands for. Only one with an ID has times, metadata of its own and a
-    /// hash.
+    /// Converts a source to an intention. Only a legacy intention, which has an ID, gets timestamps, its own metadata
+    /// and a hash.
     /// </summary>
     public static Intention Of(ServiceIntentions entry, IntentionSource source)
     {
@@ -49,8 +48,8 @@ public static class IntentionSet
     }
 
     /// <summary>
-    /// The source that stands for an intention in the entry of its destination. It has legacy fields only if the
-    /// intention has an ID.
+    /// Converts an intention to a source for its destination's config entry. It has legacy fields only if the intention
+    /// has an ID.
     /// </summary>
     public static IntentionSource SourceOf(Intention intention)
     {
@@ -75,8 +74,8 @@ public static class IntentionSet
     }
 
     /// <summary>
-    /// The intentions as they decide, in the order of <see cref="Ordered"/>: one for each member in place of one for a
-    /// sameness group. A source that names the member itself wins.
+    /// Replaces each intention for a sameness group with one intention per member, in the order of
+    /// <see cref="Ordered"/>. A source that names the member directly takes precedence.
     /// </summary>
     /// <param name="ordered">Intentions as <see cref="Ordered"/> gives them.</param>
     /// <param name="groupOf">Finds a group by its name.</param>
@@ -102,7 +101,8 @@ public static class IntentionSet
             );
 
     /// <summary>
-    /// By falling precedence; then by the peer of the source, its name and the destination, so that the order is total.
+    /// Sorts by descending precedence, and then by source peer, source name and destination, so that the order is
+    /// total.
     /// </summary>
     public static List<Intention> Ordered(IEnumerable<Intention> intentions) =>
         [
@@ -129,9 +129,11 @@ public static class IntentionSet
             it.SourcePeer.Length == 0 && Covers(it.SourceName, source) && Covers(it.DestinationName, destination)
         );
 
-    /// <summary>The same for one end and many services at the other, each in constant time.</summary>
-    /// <param name="ordered">The intentions that apply to the one end.</param>
-    /// <param name="otherEnd">The name that an intention has at the other end.</param>
+    /// <summary>
+    /// Builds a constant-time lookup of the deciding intention between one fixed service and any other service.
+    /// </summary>
+    /// <param name="ordered">The intentions that apply to the fixed service, in order of precedence.</param>
+    /// <param name="otherEnd">Selects the name of the other service from an intention.</param>
     public static Func<string, Intention?> DecidingAmong(
         IEnumerable<Intention> ordered,
         Func<Intention, string> otherEnd
@@ -153,11 +155,11 @@ public static class IntentionSet
         deciding is { Permissions.Count: > 0 } || AllowsConnection(deciding, byDefault);
 
     /// <summary>
-    /// Whether a connection is allowed as a whole. An intention with permissions denies it: they need a request to
-    /// decide on.
+    /// Whether a connection is allowed as a whole. An intention with permissions denies it, because permissions can
+    /// only be evaluated for a request.
     /// </summary>
     /// <param name="deciding">What <see cref="Deciding"/> has found.</param>
-    /// <param name="byDefault">What holds without an intention.</param>
+    /// <param name="byDefault">Whether a connection is allowed if no intention matches.</param>
     public static bool AllowsConnection(Intention? deciding, bool byDefault) =>
         deciding is null ? byDefault : deciding is { Action: "allow", Permissions: not { Count: > 0 } };
 }

@@ -5,7 +5,7 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.Intentions;
 
-/// <summary>Converts the table of intentions from before Consul 1.9 to configuration entries. Pure.</summary>
+/// <summary>Converts the table of intentions from before Consul 1.9 to config entries. Pure.</summary>
 public static class LegacyIntentions
 {
     /// <summary>
@@ -27,8 +27,8 @@ public static class LegacyIntentions
 
     private static ServiceIntentions EntryOf(List<Intention> intentions)
     {
-        // Names that differ in case share one entry, and it applies to one spelling only: that in lower case, if there
-        // is one.
+        // Names that differ only in case share one config entry, which applies to only one spelling. The lower-case
+        // spelling is preferred.
         var destination = intentions.Select(static it => it.DestinationName).Order(StringComparer.Ordinal).Last();
         var sources = intentions
             .Where(it => it.DestinationName == destination)

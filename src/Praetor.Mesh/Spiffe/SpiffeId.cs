@@ -24,7 +24,7 @@ public abstract record SpiffeId(string Host)
 /// <summary>A service, or an ingress or API gateway: <c>/ns/default/dc/dc1/svc/web</c>.</summary>
 public sealed record ServiceSpiffeId(string Host, string Datacenter, string Service) : SpiffeId(Host)
 {
-    /// <summary>As the URI names it, which may be other than <see cref="SpiffeId.Default"/>.</summary>
+    /// <summary>The namespace in the URI, which may differ from <see cref="SpiffeId.Default"/>.</summary>
     public string Namespace { get; init; } = Default;
 }
 

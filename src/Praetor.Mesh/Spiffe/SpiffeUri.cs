@@ -7,7 +7,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.Mesh.Spiffe;
 
 /// <summary>
-/// Reads and writes the URIs of <see cref="SpiffeId"/>. Not through <see cref="Uri"/>, which would turn
+/// Reads and writes the URIs of <see cref="SpiffeId"/>. It does not use <see cref="Uri"/>, which would turn
 /// <c>svc/x/../admin</c> into <c>svc/admin</c>.
 /// </summary>
 public static class SpiffeUri
@@ -33,11 +33,11 @@ public static class SpiffeUri
     }
 
     /// <summary>
-    /// Reads a URI. Escapes are decoded after the path is split. One with a user, a query or a fragment is refused.
+    /// Reads a URI. Escapes are decoded after the path is split. A URI with a user, a query or a fragment is rejected.
     /// </summary>
-    /// <param name="uri">The text, which may come from anyone.</param>
+    /// <param name="uri">The URI, which may be untrusted.</param>
     /// <param name="id">The identity. Its trust domain, datacenter, namespace and partition are not checked.</param>
-    /// <param name="fault">Why it is no SPIFFE ID, in Consul's words.</param>
+    /// <param name="fault">Consul's error text if the URI is not a SPIFFE ID.</param>
     public static bool TryParse(
         string uri,
         [NotNullWhen(true)] out SpiffeId? id,
