@@ -2,7 +2,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Links;
 
-/// <summary>Limits how long a caller waits for the answer of a server.</summary>
+/// <summary>Limits how long a caller waits for a server's reply.</summary>
 public static class CallDeadline
 {
     /// <summary>

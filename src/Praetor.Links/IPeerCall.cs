@@ -4,8 +4,8 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Links;
 
 /// <summary>
-/// One side of the stream between two peers. Messages arrive in order and once. One reader and one writer at a time; a
-/// token that is cancelled during a call may break the stream.
+/// One side of the stream between two peers. Messages arrive in order and once. It allows one reader and one writer at
+/// a time. Cancelling a call may break the stream.
 /// </summary>
 public interface IPeerCall
 {
@@ -14,7 +14,8 @@ public interface IPeerCall
 
     /// <summary>Sends a message, and waits while the other side does not read.</summary>
     /// <returns>
-    /// Null if it was sent; else <see cref="PeerLimits.TooLong"/>, or why the stream takes no more messages.
+    /// Null if the message was sent. Otherwise <see cref="PeerLimits.TooLong"/>, or the reason why the stream is
+    /// closed.
     /// </returns>
     ValueTask<CallStatus?> SendAsync(PeerMessage message, CancellationToken cancellationToken);
 }
@@ -22,14 +23,14 @@ public interface IPeerCall
 /// <summary>The dialer's side. Disposing it closes the connection at once.</summary>
 public interface IDialedCall : IPeerCall, IDisposable
 {
-    /// <summary>Tells the acceptor that no more messages follow. Reading goes on.</summary>
+    /// <summary>Tells the acceptor that no more messages follow. The stream can still be read.</summary>
     ValueTask CompleteAsync();
 }
 
-/// <summary>The server that takes the streams of dialers.</summary>
+/// <summary>The server that accepts the streams of dialers.</summary>
 public interface IPeerAcceptor
 {
-    /// <summary>Serves a stream until it ends, from the first message on. The caller has proved nothing yet.</summary>
+    /// <summary>Serves a stream from its first message until it closes. The dialer is not authenticated yet.</summary>
     /// <returns>The status with which the call ends.</returns>
     Task<CallStatus> ServeAsync(IPeerCall stream, CancellationToken cancellationToken);
 }

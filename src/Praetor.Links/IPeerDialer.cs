@@ -4,13 +4,13 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Links;
 
 /// <summary>
-/// Calls the servers of a peer, each call on a connection of its own. A server that cannot be reached, or whose
-/// certificate is refused, is the status <see cref="CallCode.Unavailable"/> with the reason; no method throws but for
-/// its token. From any thread.
+/// Calls a peer's servers, with a new connection for each call. If a server is unreachable or its certificate is
+/// rejected, the result is <see cref="CallCode.Unavailable"/> with the reason. The methods throw only on cancellation.
+/// Thread-safe.
 /// </summary>
 public interface IPeerDialer
 {
-    /// <summary>Gives the secret of a token to the acceptor.</summary>
+    /// <summary>Exchanges a peering token's secret for the stream secret.</summary>
     /// <returns>The secret for the stream; null if the status is not Ok.</returns>
     ValueTask<(string? Secret, CallStatus Status)> ExchangeSecretAsync(
         PeerTarget target,
@@ -20,12 +20,12 @@ public interface IPeerDialer
     );
 
     /// <summary>
-    /// Begins to open a stream, and does not wait. If that fails, the stream's first message is its end.
+    /// Starts to open a stream without waiting. If opening fails, the first read returns <c>PeerStreamEnd</c>.
     /// </summary>
     IDialedCall Open(PeerTarget target);
 }
 
-/// <summary>A server of a peer, or a mesh gateway before it.</summary>
+/// <summary>A server of a peer, or a mesh gateway in front of it.</summary>
 public sealed record PeerTarget
 {
     /// <summary><c>host:port</c>; the host may be a name.</summary>
@@ -34,7 +34,9 @@ public sealed record PeerTarget
     /// <summary>The name that the server's certificate must have, by which gateways route too.</summary>
     public required string ServerName { get; init; }
 
-    /// <summary>The authorities of that certificate, in PEM. Without any, the connection has no TLS.</summary>
+    /// <summary>
+    /// The CA certificates that verify that certificate, in PEM. Without any, the connection has no TLS.
+    /// </summary>
     public required IReadOnlyList<string> Roots { get; init; }
 
     public static PeerTarget Of(Peering peering, string address) =>

@@ -3,17 +3,17 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Links;
 
-/// <summary>Answers subscriptions from the state of this server, or forwards them to another datacenter.</summary>
+/// <summary>Serves subscriptions from the state of this server, or forwards them to another datacenter.</summary>
 public interface ISubscriptions
 {
     /// <summary>
-    /// Delivers events until the caller cancels, or until a <see cref="SubscriptionEnd"/>. Without an event for the
-    /// caller, it waits.
+    /// Delivers events until the caller cancels, or until a <see cref="SubscriptionEnd"/>. It waits while there are no
+    /// events.
     /// </summary>
     IAsyncEnumerable<SubscriptionEvent> SubscribeAsync(SubscribeRequest request, CancellationToken cancellationToken);
 }
 
-/// <summary>Subscribes at other servers. Which server is right is the caller's decision.</summary>
+/// <summary>Subscribes to events from other servers. The caller chooses the server.</summary>
 public interface IRemoteSubscriptions
 {
     /// <summary>

@@ -1,24 +1,25 @@
 namespace Praetor.Links;
 
 /// <summary>How often one query may be repeated.</summary>
-/// <param name="PerSecond">The lasting rate; 0 or infinite for no limit.</param>
-/// <param name="BurstMax">How many queries may follow each other at once after a quiet time.</param>
+/// <param name="PerSecond">The sustained rate; 0 or infinite for no limit.</param>
+/// <param name="BurstMax">How many queries may run without a pause after an idle period.</param>
 public readonly record struct QueryRate(double PerSecond, int BurstMax);
 
-/// <summary>When a query may be repeated within its rate. Pure; not thread-safe.</summary>
+/// <summary>Computes the delays that keep a repeated query within its rate limit. Pure. Not thread-safe.</summary>
 public sealed class QueryPace
 {
-    // A lower rate or a larger burst counts as these: a timer waits for 49 days at most, and their product must fit a
-    // TimeSpan.
+    // The interval and the burst are clamped to these values. A timer waits for at most 49 days, and their product must
+    // fit into a TimeSpan.
     private const int IntervalSecondsMax = 24 * 60 * 60;
     private const int BurstMax = 1_000_000;
 
-    // When all queries so far would have been made at the rate. The burst is how far that may be ahead of the time.
+    // The time at which the next query would be due at the sustained rate. The burst determines how far this may be
+    // ahead of the current time.
     private TimeSpan _earned;
 
-    /// <summary>Notes a query, and says how long to wait before it.</summary>
-    /// <param name="now">The time, from any beginning.</param>
-    /// <param name="pause">How long the caller waits in any case.</param>
+    /// <summary>Records a query, and returns how long to wait before sending it.</summary>
+    /// <param name="now">The current time, measured from any fixed point.</param>
+    /// <param name="pause">The minimum wait.</param>
     /// <param name="rate">The rate at the moment.</param>
     public TimeSpan Next(TimeSpan now, TimeSpan pause, QueryRate rate)
     {

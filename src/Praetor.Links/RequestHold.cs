@@ -5,23 +5,23 @@ using Praetor.Model.Rpc;
 namespace Praetor.Links;
 
 /// <summary>
-/// Decides how long a request is held that found no leader or no server, and how it is repeated. One for each request,
-/// created before its first attempt.
+/// Decides how long to hold and when to retry a request that found no leader or no server. Create one instance for each
+/// request, before its first attempt.
 /// </summary>
-/// <param name="request">The request; null for one that is no query.</param>
-/// <param name="time">For the durations.</param>
+/// <param name="request">The request. It may be null if it is not a query.</param>
+/// <param name="time">The clock.</param>
 /// <param name="jitter">Varies the pauses.</param>
 /// <param name="timeout">How long a request is held (<c>performance.rpc_hold_timeout</c>).</param>
 public sealed class RequestHold(object? request, TimeProvider time, Jitter jitter, TimeSpan timeout)
 {
-    // Each pause is about a quarter of the time waited so far: an election delays a request by hardly more than it
-    // takes.
+    // Each pause is about a quarter of the time waited so far. A request is therefore delayed only slightly longer than
+    // an election lasts.
     private static readonly Backoff Pauses = new(TimeSpan.FromMilliseconds(15), TimeSpan.FromMilliseconds(750))
     {
         Growth = 1.25,
     };
 
-    // An attempt that takes longer was not just refused, also on a slow network.
+    // An immediate rejection takes less than this, even on a slow network.
     private static readonly TimeSpan RefusalMax = TimeSpan.FromSeconds(2);
 
     private static readonly GoDuration ShortestWait = GoDuration.FromMilliseconds(1);
@@ -32,12 +32,12 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
     private long _heldSince;
     private int _failures;
 
-    /// <summary>After an attempt failed: whether to try again, and after which pause.</summary>
+    /// <summary>Returns whether to retry a failed attempt, and how long to pause first.</summary>
     public bool TryHold(out TimeSpan pause)
     {
-        // A blocking query waits for minutes before its leader is lost: it is held from then on. An attempt that a
-        // server has held itself takes one timeout and is no such wait, or an agent without a leader would repeat the
-        // query for ever.
+        // A blocking query may have waited for minutes before the leader was lost, so its hold starts at the failure.
+        // An attempt that a server has held lasts one timeout, and must not restart the hold. Otherwise an agent
+        // without a leader would retry forever.
         var hasWaited = _isBlocking && time.GetElapsedTime(_attemptBegan) > 2 * timeout;
         if (_failures == 0 || hasWaited)
         {
@@ -50,9 +50,8 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
     }
 
     /// <summary>
-    /// After an attempt failed: begins the hold anew if a blocking query has waited in that attempt. For a caller that
-    /// knows that the attempt met a new fault, which its duration alone does not show: a server may have held it for
-    /// the old one.
+    /// Restarts the hold if a blocking query has waited during the failed attempt. Call it only if the failure has a
+    /// new cause. The duration alone does not show that, because a server may have held the query for the old cause.
     /// </summary>
     public bool TryRestart()
     {
@@ -75,7 +74,7 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
         }
 
         var rest = GoDuration.From(wait.ToTimeSpan() - time.GetElapsedTime(_began));
-        // The copy of a record has its type.
+        // The cast is safe, because a `with` expression keeps the record's runtime type.
         return (TRequest)(object)(options with { MaxQueryTime = rest > ShortestWait ? rest : ShortestWait });
     }
 }

@@ -7,26 +7,26 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Links;
 
 /// <summary>
-/// Calls a server and does not wait for its answer any longer when it is lost or another one has taken its place. A
-/// process that hangs keeps its connections open: without this its callers would wait until it continues, long after a
-/// new leader was elected.
+/// Calls a server, and stops waiting for the reply when the server is lost or replaced. A hanging process keeps its
+/// connections open, so its callers would otherwise wait long after a new leader was elected.
 /// </summary>
 public static class WatchedCalls
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// As <see cref="IRemoteServers.CallAsync"/>; as after a broken connection when the server is lost.
+    /// Works like <see cref="IRemoteServers.CallAsync"/>, and reports a lost server like a broken connection.
     /// </summary>
     /// <param name="remote">Calls the server.</param>
     /// <param name="server">The server.</param>
     /// <param name="method">The method.</param>
     /// <param name="request">The request.</param>
     /// <param name="faultOfServer">
-    /// The error's text if another server is to be called by now, otherwise null. Asked every second, from any thread.
+    /// Returns an error text if the server is lost or replaced, and otherwise null. It is called every second, from any
+    /// thread.
     /// </param>
     /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public static async ValueTask<RpcResult<TReply>> CallWhileCurrentAsync<TRequest, TReply>(
         this IRemoteServers remote,
         ServerAddress server,
@@ -48,7 +48,10 @@ public static class WatchedCalls
         }
     }
 
-    /// <summary>The same for <see cref="IRemoteSubscriptions.SubscribeAsync"/>.</summary>
+    /// <summary>
+    /// Works like <see cref="IRemoteSubscriptions.SubscribeAsync"/>, and closes the subscription when the server is
+    /// lost.
+    /// </summary>
     public static async IAsyncEnumerable<SubscriptionEvent> SubscribeWhileCurrentAsync(
         this IRemoteSubscriptions remote,
         ServerAddress server,
@@ -83,7 +86,7 @@ public static class WatchedCalls
     }
 
     /// <summary>
-    /// What the caller is told when a server has failed, has left, or is unreachable. A write may have been done.
+    /// The error text for a server that has failed, has left, or is unreachable. A write may have been applied.
     /// </summary>
     public static string Lost(ServerAddress server) =>
         $"lost contact with server {server.Name} at {server.Address} before it responded";

@@ -10,7 +10,7 @@ internal sealed class SizedStream(Stream inner, long size) : Stream
 
     public override bool CanRead => true;
 
-    // Only a stream that says it can seek is asked for its length.
+    // The tar writer reads the length only from a seekable stream.
     public override bool CanSeek => true;
 
     public override bool CanWrite => false;

@@ -20,17 +20,17 @@ public static class SnapshotArchive
     // Two lines of less than 100 bytes.
     private const int SumsBytesMax = 4096;
 
-    // A group of a thousand servers stays far below.
+    // Even the metadata of a thousand servers is far smaller.
     private const int MetaBytesMax = 1 << 20;
 
     private const int GzipHeaderBytes = 10;
 
     /// <summary>Writes a state and its metadata in the archive format of Consul's snapshots.</summary>
-    /// <param name="meta">What the state is, as JSON.</param>
+    /// <param name="meta">The snapshot's metadata, as JSON.</param>
     /// <param name="state">The state, read to its end.</param>
     /// <param name="stateBytes">How many bytes the state has.</param>
     /// <param name="output">Left open.</param>
-    /// <param name="cancellationToken">Breaks off; what is written then is no archive.</param>
+    /// <param name="cancellationToken">Cancels the write, which leaves an incomplete archive.</param>
     public static async Task WriteAsync(
         byte[] meta,
         Stream state,
@@ -58,13 +58,17 @@ public static class SnapshotArchive
         );
     }
 
-    /// <summary>Reads an archive and checks it whole.</summary>
+    /// <summary>Reads an archive and verifies its checksums.</summary>
     /// <param name="input">The archive, read to its end.</param>
-    /// <param name="state">Where the state goes. Use it only after this has returned: the checksums come last.</param>
-    /// <param name="stateBytesMax">A bound on the state: a small archive can unpack to anything.</param>
-    /// <param name="cancellationToken">Breaks off.</param>
-    /// <returns>What the state is, as JSON.</returns>
-    /// <exception cref="SnapshotArchiveException">It is no archive, or it is damaged.</exception>
+    /// <param name="state">
+    /// Receives the state. Use the state only after this method has returned, because the checksums come last.
+    /// </param>
+    /// <param name="stateBytesMax">
+    /// Limits the state's size, because a small archive can decompress to a huge one.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the read.</param>
+    /// <returns>The snapshot's metadata, as JSON.</returns>
+    /// <exception cref="SnapshotArchiveException">The input is not an archive, or is damaged.</exception>
     public static async Task<byte[]> ReadAsync(
         Stream input,
         Stream state,
@@ -95,7 +99,7 @@ public static class SnapshotArchive
                         or ArgumentOutOfRangeException
             )
         {
-            // The framework's reader of tar files throws any of them for a header.
+            // .NET's tar reader can throw any of these exceptions for a malformed header.
             throw new SnapshotArchiveException(
                 $"failed to read snapshot file: failed reading snapshot: {damaged.Message}",
                 damaged
@@ -103,9 +107,7 @@ public static class SnapshotArchive
         }
     }
 
-    /// <summary>
-    /// Says what is wrong with a file that is no gzip file, in Consul's words; the framework has others.
-    /// </summary>
+    /// <summary>Checks the gzip header here, so that the errors have Consul's texts instead of .NET's.</summary>
     private static async Task<byte[]> ReadGzipHeaderAsync(Stream input, CancellationToken cancellationToken)
     {
         var header = new byte[GzipHeaderBytes];
@@ -156,7 +158,7 @@ public static class SnapshotArchive
         return meta!; // Not null: its checksum was there.
     }
 
-    /// <summary>Go takes nothing at all for a tar without members; the framework does not.</summary>
+    /// <summary>Treats empty input as a tar archive without members, as Go does. .NET would throw.</summary>
     private static async Task<TarEntry?> NextMemberAsync(
         TarReader tar,
         bool isFirst,
@@ -190,7 +192,7 @@ public static class SnapshotArchive
         }
     }
 
-    /// <summary>Every file has its sum, and every sum its file.</summary>
+    /// <summary>Checks that every file has a matching checksum, and that every checksum has a file.</summary>
     private static void CheckSums(string sums, SortedDictionary<string, string> found)
     {
         var seen = new SortedSet<string>(StringComparer.Ordinal);

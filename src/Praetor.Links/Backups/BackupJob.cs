@@ -28,10 +28,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     // After this many early backups in a row, the job waits for a whole interval. A rotation by hand has three steps.
     private const int EarlyBackupsMax = 5;
 
-    // For a store that is very slow without stalling. Enough for 10 GB, written and read at 6 MB/s.
+    // The timeout for a store that is very slow without stalling. Enough for 10 GB, written and read at 6 MB/s.
     private static readonly TimeSpan AttemptMax = TimeSpan.FromHours(1);
 
-    // For deleting a backup that is not verified, which may delay the stop of a server.
+    // The timeout for deleting an unverified backup. The deletion may delay a server's shutdown.
     private static readonly TimeSpan DeletionMax = TimeSpan.FromSeconds(5);
 
     // How often a waiting job compares the keys. One backup then usually covers all steps of `keyring -rotate`.
@@ -51,15 +51,15 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     public Func<string> HashKeys { get; init; } = static () => "";
 
     /// <summary>
-    /// Takes a backup whenever one is due, and repeats one that has failed. The caller makes sure that only one job
-    /// does so.
+    /// Takes a backup whenever one is due, and retries after failures. The caller must ensure that only one job runs.
     /// </summary>
     /// <param name="last">The last good backup of any job; null if there is none.</param>
-    /// <param name="failuresMax">After so many failures in a row it returns; 0 for no limit.</param>
-    /// <param name="cancellationToken">The usual way in which it ends.</param>
+    /// <param name="failuresMax">The method returns after this many consecutive failures. 0 means no limit.</param>
+    /// <param name="cancellationToken">Stops the job.</param>
     public async Task RunAsync(GoodBackup? last, int failuresMax, CancellationToken cancellationToken)
     {
-        // Each attempt makes the leader write a snapshot, so a store that stays away is asked only every five minutes.
+        // Each attempt makes the leader write a snapshot, so a store that stays unavailable is retried only every five
+        // minutes.
         var retries = new Backoff(
             TimeSpan.FromSeconds(1),
             TimeSpan.FromTicks(Math.Min(plan.Interval.Ticks, 5 * TimeSpan.TicksPerMinute))
@@ -77,7 +77,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     }
 
     /// <summary>
-    /// Takes one backup now, beside any other job; null if that has failed, after a warning to the source.
+    /// Takes one backup now, even if another job is running. On failure, it warns the source and returns null.
     /// </summary>
     public Task<GoodBackup?> TryBackUpAsync(CancellationToken cancellationToken) =>
         TryBackUpAsync(abandonedBefore: time.GetUtcNow() - AttemptMax, cancellationToken);
@@ -130,7 +130,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
     }
 
-    /// <summary>A backup in another place does not count, nor one from the future: a clock was wrong.</summary>
+    /// <summary>
+    /// Returns when the next backup is due. The last backup is ignored if it is in another location, or if a wrong
+    /// clock has dated it in the future.
+    /// </summary>
     private DateTimeOffset DueAfter(GoodBackup? last) =>
         last is not null
         && last.Address == plan.Place.AddressOf(BackupName.Of(last.Time))
@@ -175,8 +178,8 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         catch (Exception unverified)
             when (unverified is IOException or SnapshotArchiveException or OperationCanceledException)
         {
-            // It would count among those that are kept, and take the place of a good one. This is done also when the
-            // term has ended.
+            // An unverified backup would count toward the retained backups and displace a good one. Delete it even if
+            // the server has lost the leadership.
             using var late = new CancellationTokenSource(DeletionMax, time);
             try
             {
@@ -240,7 +243,8 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         );
 
     /// <summary>
-    /// Backups with a later time than the new one stay, and do not count: they would push out all true ones.
+    /// Deletes the backups beyond the retention count. Backups dated after the new one are neither deleted nor counted,
+    /// because they would displace all correctly dated backups.
     /// </summary>
     private async Task DeleteOldestAsync(string newest, CancellationToken cancellationToken)
     {
@@ -270,9 +274,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
     }
 
-    /// <summary>
-    /// Takes the damaged ones from the front, where attempts since the last good backup have left theirs.
-    /// </summary>
+    /// <summary>Deletes the damaged backups that failed attempts have left since the last good backup.</summary>
     private async Task DeleteDamagedAsync(Queue<string> newestFirst, CancellationToken cancellationToken)
     {
         while (newestFirst.TryPeek(out var name) && name != _verified)

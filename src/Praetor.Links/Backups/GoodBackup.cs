@@ -14,7 +14,9 @@ namespace Praetor.Links.Backups;
 /// <param name="Interval">The time from that start until the next backup is due.</param>
 public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan Interval)
 {
-    /// <summary>Beside the default lock of <c>snapshot agent</c>, so that one rule of a policy covers both.</summary>
+    /// <summary>
+    /// Has the same prefix as the default lock of <c>snapshot agent</c>, so that one rule of a policy covers both.
+    /// </summary>
     public const string Key = "consul-snapshot/last-backup";
 
     /// <summary>
@@ -34,7 +36,7 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
     /// <summary>Says only that backups are expected, so that <c>status</c> warns if none succeeds.</summary>
     public static GoodBackup Pending(TimeSpan interval) => new("", default, interval);
 
-    /// <summary>Null if the key is missing, or has been given another value.</summary>
+    /// <summary>Returns null if the JSON is empty or does not describe a backup.</summary>
     public static GoodBackup? FromJson(ReadOnlyMemory<byte> json)
     {
         if (json.IsEmpty)
@@ -58,8 +60,8 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
         catch (Exception other)
             when (other is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
         {
-            // Any token with a right to the key can write it. The next backup then comes at once, and replaces the
-            // value.
+            // Any token with write permission can overwrite the key. The next backup then starts at once, and replaces
+            // the value.
             return null;
         }
     }

@@ -25,10 +25,12 @@ public readonly record struct ClientRead(
 #pragma warning disable RS0030 // Each request reads the concurrent dictionary without a lock, and no protocol depends on its order.
 
 /// <summary>
-/// The reads that clients have sent to this agent lately. From any thread; a read that is repeated takes no lock.
+/// Records the reads that clients have recently sent to this agent. Thread-safe. A read that is repeated within a
+/// second usually takes no lock.
 /// </summary>
 /// <param name="countMax">
-/// Beyond it reads are forgotten, and the list says so. A read takes about 200 bytes, and at most 1 KB.
+/// Beyond this count, reads are dropped and the list is marked as incomplete. A read takes about 200 bytes, and at most
+/// 1 KB.
 /// </param>
 public sealed class RecentReads(int countMax, TimeProvider time)
 {
@@ -67,7 +69,9 @@ public sealed class RecentReads(int countMax, TimeProvider time)
         }
     }
 
-    /// <summary>Lists a subscription until the result is disposed. The limits of streams bound their number.</summary>
+    /// <summary>
+    /// Lists a subscription until the result is disposed. The stream limits bound the number of subscriptions.
+    /// </summary>
     public IDisposable Hold(ClientRead read)
     {
         lock (_gate)
@@ -120,8 +124,8 @@ public sealed class RecentReads(int countMax, TimeProvider time)
         };
 
     /// <summary>
-    /// Forgets the older half. If that loses a read, nothing new is recorded for a second, which bounds the cost of a
-    /// flood.
+    /// Drops the older half. If that includes an unexpired read, nothing new is recorded for a second, which bounds the
+    /// cost of a flood.
     /// </summary>
     private void MakeRoomLocked(DateTimeOffset now)
     {

@@ -6,11 +6,11 @@ namespace Praetor.Links.Snapshots;
 public interface ISnapshotDialer
 {
     /// <summary>Connects and sends the first byte.</summary>
-    /// <exception cref="IOException">The server cannot be reached: nothing was asked of it.</exception>
+    /// <exception cref="IOException">The server is unreachable, and no request was sent.</exception>
     ValueTask<SnapshotChannel> DialAsync(ServerAddress server, CancellationToken cancellationToken);
 }
 
 /// <summary>A connection for one snapshot.</summary>
-/// <param name="Stream">Both directions. Disposing it closes the connection.</param>
-/// <param name="EndSending">Ends the sending direction, by which the server knows the end of an archive.</param>
+/// <param name="Stream">The bidirectional stream. Disposing it closes the connection.</param>
+/// <param name="EndSending">Half-closes the connection, which tells the server that the archive is complete.</param>
 public sealed record SnapshotChannel(Stream Stream, Func<ValueTask> EndSending);

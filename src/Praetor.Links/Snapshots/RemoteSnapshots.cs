@@ -6,18 +6,16 @@ using Praetor.Model.Snapshots;
 namespace Praetor.Links.Snapshots;
 
 /// <summary>
-/// Has other servers save and restore: of a client agent, and of a server for what it may not do itself.
+/// Sends snapshot requests to other servers. Client agents use it, and so do servers that must forward a request.
 /// </summary>
 /// <remarks>
-/// A save goes to the next server until one replies. A restore goes to the first server that answers a ping and to no
-/// other: that server may have done it, and a second restore would undo the writes in between.
+/// A save tries each server until one replies. A restore goes only to the first server that responds to a ping. Even
+/// after a failure, that server may have restored the snapshot, and a second restore would undo the writes in between.
 /// </remarks>
 /// <param name="dialer">Connects to servers.</param>
-/// <param name="remote">Pings them.</param>
-/// <param name="serversFor">
-/// The servers that can answer a request, in the order in which they are tried, or why there are none.
-/// </param>
-/// <param name="time">To notice a server that hangs.</param>
+/// <param name="remote">Pings servers.</param>
+/// <param name="serversFor">Returns the servers to try for a request, in order, or an error.</param>
+/// <param name="time">The clock for detecting a hanging server.</param>
 public sealed class RemoteSnapshots(
     ISnapshotDialer dialer,
     IRemoteServers remote,

@@ -8,28 +8,29 @@ using Praetor.Model.Snapshots;
 namespace Praetor.Links.Snapshots;
 
 /// <summary>
-/// The protocol of a connection for one snapshot (first byte 5), both sides. Client: request, to restore also the
-/// archive, end of sending. Server: reply, for a saved state also the archive, end of the connection.
+/// Implements both sides of the snapshot protocol, whose connections begin with the byte 5. The client sends the
+/// request, then the archive for a restore, and half-closes the connection. The server sends the reply, then the
+/// archive for a save, and closes the connection.
 /// </summary>
 public static class SnapshotConnection
 {
     // A request or reply has a dozen short fields and an error text.
     private const int MessageBytesMax = 64 * 1024;
 
-    // As Stream.CopyToAsync has it.
+    // The buffer size of Stream.CopyToAsync.
     private const int CopyBytes = 80 * 1024;
 
     // Clients send the request with the first byte. A connection without one is closed.
     private static readonly TimeSpan RequestTimeMax = TimeSpan.FromSeconds(30);
 
-    // Clients end their sending right after the request, so this is only waited for one that does not.
+    // Clients half-close right after the request. This timeout matters only for a client that does not.
     private static readonly TimeSpan EndOfRequestMax = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Answers the request of a connection whose first byte was read. The caller closes the connection.
+    /// Serves the request of a connection whose first byte was read. The caller closes the connection.
     /// </summary>
     /// <exception cref="IOException">The connection broke.</exception>
-    /// <exception cref="WireFormatException">The client sent something else.</exception>
+    /// <exception cref="WireFormatException">The client sent a malformed request.</exception>
     public static async Task ServeAsync(
         Stream connection,
         ISnapshotLink link,
@@ -70,7 +71,10 @@ public static class SnapshotConnection
         await ReadEndOfRequestAsync(connection, time, cancellationToken);
     }
 
-    /// <summary>Has another server save its state. The connection belongs to the result, or is closed.</summary>
+    /// <summary>
+    /// Requests a snapshot from another server. On success, the result owns the connection. Otherwise the connection is
+    /// closed.
+    /// </summary>
     /// <exception cref="IOException">The connection broke.</exception>
     public static async ValueTask<RpcResult<SavedSnapshot>> SaveAsync(
         SnapshotChannel server,
@@ -103,7 +107,7 @@ public static class SnapshotConnection
         }
     }
 
-    /// <summary>Has another server restore an archive, and closes the connection.</summary>
+    /// <summary>Asks another server to restore an archive, and closes the connection.</summary>
     /// <exception cref="IOException">The connection broke: the state may have been restored.</exception>
     public static async ValueTask<RpcError?> RestoreAsync(
         SnapshotChannel server,
@@ -120,7 +124,7 @@ public static class SnapshotConnection
     }
 
     /// <summary>
-    /// With TLS the end of the client's sending is a record of its own. A socket that is closed with unread bytes
+    /// Reads the client's half-close, which is a separate record in TLS. A socket that is closed with unread bytes
     /// resets the connection, and the kernel drops the part of the archive that it has not sent yet.
     /// </summary>
     private static async ValueTask ReadEndOfRequestAsync(
@@ -136,7 +140,7 @@ public static class SnapshotConnection
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            // The client has not ended its sending, and may wait for the end of the connection.
+            // The client has not half-closed, and may be waiting for the server to close the connection.
         }
     }
 
@@ -159,10 +163,10 @@ public static class SnapshotConnection
         }
     }
 
-    /// <summary>Sends the archive and ends the sending direction.</summary>
+    /// <summary>Sends the archive and half-closes the connection.</summary>
     /// <returns>
-    /// Why the server did not take all of it; null if it did. A server that refuses an archive replies and closes the
-    /// connection before it has read the rest: the reply is there to be read nevertheless, and says why.
+    /// The write error, or null if everything was sent. A server that rejects an archive replies and closes the
+    /// connection without reading the rest. Its reply can still be read, and gives the reason.
     /// </returns>
     private static async ValueTask<IOException?> SendArchiveAsync(
         SnapshotChannel server,
@@ -201,7 +205,7 @@ public static class SnapshotConnection
     }
 
     /// <summary>
-    /// Reads exactly one message: the archive behind it must stay in the stream, and no length stands before it.
+    /// Reads exactly one message, which has no length prefix. The archive that follows must stay in the stream.
     /// </summary>
     private static async ValueTask<byte[]> ReadMessageAsync(Stream connection, CancellationToken cancellationToken)
     {
@@ -214,7 +218,7 @@ public static class SnapshotConnection
                 throw new WireFormatException(0, $"a message of over {MessageBytesMax} bytes");
             }
 
-            // The message is at least so long.
+            // The message is at least this long.
             var missing = (int)length - message.WrittenCount;
             await connection.ReadExactlyAsync(message.GetMemory(missing)[..missing], cancellationToken);
             message.Advance(missing);

@@ -8,9 +8,9 @@ namespace Praetor.Links.Snapshots;
 /// stopped process keeps its connections open, and the protocol has no heartbeat. One read or write at a time.
 /// </summary>
 /// <remarks>
-/// A server is silent while it takes or restores a snapshot, perhaps for minutes, so the wait for its reply ends when
-/// the server is lost. Every other read and write must make progress. Only time inside them counts: a caller may be as
-/// slow as it likes.
+/// A server sends nothing while it takes or restores a snapshot, which can take minutes. The wait for its reply
+/// therefore fails when the server is reported as lost, or after an hour. Every other read and write must make
+/// progress. Only the time inside these calls counts, so the caller may be arbitrarily slow.
 /// </remarks>
 internal sealed class WatchedSnapshotStream(SnapshotChannel channel, SnapshotServer server, TimeProvider time) : Stream
 {
@@ -26,7 +26,8 @@ internal sealed class WatchedSnapshotStream(SnapshotChannel channel, SnapshotSer
 
     private bool _hasReplied;
 
-    // Why the connection was given up. Later reads fail too: after a failed write the caller looks for a reply.
+    // Why the connection was abandoned. Later reads fail too, because the caller tries to read a reply after a failed
+    // write.
     private string? _failure;
 
     public override bool CanRead => true;
@@ -43,7 +44,7 @@ internal sealed class WatchedSnapshotStream(SnapshotChannel channel, SnapshotSer
         set => throw new NotSupportedException();
     }
 
-    /// <summary>The same connection, watched. Disposing the result's stream closes it.</summary>
+    /// <summary>Wraps a connection. Disposing the result's stream closes the connection.</summary>
     public static SnapshotChannel Around(SnapshotChannel channel, SnapshotServer server, TimeProvider time)
     {
         var watched = new WatchedSnapshotStream(channel, server, time);
@@ -72,7 +73,7 @@ internal sealed class WatchedSnapshotStream(SnapshotChannel channel, SnapshotSer
         WaitAsync(
             async ended =>
             {
-                // With TLS this is a write, and it takes no token.
+                // With TLS this is a write, and it takes no cancellation token.
                 await using var closing = ended.Register(channel.Stream.Dispose);
                 await channel.EndSending();
             },
