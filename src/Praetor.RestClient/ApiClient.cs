@@ -28,9 +28,9 @@ public sealed class ApiClient : IDisposable
 {
     private readonly ApiTransport _transport;
 
-    /// <summary>A client of the agent that the settings name. Nothing is sent yet.</summary>
-    /// <param name="handler">Stands in for the network in tests; null for the network.</param>
-    /// <exception cref="ApiException">The settings name a scheme or a file that is not there.</exception>
+    /// <summary>Creates a client without sending a request.</summary>
+    /// <param name="handler">Replaces the network in tests. Null uses the real network.</param>
+    /// <exception cref="ApiException">The settings name an unknown scheme or an unusable file.</exception>
     public ApiClient(ClientSettings settings, HttpMessageHandler? handler = null)
     {
         _transport = new ApiTransport(settings, handler);
@@ -58,13 +58,13 @@ public sealed class ApiClient : IDisposable
         Snapshots = new SnapshotApi(_transport);
     }
 
-    /// <summary>The datacenter that requests are about; empty for the agent's own.</summary>
+    /// <summary>The target datacenter of requests, or empty for the agent's own.</summary>
     public string Datacenter { get; }
 
     /// <summary>The files and names for TLS, as the settings gave them.</summary>
     public ClientTlsSettings Tls { get; }
 
-    /// <summary>Sends any request, for callers that read the answer's JSON themselves.</summary>
+    /// <summary>Sends any request, for callers that read the response's JSON themselves.</summary>
     public ApiTransport Transport => _transport;
 
     /// <summary>Tokens, policies, roles, auth methods and binding rules.</summary>
@@ -76,10 +76,8 @@ public sealed class ApiClient : IDisposable
 
     public KvApi Kv { get; }
 
-    /// <summary>What the cluster knows of nodes and services.</summary>
     public CatalogApi Catalog { get; }
 
-    /// <summary>Configuration entries of the service mesh.</summary>
     public ConfigEntryApi ConfigEntries { get; }
 
     /// <summary>Which services may call which.</summary>
@@ -91,7 +89,7 @@ public sealed class ApiClient : IDisposable
     /// <summary>The agent itself, its services and its members.</summary>
     public AgentApi Agent { get; }
 
-    /// <summary>What the agent says about itself and its process, as it is.</summary>
+    /// <summary>The agent's diagnostic data, undecoded.</summary>
     public DebugApi Debug { get; }
 
     /// <summary>Tokens from auth methods.</summary>
@@ -109,13 +107,13 @@ public sealed class ApiClient : IDisposable
     /// <summary>Events that go to all agents.</summary>
     public EventApi Events { get; }
 
-    /// <summary>Where nodes are in the space of round-trip times.</summary>
+    /// <summary>The network coordinates of nodes.</summary>
     public CoordinateApi Coordinates { get; }
 
-    /// <summary>The keys of encrypted gossip.</summary>
+    /// <summary>The gossip encryption keys.</summary>
     public KeyringApi Keyring { get; }
 
-    /// <summary>The Raft group and autopilot.</summary>
+    /// <summary>The Raft peers and autopilot.</summary>
     public OperatorApi Operator { get; }
 
     /// <summary>Archives of the servers' state.</summary>

@@ -9,7 +9,7 @@ namespace Praetor.RestClient;
 /// </summary>
 public sealed class ApiException : Exception
 {
-    /// <summary>There is no answer, or it cannot be decoded.</summary>
+    /// <summary>Reports a missing or undecodable response.</summary>
     public ApiException(string message, Exception? cause = null)
         : base(message, cause) { }
 
@@ -19,10 +19,10 @@ public sealed class ApiException : Exception
         Status = status;
     }
 
-    /// <summary>The HTTP status of the answer; null without an answer.</summary>
+    /// <summary>The HTTP status of an error response, and otherwise null.</summary>
     public HttpStatusCode? Status { get; }
 
-    /// <summary>An answer with an error status.</summary>
+    /// <summary>Creates the exception for a response with an error status.</summary>
     /// <param name="body">The error text.</param>
     internal static ApiException Unexpected(HttpStatusCode status, string body) =>
         new(

@@ -5,7 +5,7 @@ namespace Praetor.RestClient;
 /// <summary>Reads the client's settings, such as the agent's address, from environment variables.</summary>
 public static class ClientEnvironment
 {
-    /// <summary>The settings that the environment asks for.</summary>
+    /// <summary>Reads the <c>CONSUL_*</c> variables.</summary>
     /// <param name="variable">Gives a variable's value; null or empty when it is not set.</param>
     /// <param name="warn">
     /// Receives a warning for each variable that cannot be read, with the reason; the variable is ignored.

@@ -8,38 +8,41 @@ public sealed record ClientSettings
     /// </summary>
     public string Address { get; init; } = "127.0.0.1:8500";
 
-    /// <summary>Whether an address without scheme is asked by TLS.</summary>
+    /// <summary>Whether to use TLS even if the address has no scheme or begins with <c>http://</c>.</summary>
     public bool UseTls { get; init; }
 
     /// <summary>The ACL token; empty for none.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>A file whose content, if any, is the token instead; empty for none.</summary>
+    /// <summary>
+    /// A file that contains the ACL token, or empty for none. A non-empty file takes precedence over <c>Token</c>.
+    /// </summary>
     public string TokenFile { get; init; } = "";
 
-    /// <summary>User and password for basic authentication, of a proxy before the agent; null for none.</summary>
+    /// <summary>The basic authentication credentials for a proxy in front of the agent, or null.</summary>
     public BasicCredentials? Credentials { get; init; }
 
-    /// <summary>The datacenter that requests are about; empty for the agent's own.</summary>
+    /// <summary>The target datacenter of requests, or empty for the agent's own.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The namespace that requests are about; only Consul Enterprise has any.</summary>
+    /// <summary>The target namespace of requests. Only Consul Enterprise has namespaces.</summary>
     public string Namespace { get; init; } = "";
 
-    /// <summary>The partition that requests are about; only Consul Enterprise has any.</summary>
+    /// <summary>The target partition of requests. Only Consul Enterprise has partitions.</summary>
     public string Partition { get; init; } = "";
 
-    /// <summary>How the agent's certificate is checked and which one it is shown.</summary>
+    /// <summary>How the agent's certificate is verified, and which client certificate is presented.</summary>
     public ClientTlsSettings Tls { get; init; } = new();
 
     /// <summary>
-    /// How the headers of token and index begin. Vault and Nomad have the same kind of API, with their own names here.
+    /// The prefix of the token and index headers. Vault and Nomad have similar APIs with their own prefixes.
     /// </summary>
     public string HeaderPrefix { get; init; } = "X-Consul-";
 
     /// <summary>
-    /// Whether any request follows one redirect to any host, as Vault's client does: a standby names the active node.
-    /// Otherwise only reads follow redirects, and only at the same server. None leads from https to http.
+    /// Whether every request may follow one redirect to any host. Vault's client does this, because a standby node
+    /// redirects to the active node. Otherwise only reads follow redirects, and only to the same server. A redirect
+    /// from HTTPS to HTTP is never followed.
     /// </summary>
     public bool FollowsStandby { get; init; }
 
@@ -53,7 +56,9 @@ public sealed record ClientSettings
 /// <summary>Controls how connections to the agent are opened and kept. The defaults are those of .NET.</summary>
 public sealed record ConnectionSettings
 {
-    /// <summary>For connecting and the handshake of TLS together. A request that exceeds it is cancelled.</summary>
+    /// <summary>
+    /// The timeout for connecting and the TLS handshake together. A request that exceeds it is cancelled.
+    /// </summary>
     public TimeSpan OpenTimeout { get; init; } = Timeout.InfiniteTimeSpan;
 
     /// <summary>
@@ -61,10 +66,10 @@ public sealed record ConnectionSettings
     /// </summary>
     public TimeSpan KeepAlive { get; init; }
 
-    /// <summary>How long an unused connection stays open; with zero each request has its own.</summary>
+    /// <summary>How long an unused connection stays open. With zero, each request opens a new connection.</summary>
     public TimeSpan IdleTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>With so many connections in use, further requests wait.</summary>
+    /// <summary>With this many connections in use, further requests wait.</summary>
     public int CountMax { get; init; } = int.MaxValue;
 }
 
@@ -77,19 +82,19 @@ public sealed record BasicCredentials(string User, string Password);
 /// </summary>
 public sealed record ClientTlsSettings
 {
-    /// <summary>A PEM file of authorities to trust instead of the system's.</summary>
+    /// <summary>A PEM file of CA certificates to trust instead of the system's.</summary>
     public string CAFile { get; init; } = "";
 
-    /// <summary>A folder of such files.</summary>
+    /// <summary>A directory of CA certificate files.</summary>
     public string CADirectory { get; init; } = "";
 
-    /// <summary>Authorities as PEM text, which are trusted instead of those in files.</summary>
+    /// <summary>CA certificates as PEM text, which are trusted instead of those in files.</summary>
     public string CAText { get; init; } = "";
 
-    /// <summary>The PEM file of our certificate.</summary>
+    /// <summary>The PEM file of the client certificate.</summary>
     public string CertificateFile { get; init; } = "";
 
-    /// <summary>The PEM file of its key.</summary>
+    /// <summary>The PEM file of the client certificate's private key.</summary>
     public string KeyFile { get; init; } = "";
 
     /// <summary>The name to expect in the agent's certificate, if not that of the address.</summary>

@@ -11,7 +11,7 @@ public static class FileFailure
         failure switch
         {
             FileNotFoundException or DirectoryNotFoundException => $"open {path}: no such file or directory",
-            // .NET has one exception for both.
+            // .NET throws the same exception for a directory and for a missing permission.
             UnauthorizedAccessException when Directory.Exists(path) => $"read {path}: is a directory",
             UnauthorizedAccessException => $"open {path}: permission denied",
             _ => $"open {path}: {failure.Message}",

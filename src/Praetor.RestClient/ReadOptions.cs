@@ -9,22 +9,22 @@ public sealed record ReadOptions
     /// <summary>The datacenter to read from.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Whether any server may answer, even one that lags behind.</summary>
+    /// <summary>Whether any server may respond, even one that lags behind.</summary>
     public bool AllowStale { get; init; }
 
     /// <summary>Whether the leader must make sure that it still is the leader first.</summary>
     public bool RequireConsistent { get; init; }
 
-    /// <summary>Waits for something newer than this index; 0 answers at once.</summary>
+    /// <summary>Blocks the query until the index exceeds this value. With 0, the query does not block.</summary>
     public ulong WaitIndex { get; init; }
 
     /// <summary>How long a blocking query waits for a change.</summary>
     public TimeSpan WaitTime { get; init; }
 
-    /// <summary>The node by whose distance the answer is ordered.</summary>
+    /// <summary>Sorts the results by their distance from this node.</summary>
     public string Near { get; init; } = "";
 
-    /// <summary>The pairs that nodes must have.</summary>
+    /// <summary>The metadata pairs that nodes must have.</summary>
     public IReadOnlyDictionary<string, string>? NodeMeta { get; init; }
 
     /// <summary>An expression that the results must match; empty for all results.</summary>
@@ -54,7 +54,7 @@ public sealed record ReadOptions
 /// <summary>The value that a read returned, with the index of its last change.</summary>
 /// <param name="Value">What was read.</param>
 /// <param name="Index">
-/// The Raft index of the last change: waiting for more goes from here. 0 where the agent gives none.
+/// The Raft index of the last change, for the next blocking query. It is 0 if the agent sends none.
 /// </param>
 public readonly record struct ReadResult<T>(T Value, ulong Index)
 {

@@ -87,7 +87,9 @@ public sealed class AclApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<AclExpandedToken>().Value;
     }
 
-    /// <summary>Which rule decides a request of a token; for an empty accessor, of the client's own.</summary>
+    /// <summary>
+    /// Explains which rule allows or denies a token's request. An empty accessor selects the client's own token.
+    /// </summary>
     public async Task<AclExplanation> ExplainAsync(
         string accessor,
         (string Resource, string Name, string Access) requested,
@@ -121,9 +123,7 @@ public sealed class AclApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<AclTemplateDescription>().Value;
     }
 
-    /// <summary>
-    /// The policy that a template gives; null from an agent that has no templates, such as Consul 1.16.
-    /// </summary>
+    /// <summary>Renders a templated policy. Returns null if the agent has no templates, such as Consul 1.16.</summary>
     public Task<AclPolicy?> PreviewAsync(AclTemplatedPolicy policy, CancellationToken cancellationToken)
     {
         var path = "/v1/acl/templated-policy/preview/" + GoUrl.Segment(policy.TemplateName);

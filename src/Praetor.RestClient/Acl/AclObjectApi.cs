@@ -23,11 +23,11 @@ public sealed class AclObjectApi<T>
         _listPath = "/v1/acl/" + segments.Many;
     }
 
-    /// <summary>Answers the object as it was stored.</summary>
+    /// <summary>Returns the object as it was stored.</summary>
     public Task<T> CreateAsync(T value, CancellationToken cancellationToken) =>
         SendAsync(ApiRequest.Put(_path, GoJson.Encode(value, GoJson.Compact)), cancellationToken);
 
-    /// <summary>Replaces the whole object, and answers it as it was stored.</summary>
+    /// <summary>Replaces the whole object, and returns it as it was stored.</summary>
     public Task<T> UpdateAsync(string id, T value, CancellationToken cancellationToken) =>
         SendAsync(ApiRequest.Put(PathOf(id), GoJson.Encode(value, GoJson.Compact)), cancellationToken);
 
@@ -36,7 +36,8 @@ public sealed class AclObjectApi<T>
         SendAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
 
     /// <summary>
-    /// Null if the object does not exist. Not for tokens: a missing one is answered like a denied request.
+    /// Returns null if the object does not exist. Do not use it for tokens, because a missing token gets the same
+    /// response as a denied request.
     /// </summary>
     public Task<T?> FindAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
         FindAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);

@@ -15,13 +15,13 @@ public sealed class AgentApi
 
     internal AgentApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>What the agent says about itself.</summary>
+    /// <summary>Reads the agent's configuration and statistics.</summary>
     public async Task<AgentSelf> SelfAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/agent/self"), cancellationToken)).Record<AgentSelf>().Value;
 
     /// <summary>The members that the agent knows.</summary>
     /// <param name="segment">The network segment; <c>_all</c> for all of them.</param>
-    /// <param name="ofWan">Whether the servers of all datacenters are meant.</param>
+    /// <param name="ofWan">Whether to list the WAN pool instead of the LAN pool.</param>
     /// <param name="filter">The filter expression; empty for all.</param>
     public async Task<IReadOnlyList<AgentMember>> MembersAsync(
         string segment,
@@ -43,7 +43,9 @@ public sealed class AgentApi
         MapAsync("/v1/agent/services", JsonRead.Record<AgentService>, cancellationToken);
 
     /// <summary>One service that is registered with the agent, by its ID.</summary>
-    /// <param name="hash">Waits until the service has another content hash; empty answers at once.</param>
+    /// <param name="hash">
+    /// Blocks until the service's content hash differs from this one. An empty hash returns at once.
+    /// </param>
     public async Task<AgentService> ServiceAsync(string id, string hash, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Get("/v1/agent/service/" + GoUrl.Segment(id)).WithAny("hash", hash);
@@ -67,18 +69,18 @@ public sealed class AgentApi
     public Task UpdateCheckAsync(string id, byte[] result, CancellationToken cancellationToken) =>
         ChangeAsync(ApiRequest.Put("/v1/agent/check/update/" + GoUrl.Segment(id), result), cancellationToken);
 
-    /// <summary>Takes the node out of discovery, or puts it back.</summary>
+    /// <summary>Enables or disables the node's maintenance mode.</summary>
     public Task SetNodeMaintenanceAsync(bool enable, string reason, CancellationToken cancellationToken) =>
         ChangeAsync(Maintenance("/v1/agent/maintenance", enable, reason), cancellationToken);
 
-    /// <summary>Takes one service out of discovery, or puts it back.</summary>
+    /// <summary>Enables or disables a service instance's maintenance mode.</summary>
     public Task SetServiceMaintenanceAsync(string id, bool enable, string reason, CancellationToken cancellationToken)
     {
         var path = "/v1/agent/service/maintenance/" + GoUrl.Segment(id);
         return ChangeAsync(Maintenance(path, enable, reason), cancellationToken);
     }
 
-    /// <summary>Copies the agent's log as it is written, until the agent ends.</summary>
+    /// <summary>Copies the agent's log as it is written, until the agent exits.</summary>
     /// <param name="level">The lowest level; empty for INFO.</param>
     /// <param name="asJson">Whether the entries are JSON objects.</param>
     public async Task MonitorAsync(string level, bool asJson, Stream destination, CancellationToken cancellationToken)
@@ -87,25 +89,25 @@ public sealed class AgentApi
         (await _transport.SendAsync(request, destination, cancellationToken)).RequireOk();
     }
 
-    /// <summary>Has the agent read its configuration again.</summary>
+    /// <summary>Reloads the agent's configuration.</summary>
     public Task ReloadAsync(CancellationToken cancellationToken) =>
         ChangeAsync(ApiRequest.Put("/v1/agent/reload"), cancellationToken);
 
-    /// <summary>Has the agent leave the cluster and end.</summary>
+    /// <summary>Makes the agent leave the cluster and exit.</summary>
     public Task LeaveAsync(CancellationToken cancellationToken) =>
         ChangeAsync(ApiRequest.Put("/v1/agent/leave"), cancellationToken);
 
-    /// <summary>Has the agent join the cluster of the agent at that address.</summary>
-    /// <param name="ofWan">Whether the pool of all datacenters' servers is meant.</param>
+    /// <summary>Makes the agent join the cluster of the agent at that address.</summary>
+    /// <param name="ofWan">Whether to join the WAN pool.</param>
     public Task JoinAsync(string address, bool ofWan, CancellationToken cancellationToken) =>
         ChangeAsync(
             ApiRequest.Put("/v1/agent/join/" + GoUrl.Segment(address)).WithIf(ofWan, "wan", "1"),
             cancellationToken
         );
 
-    /// <summary>Has a failed member count as left.</summary>
-    /// <param name="forgets">Whether it is forgotten altogether.</param>
-    /// <param name="ofWan">Whether a member of the pool of all datacenters' servers is meant.</param>
+    /// <summary>Marks a failed member as left.</summary>
+    /// <param name="forgets">Whether to also remove it from the member list.</param>
+    /// <param name="ofWan">Whether the member is in the WAN pool.</param>
     public Task ForceLeaveAsync(string node, bool forgets, bool ofWan, CancellationToken cancellationToken) =>
         ChangeAsync(
             ApiRequest

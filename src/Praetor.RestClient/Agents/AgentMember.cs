@@ -6,7 +6,7 @@ namespace Praetor.RestClient.Agents;
 [JsonRecord(GoType = "api.AgentMember", IgnoresUnknown = true)]
 public sealed partial record AgentMember
 {
-    /// <summary>Its name; in the WAN pool with its datacenter behind a dot.</summary>
+    /// <summary>The member's name. In the WAN pool, a dot and the datacenter follow the node name.</summary>
     public string Name { get; init; } = "";
 
     /// <summary>The IP address it gossips at.</summary>
@@ -15,7 +15,7 @@ public sealed partial record AgentMember
     /// <summary>The port on which the member gossips.</summary>
     public int Port { get; init; }
 
-    /// <summary>What it says about itself.</summary>
+    /// <summary>The member's gossip tags.</summary>
     public IReadOnlyDictionary<string, string>? Tags { get; init; }
 
     /// <summary>0 none, 1 alive, 2 leaving, 3 left, 4 failed.</summary>

@@ -6,16 +6,15 @@ namespace Praetor.RestClient.Agents;
 [JsonRecord(GoType = "map[string]map[string]interface {}", IgnoresUnknown = true)]
 public sealed partial record AgentSelf
 {
-    /// <summary>The settings that matter to others.</summary>
     public AgentSelfConfig Config { get; init; } = AgentSelfConfig.Empty;
 
-    /// <summary>Figures by section and name.</summary>
+    /// <summary>Statistics by section and name.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>?>? Stats { get; init; }
 
-    /// <summary>Itself as a member of the gossip pool.</summary>
+    /// <summary>The agent as a member of the gossip pool.</summary>
     public AgentMember? Member { get; init; }
 
-    /// <summary>How it serves proxies; null if it does not say.</summary>
+    /// <summary>The agent's xDS server, or null if the agent does not report one.</summary>
     [FieldName("xDS")]
     public AgentSelfXds? Xds { get; init; }
 }

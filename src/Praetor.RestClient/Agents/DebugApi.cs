@@ -9,7 +9,7 @@ public sealed class DebugApi
 
     internal DebugApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>Copies an answer, which may take as long as the agent likes to send it.</summary>
+    /// <summary>Copies a response body to a stream, without a timeout.</summary>
     /// <param name="target">The path with its parameters.</param>
     public async Task CopyAsync(string target, Stream destination, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get(target), destination, cancellationToken)).RequireOk();

@@ -56,8 +56,8 @@ public sealed class CatalogApi
     }
 
     /// <summary>
-    /// A node with its service of this ID, if it has one, and with the central configuration merged in; null when there
-    /// is no such node.
+    /// Reads a node and its service instance with this ID, if any, merged with the central configuration. Returns null
+    /// if the node does not exist.
     /// </summary>
     public async Task<NodeServiceList?> MergedServiceAsync(string node, string id, CancellationToken cancellationToken)
     {
@@ -70,7 +70,7 @@ public sealed class CatalogApi
         return (await _transport.SendAsync(request, cancellationToken)).Read(RecordOrNull<NodeServiceList>).Value;
     }
 
-    /// <summary>Writes a node, and a service or checks with it, without an agent.</summary>
+    /// <summary>Registers a node, optionally with a service or checks, directly in the catalog.</summary>
     public Task RegisterAsync(RegisterRequest registration, CancellationToken cancellationToken) =>
         ChangeAsync("/v1/catalog/register", registration, cancellationToken);
 

@@ -16,8 +16,8 @@ public sealed class ConfigEntryApi
 
     internal ConfigEntryApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>An entry as JSON.</summary>
-    /// <exception cref="ApiException">There is none, or the agent refuses.</exception>
+    /// <summary>Reads a config entry as JSON.</summary>
+    /// <exception cref="ApiException">The config entry does not exist, or the request failed.</exception>
     public async Task<byte[]> GetAsync(
         string kind,
         string name,
@@ -75,13 +75,13 @@ public sealed class ConfigEntryApi
             .Value;
     }
 
-    /// <summary>Creates a configuration entry, or replaces the one of the same kind and name.</summary>
+    /// <summary>Creates a config entry, or replaces the one of the same kind and name.</summary>
     /// <param name="json">The entry.</param>
     /// <param name="index">
-    /// Write only if this is the index of its last change, 0 if it must not exist; null to write in any case.
+    /// The expected <c>ModifyIndex</c>, 0 if the config entry must not exist, or null for an unconditional write.
     /// </param>
-    /// <param name="cancellationToken">Ends the wait for the answer.</param>
-    /// <returns>Whether the condition held.</returns>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>False if the check-and-set failed.</returns>
     public async Task<bool> WriteAsync(byte[] json, ulong? index, CancellationToken cancellationToken) =>
         (await WriteWithWarningAsync(json, index, cancellationToken)).IsWritten;
 
@@ -99,12 +99,12 @@ public sealed class ConfigEntryApi
         return (response.SaysTrue(), response.Warning);
     }
 
-    /// <summary>Deletes an entry, if it exists.</summary>
+    /// <summary>Deletes a config entry, if it exists.</summary>
     /// <param name="kind">Its kind.</param>
     /// <param name="name">Its name.</param>
-    /// <param name="index">Delete only if this is the index of its last change; null to delete in any case.</param>
-    /// <param name="cancellationToken">Ends the wait for the answer.</param>
-    /// <returns>Whether the condition held.</returns>
+    /// <param name="index">The expected <c>ModifyIndex</c>, or null for an unconditional deletion.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>False if the check-and-set failed.</returns>
     public async Task<bool> DeleteAsync(string kind, string name, ulong? index, CancellationToken cancellationToken)
     {
         var request = WithIndex(new ApiRequest(HttpMethod.Delete, PathOf(kind, name)), index);

@@ -19,7 +19,7 @@ public sealed class CertificateAuthorityApi
             .Record<CAConfiguration>()
             .Value;
 
-    /// <summary>Replaces the configuration, which may rotate the root.</summary>
+    /// <summary>Replaces the configuration, which may rotate the root certificate.</summary>
     public async Task SetConfigurationAsync(CAConfiguration configuration, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Put(Configuration, GoJson.Encode(configuration, GoJson.Compact));
@@ -40,13 +40,13 @@ public sealed class CertificateAuthorityApi
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
     }
 
-    /// <summary>The roots, from the agent's cache.</summary>
+    /// <summary>Reads the root certificates from the agent's cache.</summary>
     public async Task<ReadResult<WatchedRoots>> RootsAsync(ReadOptions options, CancellationToken cancellationToken) =>
         (
             await _transport.SendAsync(ApiRequest.Get("/v1/agent/connect/ca/roots", options), cancellationToken)
         ).Record<WatchedRoots>();
 
-    /// <summary>The leaf of a service, with its key.</summary>
+    /// <summary>Reads a service's leaf certificate and private key.</summary>
     public async Task<ReadResult<IssuedCert>> LeafAsync(
         string service,
         ReadOptions options,

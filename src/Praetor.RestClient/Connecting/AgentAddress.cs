@@ -3,13 +3,11 @@ namespace Praetor.RestClient.Connecting;
 /// <summary>The components of an agent's address.</summary>
 /// <param name="Scheme"><c>http</c> or <c>https</c>.</param>
 /// <param name="Authority">Host and port as they were given; <c>localhost</c> for a socket.</param>
-/// <param name="PathPrefix">
-/// What stands before every path, without a slash at its end: of a proxy before the agent.
-/// </param>
+/// <param name="PathPrefix">The path prefix of a proxy in front of the agent, without a trailing slash.</param>
 /// <param name="SocketPath">The Unix socket to connect to; null for TCP.</param>
 internal sealed record AgentAddress(string Scheme, string Authority, string PathPrefix, string? SocketPath)
 {
-    /// <summary>Takes an address apart.</summary>
+    /// <summary>Splits an address into its components.</summary>
     /// <param name="useTls">Whether an address without scheme means TLS.</param>
     /// <exception cref="ApiException">The scheme is unknown.</exception>
     public static AgentAddress Parse(string text, bool useTls)
@@ -31,7 +29,7 @@ internal sealed record AgentAddress(string Scheme, string Authority, string Path
                 throw new ApiException($"Unknown protocol scheme: {unknown}");
         }
 
-        // To Go a port without a host is on this machine.
+        // As in Go, a port without a host means the local host.
         rest = rest.StartsWith(':') ? $"127.0.0.1{rest}" : rest;
         var slash = rest.IndexOf('/', StringComparison.Ordinal);
         return slash < 0

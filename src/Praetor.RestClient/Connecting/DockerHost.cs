@@ -4,14 +4,13 @@ namespace Praetor.RestClient.Connecting;
 
 /// <summary>The address on which the container engine listens.</summary>
 /// <param name="SocketPath">Its Unix socket; null if it listens on a port.</param>
-/// <param name="Url">What requests are sent to.</param>
+/// <param name="Url">The base URL of requests.</param>
 public sealed record DockerHost(string? SocketPath, Uri Url)
 {
     private const string Unix = "unix://";
 
     /// <summary>
-    /// Where the engine is if nothing else is said: in the <c>DOCKER_HOST</c> of this process, as for Docker's own
-    /// command, or at its usual socket.
+    /// The default address: <c>DOCKER_HOST</c> if it is set, as for the Docker CLI, and otherwise the standard socket.
     /// </summary>
     public static string Default =>
         Environment.GetEnvironmentVariable("DOCKER_HOST") is { Length: > 0 } host
@@ -36,7 +35,7 @@ public sealed record DockerHost(string? SocketPath, Uri Url)
         return null;
     }
 
-    /// <summary>Connects requests to the engine, never through a proxy. The caller bounds the answers.</summary>
+    /// <summary>Connects requests to the engine, never through a proxy. The caller must limit the responses.</summary>
     /// <param name="tls">The files for a <see cref="Url"/> with <c>https</c>; null for none.</param>
     /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
     public SocketsHttpHandler Handler(ClientTlsSettings? tls = null)

@@ -8,7 +8,7 @@ namespace Praetor.RestClient.Connecting;
 /// <summary>Builds the TLS options of a connection from the files that the settings name.</summary>
 public static class TlsOptions
 {
-    /// <summary>The rules for connections to the agent.</summary>
+    /// <summary>Loads the client certificate and the trusted CA certificates.</summary>
     /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
     public static TlsClient Of(ClientTlsSettings settings) =>
         new()

@@ -10,7 +10,7 @@ public sealed class CoordinateApi
 
     internal CoordinateApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>The nodes of a datacenter.</summary>
+    /// <summary>Reads the coordinates of a datacenter's nodes.</summary>
     public async Task<ReadResult<IReadOnlyList<Coordinate>>> NodesAsync(
         ReadOptions options,
         CancellationToken cancellationToken
@@ -19,7 +19,7 @@ public sealed class CoordinateApi
             await _transport.SendAsync(ApiRequest.Get("/v1/coordinate/nodes", options), cancellationToken)
         ).List<Coordinate>();
 
-    /// <summary>The servers of all datacenters.</summary>
+    /// <summary>Reads the coordinates of the servers in all datacenters.</summary>
     public async Task<IReadOnlyList<DatacenterMap>> DatacentersAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/coordinate/datacenters"), cancellationToken))
             .List<DatacenterMap>()

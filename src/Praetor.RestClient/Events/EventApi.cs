@@ -11,7 +11,8 @@ public sealed class EventApi
     internal EventApi(ApiTransport transport) => _transport = transport;
 
     /// <summary>
-    /// The newest events that the agent received, oldest first. Their index changes with each event and does not grow.
+    /// The newest events that the agent received, oldest first. Their index changes with each event, but is not
+    /// monotonic.
     /// </summary>
     /// <param name="name">Only events with this name; empty for all.</param>
     public async Task<ReadResult<IReadOnlyList<UserEvent>>> ListAsync(
@@ -24,8 +25,8 @@ public sealed class EventApi
         return (await _transport.SendAsync(request, cancellationToken)).List<UserEvent>();
     }
 
-    /// <summary>Fires an event; answers its ID.</summary>
-    /// <param name="payload">What comes with it; the agents take about 100 bytes.</param>
+    /// <summary>Fires an event, and returns its ID.</summary>
+    /// <param name="payload">The payload. Agents accept about 100 bytes.</param>
     /// <param name="reach">Which agents receive it.</param>
     public async Task<string> FireAsync(
         string name,
@@ -46,7 +47,7 @@ public sealed class EventApi
 /// <summary>
 /// Selects the agents that receive a user event. An agent must match every regular expression that is not empty.
 /// </summary>
-/// <param name="Node">For the name of the node.</param>
-/// <param name="Service">For the name of a service on it.</param>
-/// <param name="Tag">For a tag of that service.</param>
+/// <param name="Node">Matches the name of the node.</param>
+/// <param name="Service">Matches the name of a service on the node.</param>
+/// <param name="Tag">Matches a tag of that service.</param>
 public sealed record EventReach(string Node, string Service, string Tag);

@@ -18,7 +18,7 @@ public sealed class IntentionApi
 
     internal IntentionApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>All intentions that the token may read, in the order in which they decide.</summary>
+    /// <summary>All intentions that the token may read, in order of precedence.</summary>
     public async Task<IReadOnlyList<Intention>> ListAsync(ReadOptions options, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get(Root, options), cancellationToken)).List<Intention>().Value;
 
@@ -34,11 +34,13 @@ public sealed class IntentionApi
         CancellationToken cancellationToken
     ) => GetAsync(Between(ApiRequest.Get($"{Root}/exact", options), source, destination), cancellationToken);
 
-    /// <summary>The intentions that apply to a service, in the order in which they decide.</summary>
-    /// <param name="by">Which end the service is; see <see cref="IntentionQueryMatch.Type"/>.</param>
+    /// <summary>The intentions that apply to a service, in order of precedence.</summary>
+    /// <param name="by">
+    /// Whether the service is the source or the destination. See <see cref="IntentionQueryMatch.Type"/>.
+    /// </param>
     /// <param name="name">The service.</param>
-    /// <param name="options">How fresh the answer must be.</param>
-    /// <param name="cancellationToken">Ends the wait for the answer.</param>
+    /// <param name="options">How fresh the response must be.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<ReadResult<IReadOnlyList<Intention>>> MatchAsync(
         string by,
         string name,
@@ -63,7 +65,7 @@ public sealed class IntentionApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<IntentionCheckResponse>().Value.Allowed;
     }
 
-    /// <summary>All that a call between two services depends on. Only Praetor's agents tell.</summary>
+    /// <summary>Checks each condition of a call between two services. Consul lacks this endpoint.</summary>
     public async Task<CallExplanation> ExplainAsync(
         string source,
         string destination,

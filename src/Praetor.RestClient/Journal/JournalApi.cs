@@ -34,7 +34,7 @@ public sealed class JournalApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<JournalPage>().Value;
     }
 
-    /// <summary>Makes the servers forget the values that a key has had, or all keys with a prefix.</summary>
+    /// <summary>Removes the past values of a key, or of all keys with a prefix, from the journal.</summary>
     public async Task PurgeAsync(ByteString key, bool recurse, CancellationToken cancellationToken)
     {
         var request = new ApiRequest(HttpMethod.Delete, "/v1/praetor/journal/kv/" + GoUrl.Path(key.Span));

@@ -15,7 +15,7 @@ public sealed class KvApi
 
     internal KvApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>One entry; null when there is none.</summary>
+    /// <summary>Reads one KV entry. The value is null if the key does not exist.</summary>
     public async Task<ReadResult<DirEntry?>> GetAsync(
         ByteString key,
         ReadOptions options,
@@ -28,7 +28,7 @@ public sealed class KvApi
             : response.Read(body => GoJson.DecodeList<DirEntry>(body, "api.KVPairs") is [var entry, ..] ? entry : null);
     }
 
-    /// <summary>All entries whose keys begin so; an empty list when there are none.</summary>
+    /// <summary>Lists the KV entries with a prefix. The list may be empty.</summary>
     public async Task<ReadResult<IReadOnlyList<DirEntry>>> ListAsync(
         ByteString prefix,
         ReadOptions options,
@@ -42,7 +42,7 @@ public sealed class KvApi
             : response.List<DirEntry>();
     }
 
-    /// <summary>All keys that begin so, up to the next separator; an empty list when there are none.</summary>
+    /// <summary>Lists the keys with a prefix, each truncated after the next separator. The list may be empty.</summary>
     /// <param name="separator">Empty for whole keys.</param>
     public async Task<ReadResult<IReadOnlyList<string>>> KeysAsync(
         ByteString prefix,
@@ -58,12 +58,14 @@ public sealed class KvApi
             : response.Read(body => JsonLists.Texts(body));
     }
 
-    /// <summary>Writes an entry's value and flags, whatever was there.</summary>
+    /// <summary>Writes a KV entry's value and flags unconditionally.</summary>
     public async Task PutAsync(DirEntry entry, CancellationToken cancellationToken) =>
         await WriteAsync(entry, "", "", cancellationToken);
 
     /// <summary>Writes the values and flags of entries in one transaction.</summary>
-    /// <returns>False if the agent refuses: for its size, for a missing right, or for any other reason.</returns>
+    /// <returns>
+    /// False if the agent rejects the transaction for any reason, such as its size or a missing permission.
+    /// </returns>
     public async Task<bool> TryPutAllAsync(IEnumerable<DirEntry> entries, CancellationToken cancellationToken)
     {
         var operations = entries.Select(static it => new ApiTxnOp
@@ -81,9 +83,10 @@ public sealed class KvApi
     }
 
     /// <summary>
-    /// Writes an entry if its <see cref="DirEntry.ModifyIndex"/> is still the store's; 0 for a key that is not there.
+    /// Writes a KV entry if its <see cref="DirEntry.ModifyIndex"/> matches the stored one. Index 0 means that the key
+    /// must not exist.
     /// </summary>
-    /// <returns>Whether it was.</returns>
+    /// <returns>Whether the KV entry was written.</returns>
     public Task<bool> CompareAndSetAsync(DirEntry entry, CancellationToken cancellationToken) =>
         WriteAsync(entry, "cas", entry.ModifyIndex.ToString(CultureInfo.InvariantCulture), cancellationToken);
 
@@ -97,16 +100,16 @@ public sealed class KvApi
     public Task<bool> ReleaseAsync(DirEntry entry, CancellationToken cancellationToken) =>
         WriteAsync(entry, "release", entry.Session, cancellationToken);
 
-    /// <summary>Removes a key, if it is there.</summary>
+    /// <summary>Deletes a key if it exists.</summary>
     public async Task DeleteAsync(ByteString key, CancellationToken cancellationToken) =>
         await RemoveAsync(key, "", "", cancellationToken);
 
     /// <summary>Removes a key if it was last changed at that index.</summary>
-    /// <returns>Whether it was.</returns>
+    /// <returns>False if the check-and-set failed.</returns>
     public Task<bool> CompareAndDeleteAsync(ByteString key, ulong modifyIndex, CancellationToken cancellationToken) =>
         RemoveAsync(key, "cas", modifyIndex.ToString(CultureInfo.InvariantCulture), cancellationToken);
 
-    /// <summary>Removes all keys that begin so.</summary>
+    /// <summary>Deletes all keys with a prefix.</summary>
     public async Task DeleteTreeAsync(ByteString prefix, CancellationToken cancellationToken) =>
         await RemoveAsync(prefix, "recurse", "", cancellationToken);
 
@@ -130,7 +133,7 @@ public sealed class KvApi
         return (await _transport.SendAsync(request, cancellationToken)).SaysTrue();
     }
 
-    /// <summary>Consul's client takes away a slash at the front, since the path has one of its own.</summary>
+    /// <summary>Removes a leading slash as Consul's client does, because the path already ends with one.</summary>
     private static string Path(ByteString key) =>
         "/v1/kv/" + GoUrl.Path(key.StartsWith("/"u8) ? key.Slice(1).Span : key.Span);
 }

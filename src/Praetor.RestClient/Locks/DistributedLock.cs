@@ -12,10 +12,10 @@ namespace Praetor.RestClient.Locks;
 /// </remarks>
 public abstract class DistributedLock : IAsyncDisposable
 {
-    // After this time without a change the lock is looked at again.
+    // The wait time of the blocking query for the lock.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(15);
 
-    // The lock delay of a lost session is 15 s by default, and its end changes nothing that could be waited for.
+    // A lost session's lock delay is 15 s by default. Its expiry wakes no blocking query, so contenders must poll.
     private static readonly TimeSpan RefusedPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MonitorPause = TimeSpan.FromSeconds(1);
 
@@ -37,19 +37,19 @@ public abstract class DistributedLock : IAsyncDisposable
 
     private protected ApiClient Client { get; }
 
-    /// <summary>What becomes of the entries that the session locks when it ends.</summary>
+    /// <summary>What happens to the session's locked KV entries when it is invalidated.</summary>
     private protected abstract string SessionBehavior { get; }
 
     /// <summary>Waits until the lock is free, and takes it.</summary>
     /// <param name="timeout">
-    /// Ends the wait for other holders. The first attempt is made regardless, so a free lock is taken.
+    /// Cancels the wait for other holders. The first attempt is made regardless, so a free lock is taken.
     /// </param>
-    /// <param name="cancellationToken">Ends the first attempt too.</param>
+    /// <param name="cancellationToken">Cancels the first attempt too.</param>
     /// <exception cref="ApiException">
     /// A request has failed, the session could not be renewed, or the KV entries belong to something else.
     /// </exception>
     /// <exception cref="OperationCanceledException">
-    /// It was not taken in time. Dispose the lock all the same.
+    /// The lock was not acquired in time. It must still be disposed.
     /// </exception>
     public async Task AcquireAsync(CancellationToken timeout, CancellationToken cancellationToken)
     {
@@ -120,8 +120,8 @@ public abstract class DistributedLock : IAsyncDisposable
     }
 
     /// <summary>
-    /// Completes when the lock is lost: its session has ended, an operator has freed it, or the agent does not answer,
-    /// so that another process may hold it by now.
+    /// Completes when another process may hold the lock: the session was invalidated, an operator has released the
+    /// lock, or the agent does not respond.
     /// </summary>
     public async Task WaitUntilLostAsync(CancellationToken cancellationToken)
     {
@@ -135,7 +135,7 @@ public abstract class DistributedLock : IAsyncDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // One of them has found the loss, and the other was cancelled above.
+            // One task has detected the loss, and the other was cancelled above.
         }
     }
 
@@ -167,17 +167,17 @@ public abstract class DistributedLock : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives the lock back, if it is held.</summary>
+    /// <summary>Releases the lock, if it is held.</summary>
     /// <exception cref="ApiException">
-    /// The agent cannot be asked. The lock is free when the session has ended.
+    /// The request failed. The lock is released when its session is invalidated.
     /// </exception>
     public abstract Task ReleaseAsync();
 
-    /// <summary>Deletes the lock's entries after it was given back; false if another process uses them.</summary>
-    /// <exception cref="ApiException">The agent cannot be asked.</exception>
+    /// <summary>Deletes the lock's KV entries after its release. Returns false if another process uses them.</summary>
+    /// <exception cref="ApiException">The request failed.</exception>
     public abstract Task<bool> CleanUpAsync();
 
-    /// <summary>Ends the session, which frees the lock if it is still held.</summary>
+    /// <summary>Destroys the session, which releases the lock if it is still held.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_session is { } session)

@@ -6,7 +6,7 @@ namespace Praetor.RestClient.Locks;
 /// <summary>A lock for one holder. The holder's session locks the KV entry with the given key.</summary>
 /// <param name="client">The agent.</param>
 /// <param name="key">The key of the entry.</param>
-/// <param name="settings">How it behaves.</param>
+/// <param name="settings">The session and monitoring options.</param>
 /// <param name="time">The clock.</param>
 public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings settings, TimeProvider time)
     : DistributedLock(client, settings, time)
@@ -32,7 +32,7 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
         IsEphemeral ? Model.Sessions.SessionBehavior.Delete : Model.Sessions.SessionBehavior.Release;
 
     /// <summary>Replaces the entry's value; false if another session holds the lock by now.</summary>
-    /// <exception cref="ApiException">The agent cannot be asked, or refuses the value.</exception>
+    /// <exception cref="ApiException">The agent is unreachable, or rejects the value.</exception>
     public Task<bool> WriteAsync(byte[] value, CancellationToken cancellationToken)
     {
         KeptValue = KeepsValue ? value : null;

@@ -6,8 +6,8 @@ namespace Praetor.RestClient.Locks;
 /// <summary>The session of a lock. It is renewed until it is disposed, and then destroyed.</summary>
 internal sealed class LockSession : IAsyncDisposable
 {
-    // A process that stops waits for this. An agent that works answers in milliseconds, and one that hangs must not use
-    // up the 10 s after which container engines kill the process.
+    // A stopping process waits this long to destroy its session. A healthy agent responds in milliseconds, and a
+    // hanging agent must not use up the 10 s after which container engines kill the process.
     private static readonly TimeSpan DestroyingMax = TimeSpan.FromSeconds(3);
 
     private readonly TimeSpan _ttl;
@@ -31,9 +31,9 @@ internal sealed class LockSession : IAsyncDisposable
 
     /// <param name="client">The agent.</param>
     /// <param name="settings">The name, the TTL and the lock delay.</param>
-    /// <param name="behavior">What becomes of the entries that it locks when it ends.</param>
+    /// <param name="behavior">What happens to the session's locked KV entries when it is invalidated.</param>
     /// <param name="time">For the renewals.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     public static async Task<LockSession> CreateAsync(
         ApiClient client,
         LockSettings settings,
@@ -57,7 +57,7 @@ internal sealed class LockSession : IAsyncDisposable
         );
     }
 
-    /// <summary>Completes when no renewal was confirmed for the TTL and the given time.</summary>
+    /// <summary>Completes when no renewal was confirmed for the TTL plus the tolerance.</summary>
     public async Task WaitUntilOverdueAsync(TimeSpan tolerance, CancellationToken cancellationToken)
     {
         while (true)
@@ -84,7 +84,7 @@ internal sealed class LockSession : IAsyncDisposable
         }
         catch (Exception failure) when (failure is ApiException or OperationCanceledException)
         {
-            // It ends by its TTL.
+            // The session will expire after its TTL.
         }
     }
 
@@ -103,7 +103,9 @@ internal sealed class LockSession : IAsyncDisposable
         }
     }
 
-    /// <summary>False if the session has ended, which the entry of the lock then shows.</summary>
+    /// <summary>
+    /// Returns false if the session no longer exists. The holder learns that from the lock's KV entry.
+    /// </summary>
     private async Task<bool> TryRenewAsync()
     {
         try

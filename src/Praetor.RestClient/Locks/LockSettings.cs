@@ -9,12 +9,14 @@ public sealed record LockSettings
     /// <summary>How long its session lives without being renewed; the servers accept 10 s to 24 h.</summary>
     public TimeSpan SessionTtl { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>How long it cannot be taken after its holder's session has ended; null for the servers' 15 s.</summary>
+    /// <summary>
+    /// How long the lock stays unavailable after its holder's session is invalidated. Null selects the default of 15 s.
+    /// </summary>
     public TimeSpan? LockDelay { get; init; }
 
     /// <summary>
-    /// How often the holder asks again, a second later, when it cannot learn whether it still holds the lock. More
-    /// retries survive longer outages, and find later that the lock is lost.
+    /// How often the holder retries, at one-second intervals, when it cannot check that it still holds the lock. More
+    /// retries tolerate longer outages, but delay the detection of a lost lock.
     /// </summary>
     public int MonitorRetries { get; init; }
 }

@@ -15,8 +15,8 @@ namespace Praetor.RestClient.Locks;
 /// </remarks>
 /// <param name="client">The agent.</param>
 /// <param name="prefix">The prefix of the entries, without a slash at its end.</param>
-/// <param name="limit">The most holders. All processes must agree on it.</param>
-/// <param name="settings">How it behaves.</param>
+/// <param name="limit">The maximum number of holders. All processes must agree on it.</param>
+/// <param name="settings">The session and monitoring options.</param>
 /// <param name="time">The clock.</param>
 public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, LockSettings settings, TimeProvider time)
     : DistributedLock(client, settings, time)
@@ -51,8 +51,8 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         var (view, _) = await ReadAsync(new ReadOptions(), CancellationToken.None);
         return view.ModifyIndex == 0
             || (
-                // A lost holder keeps its place. Whether its delay is over only a contender can ask, with a session
-                // that lives.
+                // A lost holder keeps its slot. Only a contender with a live session can check whether the lock delay
+                // has expired.
                 view.Holders.Count == 0
                 && await Client.Kv.CompareAndDeleteAsync(LockKey, view.ModifyIndex, CancellationToken.None)
             );
@@ -95,11 +95,11 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         var holders = await WithoutExpiredAsync(view);
         if (holders.Count >= limit)
         {
-            // The end of a lock delay changes nothing that could be waited for.
+            // The expiry of a lock delay wakes no blocking query.
             return holders.Exists(view.Lost.Contains) ? TakeAttempt.Refused : TakeAttempt.Held(index);
         }
 
-        // Not written if another process has changed the entry meanwhile.
+        // The write fails if another process has changed the entry meanwhile.
         return await WriteAsync(view, holders.Append(session)) ? TakeAttempt.Taken : TakeAttempt.Held(0);
     }
 
@@ -114,8 +114,8 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
     }
 
     /// <summary>
-    /// The holders without those whose lock delay is over. Only the servers know that: until then they refuse to lock
-    /// the lost holder's entry.
+    /// Returns the holders, except for lost holders whose lock delay has expired. It probes by locking a lost holder's
+    /// KV entry, which the servers reject during the delay.
     /// </summary>
     private async Task<List<string>> WithoutExpiredAsync(View view)
     {
@@ -138,7 +138,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         return holders;
     }
 
-    /// <summary>Reads who holds it.</summary>
+    /// <summary>Reads the holders and the live contenders.</summary>
     private async Task<ReadResult<View>> ReadAsync(ReadOptions options, CancellationToken cancellationToken)
     {
         var (entries, index) = await Client.Kv.ListAsync($"{prefix}/", options, cancellationToken);
@@ -192,9 +192,9 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
 
     private ByteString ContenderKey(string session) => $"{prefix}/{session}";
 
-    /// <param name="Holders">The sessions that have a place.</param>
+    /// <param name="Holders">The sessions that have a slot.</param>
     /// <param name="Living">The sessions that still lock their contender entries.</param>
-    /// <param name="ModifyIndex">Of the entry that says so; 0 if there is none.</param>
+    /// <param name="ModifyIndex">The index of the <c>.lock</c> entry, or 0 if it does not exist.</param>
     private sealed record View(IReadOnlyList<string> Holders, HashSet<string> Living, ulong ModifyIndex)
     {
         /// <summary>The holders whose sessions have expired.</summary>

@@ -5,11 +5,11 @@ using Praetor.Model.Json;
 namespace Praetor.RestClient.Locks;
 
 /// <summary>The value of a semaphore's KV entry, such as <c>{"Limit":2,"Holders":{"SESSION":true}}</c>.</summary>
-/// <param name="Limit">The most holders.</param>
+/// <param name="Limit">The maximum number of holders.</param>
 /// <param name="Holders">Their sessions, sorted.</param>
 internal sealed record SemaphoreState(int Limit, IReadOnlyList<string> Holders)
 {
-    /// <exception cref="JsonException">The bytes say something else.</exception>
+    /// <exception cref="JsonException">The value is not a semaphore's state.</exception>
     public static SemaphoreState Decode(byte[] value)
     {
         using var document = JsonDocument.Parse(value);
@@ -26,7 +26,7 @@ internal sealed record SemaphoreState(int Limit, IReadOnlyList<string> Holders)
         }
         catch (Exception other) when (other is KeyNotFoundException or InvalidOperationException or FormatException)
         {
-            // A member is missing, of another type, too large, or no Unicode.
+            // A member is missing, of another type, too large, or invalid Unicode.
             throw new JsonException($"no semaphore: {other.Message}", other);
         }
     }

@@ -15,8 +15,8 @@ public sealed class KeyringApi
     internal KeyringApi(ApiTransport transport) => _transport = transport;
 
     /// <summary>Which keys the members of each pool have.</summary>
-    /// <param name="isLocalOnly">Whether only the datacenter's own pool is asked.</param>
-    /// <param name="relayFactor">By way of how many others answers come as well.</param>
+    /// <param name="isLocalOnly">Whether to query only the local LAN pool.</param>
+    /// <param name="relayFactor">The number of other members that also relay each response.</param>
     public async Task<IReadOnlyList<KeyringResponse>> ListAsync(
         bool isLocalOnly,
         int relayFactor,
@@ -27,15 +27,15 @@ public sealed class KeyringApi
         return (await _transport.SendAsync(request, cancellationToken)).List<KeyringResponse>().Value;
     }
 
-    /// <summary>Adds a key that opens messages.</summary>
+    /// <summary>Adds a key for decryption.</summary>
     public Task InstallAsync(string key, int relayFactor, CancellationToken cancellationToken) =>
         ChangeAsync(HttpMethod.Post, key, relayFactor, cancellationToken);
 
-    /// <summary>Has messages sealed with an installed key.</summary>
+    /// <summary>Makes an installed key the primary key, which encrypts messages.</summary>
     public Task UseAsync(string key, int relayFactor, CancellationToken cancellationToken) =>
         ChangeAsync(HttpMethod.Put, key, relayFactor, cancellationToken);
 
-    /// <summary>Removes a key that no messages are sealed with.</summary>
+    /// <summary>Removes a key other than the primary key.</summary>
     public Task RemoveAsync(string key, int relayFactor, CancellationToken cancellationToken) =>
         ChangeAsync(HttpMethod.Delete, key, relayFactor, cancellationToken);
 

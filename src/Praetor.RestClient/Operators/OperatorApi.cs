@@ -19,7 +19,7 @@ public sealed class OperatorApi
 
     internal OperatorApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>The servers of the Raft group.</summary>
+    /// <summary>Lists the Raft peers.</summary>
     public async Task<RaftConfiguration> RaftConfigurationAsync(
         ReadOptions options,
         CancellationToken cancellationToken
@@ -28,17 +28,15 @@ public sealed class OperatorApi
             .Record<RaftConfiguration>()
             .Value;
 
-    /// <summary>Removes the server with that ID from the Raft group.</summary>
     public Task RemovePeerByIdAsync(string id, CancellationToken cancellationToken) =>
         RemovePeerAsync("id", id, cancellationToken);
 
-    /// <summary>Removes the server with that address from the Raft group.</summary>
     public Task RemovePeerByAddressAsync(string address, CancellationToken cancellationToken) =>
         RemovePeerAsync("address", address, cancellationToken);
 
-    /// <summary>Has another server lead.</summary>
+    /// <summary>Transfers the leadership to another server.</summary>
     /// <param name="id">The server; empty for any.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     public async Task TransferLeaderAsync(string id, CancellationToken cancellationToken)
     {
         var request = new ApiRequest(HttpMethod.Post, Raft + "transfer-leader").WithAny("id", id);
@@ -51,7 +49,7 @@ public sealed class OperatorApi
             .Record<StateComparison>()
             .Value;
 
-    /// <summary>What in the state bars the way back to Consul 1.16. Only Praetor's servers tell.</summary>
+    /// <summary>Lists the records that prevent a downgrade to Consul 1.16. Consul lacks this endpoint.</summary>
     public async Task<IReadOnlyList<DowngradeObstacle>> DowngradeObstaclesAsync(
         ReadOptions options,
         CancellationToken cancellationToken
@@ -78,7 +76,6 @@ public sealed class OperatorApi
     public async Task ReleaseClusterVersionAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Put(ClusterVersion + "/release"), cancellationToken)).RequireOk();
 
-    /// <summary>The configuration of autopilot.</summary>
     public async Task<AutopilotConfig> AutopilotConfigAsync(ReadOptions options, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get(Autopilot + "configuration", options), cancellationToken))
             .Record<AutopilotConfig>()
@@ -87,7 +84,7 @@ public sealed class OperatorApi
     /// <summary>
     /// Writes the configuration of autopilot if its <see cref="AutopilotConfig.ModifyIndex"/> is still the present one.
     /// </summary>
-    /// <returns>Whether it was.</returns>
+    /// <returns>Whether the configuration was written.</returns>
     public async Task<bool> CompareAndSetAutopilotConfigAsync(
         AutopilotConfig config,
         CancellationToken cancellationToken
@@ -107,8 +104,8 @@ public sealed class OperatorApi
 
     /// <summary>How many services and nodes there are, by datacenter.</summary>
     /// <param name="isGlobal">Whether all datacenters are counted.</param>
-    /// <param name="options">How it is read.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="options">The read options.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyDictionary<string, ServiceUsage>> UsageAsync(
         bool isGlobal,
         ReadOptions options,

@@ -18,7 +18,7 @@ public sealed class PeeringApi
         CancellationToken cancellationToken
     ) => (await PostAsync("token", parameters, cancellationToken)).Record<PeeringTokenReply>().Value;
 
-    /// <summary>Uses the token of another cluster. The stream opens shortly after.</summary>
+    /// <summary>Establishes a peering with the token of another cluster. The stream opens shortly after.</summary>
     public async Task EstablishAsync(PeeringParameters parameters, CancellationToken cancellationToken) =>
         (await PostAsync("establish", parameters, cancellationToken)).RequireOk();
 

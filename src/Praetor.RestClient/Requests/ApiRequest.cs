@@ -11,16 +11,15 @@ public sealed class ApiRequest(HttpMethod method, string path)
 
     public HttpMethod Method { get; } = method;
 
-    /// <summary>What is sent with it; null for nothing.</summary>
+    /// <summary>The request body, or null for none.</summary>
     public byte[]? Body { get; init; }
 
-    /// <summary>What is sent with it where that is too large to be held; read to its end.</summary>
+    /// <summary>A body that is too large to buffer. The stream is read to its end.</summary>
     public Stream? BodyStream { get; init; }
 
     /// <summary>The secret to send; null for the client's own.</summary>
     public string? Token { get; init; }
 
-    /// <summary>A request that changes nothing.</summary>
     public static ApiRequest Get(string path, ReadOptions? options = null)
     {
         var request = new ApiRequest(HttpMethod.Get, path);
@@ -28,7 +27,6 @@ public sealed class ApiRequest(HttpMethod method, string path)
         return request;
     }
 
-    /// <summary>A request that changes something.</summary>
     public static ApiRequest Put(string path, byte[]? body = null) => new(HttpMethod.Put, path) { Body = body };
 
     /// <summary>Adds a value of a parameter.</summary>
@@ -46,10 +44,10 @@ public sealed class ApiRequest(HttpMethod method, string path)
     /// <summary>Adds a parameter unless its value is empty.</summary>
     public ApiRequest WithAny(string name, string value) => value.Length == 0 ? this : With(name, value);
 
-    /// <summary>Adds a parameter without value if the condition holds.</summary>
+    /// <summary>Adds a parameter if the condition holds.</summary>
     public ApiRequest WithIf(bool condition, string name, string value = "") => condition ? With(name, value) : this;
 
-    /// <summary>Path and parameters, these in the order of their names.</summary>
+    /// <summary>Returns the path and the query string, with the parameters sorted by name.</summary>
     public string Target()
     {
         var target = new StringBuilder(path);

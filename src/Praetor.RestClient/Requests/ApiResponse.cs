@@ -17,12 +17,12 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
         ulong.TryParse(IndexText, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : 0;
 
     /// <summary>
-    /// How long ago the server that answered a stale read had heard from its leader; zero if the answer does not say.
+    /// For a stale read, the time since the server's last contact with the leader. It is zero if the header is missing.
     /// </summary>
     public TimeSpan LastContact { get; init; }
 
     /// <summary>
-    /// Whether the agent says that it has left out what the token may not read. It never says so without a token.
+    /// Whether the agent reports that ACLs have filtered the results. It never does for a request without a token.
     /// </summary>
     public bool IsFiltered { get; init; }
 
@@ -35,23 +35,23 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
     /// <summary>The body as text.</summary>
     public string Text => Encoding.UTF8.GetString(Body);
 
-    /// <summary>This answer, if its status is 200.</summary>
+    /// <summary>Returns this response if its status is 200.</summary>
     /// <exception cref="ApiException">It has another status.</exception>
     public ApiResponse RequireOk() => Status == HttpStatusCode.OK ? this : throw ApiException.Unexpected(Status, Text);
 
     /// <summary>Whether a conditional change was made.</summary>
     public bool SaysTrue() => RequireOk().Text.Contains("true", StringComparison.Ordinal);
 
-    /// <summary>The record that the body is.</summary>
+    /// <summary>Decodes the body as a record.</summary>
     public ReadResult<T> Record<T>()
         where T : IJsonRecord<T> => Read(body => GoJson.Decode<T>(body));
 
-    /// <summary>The list of records that the body is.</summary>
+    /// <summary>Decodes the body as a list of records.</summary>
     public ReadResult<IReadOnlyList<T>> List<T>()
         where T : IJsonRecord<T> => Read(body => GoJson.DecodeList<T>(body, "[]object") ?? []);
 
-    /// <summary>What a reader makes of the body.</summary>
-    /// <exception cref="ApiException">The body cannot be read.</exception>
+    /// <summary>Decodes the body with the given reader.</summary>
+    /// <exception cref="ApiException">The status is not 200, or the body cannot be decoded.</exception>
     public ReadResult<T> Read<T>(BodyReader<T> read)
     {
         try
@@ -65,5 +65,5 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
     }
 }
 
-/// <summary>Makes something of a body.</summary>
+/// <summary>Decodes a response body.</summary>
 public delegate T BodyReader<out T>(ReadOnlySpan<byte> body);

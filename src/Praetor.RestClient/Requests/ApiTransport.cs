@@ -17,17 +17,17 @@ public sealed class ApiTransport : IDisposable
     private readonly TokenSource _token;
     private readonly HttpClient _http;
 
-    /// <param name="handler">Stands in for the network in tests; null for the network.</param>
-    /// <exception cref="ApiException">The settings name a scheme or a file that is not there.</exception>
+    /// <param name="handler">Replaces the network in tests. Null uses the real network.</param>
+    /// <exception cref="ApiException">The settings name an unknown scheme or an unusable file.</exception>
     public ApiTransport(ClientSettings settings, HttpMessageHandler? handler)
     {
         _settings = settings;
-        // In this order, which decides what is complained about first.
+        // The order of these steps determines which error is reported first.
         _address = AgentAddress.Parse(settings.Address, settings.UseTls);
         _token = new TokenSource(settings.Token, () => ReadTokenFile(settings), TimeProvider.System);
         var mayUseTls = _address.Scheme == "https" || settings.FollowsStandby;
         var tls = handler is null && mayUseTls ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
-        // Requests end when they are answered: blocking queries take minutes.
+        // There is no timeout, because blocking queries take minutes.
         _http = new HttpClient(handler ?? Network(tls)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
@@ -40,22 +40,24 @@ public sealed class ApiTransport : IDisposable
     /// <summary>Whether requests use TLS.</summary>
     public bool UsesTls => _address.Scheme == "https";
 
-    /// <summary>Gets each answer, and null when no connection can be made. It is called from any thread.</summary>
+    /// <summary>
+    /// Receives each response, and null when no connection can be made. It is called from any thread.
+    /// </summary>
     public Action<ApiResponse?>? Observer { get; set; }
 
-    /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
+    /// <summary>Sends a request and reads the whole response, whatever its status.</summary>
     /// <exception cref="ApiException">
-    /// There is no answer, or a redirect that <see cref="Redirects"/> refuses.
+    /// There is no response, or a redirect that <see cref="Redirects"/> rejects.
     /// </exception>
     public Task<ApiResponse> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
         SendAsync(request, null, cancellationToken);
 
-    /// <summary>The same for answers that may be too large to be held.</summary>
+    /// <summary>Sends a request, and can stream a response that is too large to buffer.</summary>
     /// <param name="request">The request.</param>
     /// <param name="destination">
-    /// Gets the body if the status is 200; the answer's own is empty then. Null: nothing is streamed.
+    /// Receives the body if the status is 200, in which case the returned body is empty. Null disables streaming.
     /// </param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<ApiResponse> SendAsync(
         ApiRequest request,
         Stream? destination,
@@ -122,7 +124,7 @@ public sealed class ApiTransport : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
-    // Keys are any bytes, and "a//b" or "a/../b" are keys too: the path must go out as it is.
+    // The path must be sent unchanged, because a key can contain any bytes, such as "a//b" or "a/../b".
     private static Uri UriOf(string url) =>
         Uri.TryCreate(url, new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true }, out var uri)
             ? uri
@@ -172,7 +174,7 @@ public sealed class ApiTransport : IDisposable
 
         if (uri.Scheme == "https" && _settings.Tls.ServerName.Length > 0)
         {
-            // The framework expects the certificate to be for the host that is asked for, whatever TargetHost says.
+            // .NET verifies the certificate against the Host header, and ignores TargetHost.
             message.Headers.Host = _settings.Tls.ServerName;
         }
 
@@ -198,10 +200,10 @@ public sealed class ApiTransport : IDisposable
     private SocketsHttpHandler Network(TlsClient tls)
     {
         var handler = tls.Handler();
-        // The framework would send the token to any host.
+        // .NET's automatic redirects would send the token to any host.
         handler.AllowAutoRedirect = false;
         handler.UseCookies = false;
-        // Go asks no proxy for what is on this machine, and most agents are.
+        // Go bypasses the proxy for the local host, where most agents run.
         handler.UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority);
         handler.ConnectCallback = (connection, cancellationToken) =>
             _address.SocketPath is { } path

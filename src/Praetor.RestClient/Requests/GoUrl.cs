@@ -9,13 +9,13 @@ namespace Praetor.RestClient.Requests;
 /// <remarks>https://pkg.go.dev/net/url</remarks>
 public static class GoUrl
 {
-    /// <summary>A path; slashes stay.</summary>
+    /// <summary>Escapes a path, and keeps its slashes.</summary>
     public static string Path(ReadOnlySpan<byte> path) => Escape(path, "$&+,/:;=@"u8, plus: false);
 
-    /// <summary>One segment of a path: slashes are escaped too.</summary>
+    /// <summary>Escapes one path segment, including its slashes.</summary>
     public static string Segment(string segment) => Escape(Encoding.UTF8.GetBytes(segment), "$&+:=@"u8, plus: false);
 
-    /// <summary>A parameter's name or value.</summary>
+    /// <summary>Escapes a query parameter's name or value.</summary>
     public static string Query(string text) => Escape(Encoding.UTF8.GetBytes(text), [], plus: true);
 
     private static string Escape(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> alsoPlain, bool plus)

@@ -8,19 +8,17 @@ internal static class JsonLists
 {
     public static string Text(ReadOnlySpan<byte> body) => GoJson.DecodeWith(body, ReadText);
 
-    /// <summary>A list of texts.</summary>
+    /// <summary>Decodes a list of strings.</summary>
     public static IReadOnlyList<string> Texts(ReadOnlySpan<byte> body) => GoJson.DecodeWith(body, ReadTexts);
 
-    /// <summary>A map of lists of texts, in the order of the keys.</summary>
+    /// <summary>Decodes a map of string lists, sorted by key.</summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<string>> TextLists(ReadOnlySpan<byte> body) =>
         GoJson.DecodeWith(
             body,
             static (ref Utf8JsonReader reader) => JsonRead.Map(ref reader, "map[string][]string", ReadTexts)
         ) ?? new SortedList<string, IReadOnlyList<string>>();
 
-    /// <summary>
-    /// The member <c>ID</c> of an object, which is how answers name what was just made; empty when it has none.
-    /// </summary>
+    /// <summary>Returns the <c>ID</c> member that identifies a newly created object, or an empty string.</summary>
     public static string Id(ReadOnlySpan<byte> body) =>
         GoJson.DecodeDynamic(body) is IReadOnlyDictionary<string, object?> members
         && members.TryGetValue("ID", out var id)

@@ -8,7 +8,7 @@ internal static class Redirects
     // As in Go's HTTP client.
     private const int FollowedMax = 10;
 
-    /// <summary>Where to repeat the request; null if the answer is no redirect.</summary>
+    /// <summary>Returns the redirect's target, or null if the response is not a redirect.</summary>
     /// <param name="followed">How many redirects have led to this request.</param>
     /// <param name="followsStandby">See <see cref="ClientSettings.FollowsStandby"/>.</param>
     /// <exception cref="ApiException">The redirect must not be followed.</exception>
@@ -65,7 +65,7 @@ internal static class Redirects
             ApiException.Unexpected(response.StatusCode, $"redirected to {location.OriginalString}; {reason}");
     }
 
-    // A proxy before the agent may redirect from http to https, which has another port.
+    // A proxy in front of the agent may redirect from http to https, which has another port.
     private static bool IsSameServer(Uri from, Uri to) =>
         to.Host == from.Host && (to.Port == from.Port || to.Scheme != from.Scheme);
 }

@@ -11,7 +11,7 @@ public sealed class SessionApi
 
     internal SessionApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>Makes a session; answers its ID.</summary>
+    /// <summary>Creates a session, and returns its ID.</summary>
     public async Task<string> CreateAsync(SessionDefinition definition, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Put("/v1/session/create", definition.Encode());
@@ -19,14 +19,14 @@ public sealed class SessionApi
         return response.Read(body => JsonLists.Id(body)).Value;
     }
 
-    /// <summary>Ends a session, if it is there.</summary>
+    /// <summary>Destroys a session if it exists.</summary>
     public async Task DestroyAsync(string id, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Put("/v1/session/destroy/" + GoUrl.Segment(id));
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
     }
 
-    /// <summary>Keeps a session with a TTL alive; answers false when it is no more.</summary>
+    /// <summary>Renews a session's TTL. Returns false if the session no longer exists.</summary>
     public async Task<bool> RenewAsync(string id, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Put("/v1/session/renew/" + GoUrl.Segment(id));

@@ -10,13 +10,15 @@ public sealed record SessionDefinition
     /// <summary>The name to display.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>How long it lives without being renewed, as Go text: <c>15s</c>.</summary>
+    /// <summary>How long the session lives without a renewal, as a Go duration such as <c>15s</c>.</summary>
     public string Ttl { get; init; } = "";
 
-    /// <summary>What becomes of locked entries when it ends: <c>release</c> or <c>delete</c>.</summary>
+    /// <summary>
+    /// What happens to locked KV entries when the session is invalidated: <c>release</c> or <c>delete</c>.
+    /// </summary>
     public string Behavior { get; init; } = "";
 
-    /// <summary>How long its locks cannot be taken after it has ended, as Go text.</summary>
+    /// <summary>How long its locks stay unavailable after the session is invalidated, as a Go duration.</summary>
     public string LockDelay { get; init; } = "";
 
     /// <summary>The node that it belongs to; the agent's own if empty.</summary>

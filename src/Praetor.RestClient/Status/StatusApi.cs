@@ -17,8 +17,7 @@ public sealed class StatusApi
             .Value;
 
     /// <summary>
-    /// What is wrong with the agent and its servers. Only Praetor's agents tell; it takes seconds if a port drops
-    /// packets.
+    /// Diagnoses the agent and its servers, which takes seconds if a port drops packets. Consul lacks this endpoint.
     /// </summary>
     public async Task<ClusterStatus> ExamineAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/status"), cancellationToken))
@@ -35,7 +34,7 @@ public sealed class StatusApi
             await _transport.SendAsync(ApiRequest.Put("/v1/praetor/findings/dismiss").With("id", id), cancellationToken)
         ).RequireOk();
 
-    /// <summary>The addresses of all servers that vote.</summary>
+    /// <summary>Returns the addresses of the Raft peers.</summary>
     public async Task<IReadOnlyList<string>> PeersAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/status/peers"), cancellationToken))
             .Read(body => JsonLists.Texts(body))

@@ -11,10 +11,12 @@ namespace Praetor.RestClient.Watches;
 /// </summary>
 /// <param name="command">The command and its arguments.</param>
 /// <param name="usesShell">Whether a shell runs them, joined to one line.</param>
-/// <param name="recordsOutput">Whether its output is recorded; else it shares the output of this process.</param>
+/// <param name="recordsOutput">
+/// Whether to capture the command's output. Otherwise it inherits this process's output.
+/// </param>
 /// <param name="requestEnd">
-/// Asks a process and its children to end. It is called when a run is cancelled before the command has ended. Null
-/// leaves the command running, as an agent needs it: the handler of a watch may restart the agent.
+/// Asks a process and its children to terminate when a run is cancelled. Null leaves the command running. An agent
+/// needs that, because a watch handler may restart the agent.
 /// </param>
 public sealed class CommandHandler(
     IReadOnlyList<string> command,
@@ -54,7 +56,7 @@ public sealed class CommandHandler(
         CancellationToken cancellationToken
     )
     {
-        // Read while the input is written: a handler may answer before it has read everything.
+        // Read the output while writing the input, because a handler may write before it has read everything.
         var output = recordsOutput
             ? Task.WhenAll(
                 HandlerOutput.ReadAsync(process.StandardOutput.BaseStream, cancellationToken),
@@ -76,7 +78,7 @@ public sealed class CommandHandler(
         var text = string.Concat(await output);
         if (recordsOutput)
         {
-            // Disposing the process does not close them.
+            // Disposing the process does not close these streams.
             process.StandardOutput.Close();
             process.StandardError.Close();
         }

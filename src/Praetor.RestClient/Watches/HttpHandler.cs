@@ -9,7 +9,7 @@ namespace Praetor.RestClient.Watches;
 /// A watch handler that calls a URL for each change. The request has the JSON as its body, and the index in the header
 /// <c>X-Consul-Index</c>.
 /// </summary>
-/// <param name="settings">What is called, and how.</param>
+/// <param name="settings">The URL and the request options.</param>
 /// <param name="network">Sends the requests. The caller owns it.</param>
 public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker network) : IWatchHandler
 {
@@ -51,7 +51,7 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker networ
         request.Headers.Add("X-Consul-Index", change.Index.ToString(CultureInfo.InvariantCulture));
         foreach (var (name, values) in settings.Headers)
         {
-            // Some headers belong to the body; each is accepted in one of the two places only.
+            // .NET accepts each header either on the request or on its content, but not on both.
             if (request.Content.Headers.NonValidated.Contains(name))
             {
                 request.Content.Headers.Remove(name);

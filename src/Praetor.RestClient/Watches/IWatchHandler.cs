@@ -3,9 +3,9 @@ namespace Praetor.RestClient.Watches;
 /// <summary>Handles each change that a watch detects, by running a command or calling a URL.</summary>
 public interface IWatchHandler
 {
-    /// <summary>Hands it a change, and waits until it has handled it.</summary>
+    /// <summary>Runs the handler for a change, and waits until it has finished.</summary>
     /// <param name="change">The new state.</param>
-    /// <param name="cancellationToken">Ends the wait. What has begun goes on.</param>
+    /// <param name="cancellationToken">Cancels the wait. Work that has already started may continue.</param>
     Task<HandlerOutcome> RunAsync(WatchChange change, CancellationToken cancellationToken);
 }
 

@@ -7,7 +7,7 @@ namespace Praetor.RestClient.Watches;
 /// <summary>Reads the data of a watch, either once or after each change. This class is not thread-safe.</summary>
 /// <param name="client">The agent.</param>
 /// <param name="query">What is read.</param>
-/// <param name="options">How it is read. Its index and filter are not used.</param>
+/// <param name="options">The read options. Their index and filter are not used.</param>
 /// <param name="time">For the pause after a read that failed.</param>
 /// <param name="failed">Gets the error text of each read that failed while waiting for a change.</param>
 public sealed class WatchReader(
@@ -25,11 +25,11 @@ public sealed class WatchReader(
     private string _lastEvent = "";
 
     /// <summary>Reads the present state.</summary>
-    /// <exception cref="ApiException">The agent refuses, or cannot be asked.</exception>
+    /// <exception cref="ApiException">The agent is unreachable, or returns an error.</exception>
     public Task<WatchedData> ReadAsync(CancellationToken cancellationToken) => ReadAsync(null, cancellationToken);
 
-    /// <summary>The state, and then each change of it, until cancelled. Reads that fail are repeated.</summary>
-    /// <param name="first">What was read already; null reads it.</param>
+    /// <summary>Yields the current state and then each change, until cancelled. Failed reads are retried.</summary>
+    /// <param name="first">The initial state, or null to read it.</param>
     public async IAsyncEnumerable<WatchChange> ChangesAsync(
         WatchedData? first,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -51,7 +51,7 @@ public sealed class WatchReader(
         }
     }
 
-    /// <summary>Waits for something newer.</summary>
+    /// <summary>Waits until the data is newer than the known data.</summary>
     /// <param name="known">What was read last; null reads the present state.</param>
     private async Task<WatchedData> NextAsync(WatchedData? known, CancellationToken cancellationToken)
     {
@@ -65,8 +65,8 @@ public sealed class WatchReader(
                     return next;
                 }
 
-                // The same after a timeout. If the index went back, because an older state was restored, it is read
-                // again without one.
+                // After a timeout, the index is unchanged. A lower index means that an older state was restored, so the
+                // next read does not block.
                 known = next.Index < known.Index ? null : known;
             }
             catch (ApiException failure)
@@ -80,7 +80,7 @@ public sealed class WatchReader(
     private bool IsNewer(WatchedData next, WatchedData known) =>
         query.Type switch
         {
-            // The index of events changes with each, and does not grow.
+            // The index changes with each event, but is not monotonic.
             "event" => next.Index != known.Index,
             "agent_service" => next.Hash != known.Hash,
             _ => next.Index > known.Index,
@@ -110,7 +110,7 @@ public sealed class WatchReader(
         };
     }
 
-    /// <summary>The events that came after the last one that was read; all that the agent remembers at first.</summary>
+    /// <summary>Returns the events since the last read. The first read returns all events that the agent has.</summary>
     private async Task<WatchedData> NewEventsAsync(ReadOptions reading, CancellationToken cancellationToken)
     {
         var (events, index) = await client.Events.ListAsync(query.Name, reading, cancellationToken);

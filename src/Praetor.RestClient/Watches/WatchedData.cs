@@ -12,10 +12,12 @@ namespace Praetor.RestClient.Watches;
 /// The data that a watch has read. Handlers parse it, so it is written as JSON in the format of Consul's Go client.
 /// </summary>
 /// <param name="Write">Writes the JSON.</param>
-/// <param name="Index">The index to wait beyond.</param>
+/// <param name="Index">The index for the next blocking query.</param>
 public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
 {
-    /// <summary>The hash to wait beyond, for a service of the agent, which has no index; else empty.</summary>
+    /// <summary>
+    /// The hash for the next blocking query of an agent's service, which has no index. It is otherwise empty.
+    /// </summary>
     internal string Hash { get; private init; } = "";
 
     /// <summary>The JSON in one line, or indented.</summary>
@@ -112,7 +114,7 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
     }
 
     /// <summary>A service that is registered with the agent itself.</summary>
-    /// <param name="hash">The hash of the state to wait beyond; empty reads the present state.</param>
+    /// <param name="hash">Blocks until the service's hash differs from this one. An empty hash returns at once.</param>
     internal static async Task<WatchedData> AgentServiceAsync(
         ApiClient client,
         string id,
@@ -140,7 +142,7 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
         return new WatchedData(json => JsonWrite.List(json, checks, WatchedHealth.Write), index);
     }
 
-    /// <summary>The roots of the mesh.</summary>
+    /// <summary>The root certificates of the mesh.</summary>
     internal static async Task<WatchedData> RootsAsync(
         ApiClient client,
         ReadOptions options,
@@ -151,7 +153,7 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
         return new WatchedData(roots.WriteJson, index);
     }
 
-    /// <summary>The leaf of a service, with its key.</summary>
+    /// <summary>The leaf certificate of a service, with its key.</summary>
     internal static async Task<WatchedData> LeafAsync(
         ApiClient client,
         string service,
