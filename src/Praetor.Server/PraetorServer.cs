@@ -86,7 +86,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public string MeshRoots() =>
         string.Join('\n', _core.Store.View().StoredCARoots().Roots.Select(static it => it.Value.RootCert));
 
-    /// <summary>Replaces the limits of how many requests this server takes. From any thread.</summary>
+    /// <summary>Replaces the rate limits for requests. Thread-safe.</summary>
     public void LimitRequests(RequestLimits limits) => _core.Limiter.Apply(limits);
 
     /// <summary>Replaces <see cref="ServerSettings.StateBytesMax"/>. From any thread.</summary>
@@ -110,13 +110,13 @@ public sealed partial class PraetorServer : IAsyncDisposable
         _core.LeaderTasks.Wake();
     }
 
-    /// <summary>Answers those who follow the health of services.</summary>
+    /// <summary>Serves the subscriptions to service health.</summary>
     public ISubscriptions Subscriptions => _features.Subscriptions;
 
-    /// <summary>Answers the clients that have no agent.</summary>
+    /// <summary>Serves the clients that have no agent.</summary>
     public IDataplaneCalls Dataplanes => _features.Dataplanes;
 
-    /// <summary>Takes the streams of peers.</summary>
+    /// <summary>Accepts peering streams from other clusters.</summary>
     public IPeerAcceptor PeerAcceptor => _features.PeerAcceptor;
 
     /// <summary>Chooses the mesh gateways that lead to other datacenters.</summary>
@@ -125,13 +125,13 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;
 
-    /// <summary>The secret of the token that servers use themselves; empty without access control.</summary>
+    /// <summary>The secret of the servers' own ACL token. Empty if ACLs are disabled.</summary>
     public string ManagementSecret => _core.Store.View().ServerSecret;
 
     /// <inheritdoc cref="State.StateView.CountProxies"/>
     public int CountProxies() => _core.Store.View().CountProxies();
 
-    /// <summary>Saves this server's state, and restores one into the whole group.</summary>
+    /// <summary>Saves this server's state, and restores a snapshot into the cluster.</summary>
     public ISnapshotLink Snapshots => _features.Snapshots;
 
     /// <summary>Opens the log and restores the newest snapshot.</summary>
@@ -177,8 +177,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// Makes another server the leader if this one leads, since it is about to stop: without this, clients could not
-    /// write until the others have noticed it.
+    /// Transfers the leadership, if this server has it, before a shutdown. Otherwise clients could not write until the
+    /// other servers notice the shutdown.
     /// </summary>
     public async ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken)
     {
@@ -189,8 +189,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends every subscription, and every blocking query with its current result, also those that another server
-    /// answers, and no longer holds requests while there is no leader: the server is about to stop.
+    /// Prepares for shutdown. Closes all subscriptions, and completes all blocking queries with their current results,
+    /// including forwarded queries. Requests no longer wait for a leader.
     /// </summary>
     public void EndWaits() => _leaving.Cancel();
 
@@ -247,31 +247,33 @@ public sealed record ServerSeams
     public IConfigFiles? Files { get; init; }
 
     /// <summary>
-    /// Signs a login with this machine's credentials of AWS, as <see cref="AwsLoginFormat"/> says; null for none.
+    /// Signs a login in the <see cref="AwsLoginFormat"/> with this host's AWS credentials. Null if that is unavailable.
     /// </summary>
     public Func<AwsLoginOptions, CancellationToken, Task<string>>? AwsLogin { get; init; }
 
-    /// <summary>Makes the keys and certificates of the mesh's authority.</summary>
+    /// <summary>Creates the keys and certificates of the mesh CA.</summary>
     public required ICertificateIssuer Certificates { get; init; }
 
-    /// <summary>The TLS of the server port as it is now. From any thread.</summary>
+    /// <summary>Returns the current TLS settings of the server port. Thread-safe.</summary>
     public Func<ServerTlsDetails> Tls { get; init; } = static () => new(new(), []);
 
     /// <summary>
-    /// The report of the agent in which the server runs, for the member with this name. From any thread.
+    /// Creates the report of this server's agent. The argument names the requesting member. Thread-safe.
     /// </summary>
     public Func<string, CancellationToken, ValueTask<RpcResult<AgentReport>>> MakeReport { get; init; } =
         static (_, _) => new(RpcError.Invalid("this server is not running inside an agent"));
 
     /// <summary>
-    /// The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.
+    /// The private key of the servers' CA in PEM, for joining servers. If it is null, join tokens are rejected.
     /// </summary>
     public string? CAKey { get; init; }
 
-    /// <summary>The last hour of the agent in which the server runs. From any thread.</summary>
+    /// <summary>
+    /// Returns the load samples that this server's agent has recorded during the last hour. Thread-safe.
+    /// </summary>
     public Func<AgentLoad> ReadLoad { get; init; } = static () => AgentLoad.Empty;
 
-    /// <summary>The reads that the agent has recorded; null for a server that runs in none.</summary>
+    /// <summary>The reads that the agent has recorded, or null if the server runs without an agent.</summary>
     public RecentReads? Reads { get; init; }
 
     /// <summary>Opens the location of a backup plan; null for a server that takes no backups.</summary>
@@ -295,7 +297,7 @@ public sealed record ServerSeams
     /// <summary>Opens connections for Raft to other servers; null for a server that is always the only one.</summary>
     public IRaftDialer? RaftDialer { get; init; }
 
-    /// <summary>The secrets of the agent in the same process, among them that for replication.</summary>
+    /// <summary>The ACL tokens of this server's agent, including the replication token.</summary>
     public AgentTokens AgentTokens { get; init; } = new();
 
     public required ILoggerFactory Loggers { get; init; }

@@ -15,7 +15,7 @@ using Praetor.State;
 
 namespace Praetor.Server;
 
-/// <summary>What a server measures of itself, by part. Owns the meter of all of them.</summary>
+/// <summary>Holds the metrics of the server's components, and owns their meter.</summary>
 internal sealed class ServerMetrics : IDisposable
 {
     private readonly Meter _meter;
@@ -42,10 +42,10 @@ internal sealed class ServerMetrics : IDisposable
         TokenReplication = new ReplicationMetrics(_meter, ("acl-tokens", "ACL tokens"));
     }
 
-    /// <summary>Where requests are sent.</summary>
+    /// <summary>Measures RPCs, forwarding and rate limits.</summary>
     public RequestMetrics Requests { get; }
 
-    /// <summary>The methods that answer requests.</summary>
+    /// <summary>Measures the handlers of individual RPC methods.</summary>
     public MethodMetrics Methods { get; }
 
     /// <summary>Reads of the state.</summary>
@@ -74,7 +74,7 @@ internal sealed class ServerMetrics : IDisposable
     /// <summary>Makes the instruments of the log verifier: a server without it does not list them.</summary>
     public VerifierMetrics CreateVerifier() => new(_meter);
 
-    /// <summary>Reports levels of the server's parts.</summary>
+    /// <summary>Creates the gauges of the server's components.</summary>
     public void Observe(
         StateStore store,
         StateQuota quota,

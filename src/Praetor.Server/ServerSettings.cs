@@ -23,7 +23,7 @@ public sealed record ServerSettings
     /// <summary>The datacenter this server serves.</summary>
     public required string Datacenter { get; init; }
 
-    /// <summary>The datacenter whose servers take all changes of configuration entries; empty for this one.</summary>
+    /// <summary>The datacenter that handles all writes of config entries. Empty means this datacenter.</summary>
     public string PrimaryDatacenter { get; init; } = "";
 
     /// <summary>Whether this datacenter is the primary one.</summary>
@@ -32,7 +32,7 @@ public sealed record ServerSettings
     /// <summary>Whether the servers of other datacenters are reached only through mesh gateways.</summary>
     public bool FederatesThroughGateways { get; init; }
 
-    /// <summary>Access control; off by default.</summary>
+    /// <summary>ACLs are disabled by default.</summary>
     public AclSettings Acl { get; init; } = new();
 
     /// <summary>
@@ -59,9 +59,9 @@ public sealed record ServerSettings
     public IReadOnlyList<ConfigEntry> BootstrapEntries { get; init; } = [];
 
     /// <summary>
-    /// How many voters this server expects before they found a group together (<c>bootstrap_expect</c>). 0 for a server
-    /// that founds a group alone (see <see cref="Consensus.Driver.RaftOptions.BootstrapConfiguration"/>) or waits until
-    /// a leader adds it.
+    /// How many voters must be present to bootstrap the cluster (<c>bootstrap_expect</c>). It is 0 for a server that
+    /// bootstraps alone (see <see cref="Consensus.Driver.RaftOptions.BootstrapConfiguration"/>) or waits until a leader
+    /// adds it.
     /// </summary>
     public int BootstrapExpect { get; init; }
 
@@ -77,7 +77,7 @@ public sealed record ServerSettings
             ServerStabilizationTime = GoDuration.FromSeconds(10),
         };
 
-    /// <summary>How long a blocking query waits if the client gives no time, and at most.</summary>
+    /// <summary>The default and maximum wait times of a blocking query.</summary>
     public WaitSettings QueryWaits { get; init; } = new(TimeSpan.FromSeconds(300), TimeSpan.FromSeconds(600));
 
     /// <summary>The shortest time to live of a session.</summary>
@@ -89,10 +89,10 @@ public sealed record ServerSettings
     /// <summary>How many coordinates one log entry holds.</summary>
     public int CoordinateBatchSize { get; init; } = 128;
 
-    /// <summary>How many batches of them are written in a period.</summary>
+    /// <summary>The most coordinate batches that are written in one period.</summary>
     public int CoordinateBatchesMax { get; init; } = 5;
 
-    /// <summary>How many requests the server takes, at first; see <see cref="PraetorServer.LimitRequests"/>.</summary>
+    /// <summary>The initial rate limits, which <see cref="PraetorServer.LimitRequests"/> can replace.</summary>
     public RequestLimits RequestLimits { get; init; } = RequestLimits.None;
 
     /// <summary>The memory that the process may use. The default quota and the sizes of feeds depend on it.</summary>
@@ -111,7 +111,7 @@ public sealed record ServerSettings
     /// <summary>40% of the heap limit. A server holds two states while it restores a snapshot.</summary>
     public static long DefaultQuotaFor(long heapBytes) => MemoryShares.State.ToBytes(heapBytes);
 
-    /// <summary>How long a request waits for a leader before it is refused.</summary>
+    /// <summary>How long a request waits for a leader before it fails.</summary>
     public TimeSpan RpcHoldTimeout { get; init; } = TimeSpan.FromSeconds(7);
 
     /// <summary>The pause between two comparisons of the servers' logs; null for no comparisons.</summary>
@@ -127,7 +127,7 @@ public sealed record ServerSettings
     /// </summary>
     public bool AllowsAutoEncrypt { get; init; }
 
-    /// <summary>How client agents with a JWT are answered; null if they are refused.</summary>
+    /// <summary>The settings for serving <c>auto_config</c> requests, or null to reject them.</summary>
     public AutoConfigSettings? AutoConfig { get; init; }
 
     /// <summary>The DNS domain of the agents, which is part of the names in the certificates of servers.</summary>

@@ -6,8 +6,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Acl;
 
 /// <summary>
-/// Adds the <c>ACL.*</c> methods to the table. While access control is off, each server refuses them without asking a
-/// leader.
+/// Adds the <c>ACL.*</c> methods to the table. If ACLs are disabled, each server rejects these methods without calling
+/// the leader.
 /// </summary>
 internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
 {
@@ -15,11 +15,9 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
 
     /// <param name="method">The method.</param>
     /// <param name="servedBy">Which server may run it.</param>
-    /// <param name="run">The code.</param>
-    /// <param name="resolvesToken">False for a method that needs no rights, or checks the token itself.</param>
-    /// <param name="inPrimary">
-    /// Whether a request to this secondary datacenter must be answered by the primary one.
-    /// </param>
+    /// <param name="run">The method's handler.</param>
+    /// <param name="resolvesToken">False for a method that needs no permissions, or checks the token itself.</param>
+    /// <param name="inPrimary">Whether a secondary datacenter must forward the request to the primary.</param>
     public void Add<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         ServedBy servedBy,

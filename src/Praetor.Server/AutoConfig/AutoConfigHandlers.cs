@@ -30,7 +30,9 @@ internal sealed class AutoConfigHandlers(
     ServerSeams seams
 )
 {
-    /// <summary>A server that does not have a feature refuses by itself, whatever its leader has.</summary>
+    /// <summary>
+    /// If a feature is disabled on this server, the server rejects the call instead of forwarding it.
+    /// </summary>
     public void AddTo(MethodTable table)
     {
         table.Add(
@@ -121,7 +123,7 @@ internal sealed class AutoConfigHandlers(
         var reply = new AutoConfigResponse { ExtraCACertificates = { tls.CACertificates } };
         if (settings.CA is not null && request.CSR.Length > 0)
         {
-            // All callers with a JWT share one part of the limits, as those with one token do.
+            // For the signing limits, all clients with a JWT count as one token.
             var leaf = await signer.SignAsync(LeafRequestOf(request), CommandAuthor.None, cancellationToken);
             reply.Certificate = AutoConfigForms.Of(leaf);
             reply.CARoots = AutoConfigForms.Of(store.View().CARoots(watch: null));

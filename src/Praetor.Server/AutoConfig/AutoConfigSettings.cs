@@ -4,8 +4,8 @@ using Praetor.Model.Protos;
 namespace Praetor.Server.AutoConfig;
 
 /// <summary>
-/// How a server answers <c>auto_config</c>: the keys under <c>auto_config.authorization.static</c>, and what it passes
-/// on.
+/// The server's settings under <c>auto_config.authorization.static</c>, and the gossip settings that it sends to
+/// agents.
 /// </summary>
 /// <param name="Jwt">Checks the JWT of an agent, as an auth method of the type <c>jwt</c> would.</param>
 /// <param name="Assertions">Filter expressions over its claims, with <c>${node}</c>. All must hold.</param>

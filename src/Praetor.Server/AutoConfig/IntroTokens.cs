@@ -10,15 +10,15 @@ using Praetor.Server.Acl.Login.Jwt;
 namespace Praetor.Server.AutoConfig;
 
 /// <summary>
-/// Decides whether the JWT of a request proves that its sender may be the node that it names. From any thread.
+/// Validates that the JWT of an <c>auto_config</c> request entitles the sender to the requested node name. Thread-safe.
 /// </summary>
 internal sealed class IntroTokens
 {
     // The longest name in DNS.
     private const int NameLengthMax = 253;
 
-    // As for a login. A request that is forwarded, or sent with a certificate, is not bounded by the connection of type
-    // 7.
+    // The same limit as for a login. The size limit of connection type 7 does not cover a request that is forwarded or
+    // sent with a certificate.
     private const int TokenLengthMax = 128 * 1024;
 
     private const string Setting = "auto_config.authorization.static";
@@ -54,7 +54,7 @@ internal sealed class IntroTokens
         }
     }
 
-    /// <summary>Why the request is refused; null if it is not.</summary>
+    /// <summary>Returns the reason for denying the request, or null if it is allowed.</summary>
     public async ValueTask<RpcError?> DenialOfAsync(AutoConfigRequest request, CancellationToken cancellationToken)
     {
         try
@@ -79,8 +79,8 @@ internal sealed class IntroTokens
     }
 
     /// <summary>
-    /// A name becomes part of an assertion and of a token's rules. None of these characters ends a text or a word in
-    /// either language, so a name is always one value, and ASCII has only one way of folding case.
+    /// Validates a name that becomes part of an assertion and of a token's rules. The allowed characters cannot end a
+    /// string or a word in either language, which prevents injection. ASCII also makes case folding unambiguous.
     /// </summary>
     private static RpcError? FaultOf(string field, string name, bool isOptional) =>
         (isOptional || name.Length > 0)

@@ -7,7 +7,7 @@ using Praetor.State;
 namespace Praetor.Server.Autopilot;
 
 /// <summary>
-/// The leader's task that writes the autopilot configuration of its own files while the state has none.
+/// The leader task that stores the leader's configured autopilot settings if the state store has none.
 /// </summary>
 internal sealed partial class AutopilotDefaults(
     StateStore store,

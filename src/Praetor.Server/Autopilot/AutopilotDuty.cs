@@ -10,9 +10,8 @@ using Praetor.State;
 namespace Praetor.Server.Autopilot;
 
 /// <summary>
-/// The leader's duty to watch the health of the Raft group, to give new servers a vote and to remove dead ones, by the
-/// rules of <see cref="AutopilotRules"/>. Called by <see cref="GroupLoop"/> only; <see cref="Health"/> may be read from
-/// any thread.
+/// Runs on the leader to monitor the Raft peers, promote new servers to voters and remove dead servers, following
+/// <see cref="AutopilotRules"/>. Only <see cref="GroupLoop"/> calls it, but any thread may read <see cref="Health"/>.
 /// </summary>
 internal sealed partial class AutopilotDuty(
     RaftNode raft,
@@ -34,16 +33,16 @@ internal sealed partial class AutopilotDuty(
     private TimeSpan _nextHealth;
     private TimeSpan _nextCleanup;
 
-    /// <summary>The health of the group; null if this server does not lead.</summary>
+    /// <summary>The health of the Raft peers, or null if this server is not the leader.</summary>
     public GroupHealth? Health => _health;
 
-    /// <summary>When it looks at the group again.</summary>
+    /// <summary>The time of the next health check.</summary>
     public TimeSpan NextDue => _nextHealth;
 
     /// <summary>Forgets the health of the servers; called when the leadership ends.</summary>
     public void Reset() => (_health, _began, _nextHealth) = (null, null, TimeSpan.Zero);
 
-    /// <summary>Does what is due.</summary>
+    /// <summary>Runs the health check and the cleanup if they are due.</summary>
     public async ValueTask RoundAsync(
         IReadOnlyList<GroupMember> members,
         TimeSpan now,
@@ -121,7 +120,7 @@ internal sealed partial class AutopilotDuty(
         var (id, address, _) = dead.Server;
         if (dead.Member is { } member)
         {
-            // It counts as left then, and the reconcilers remove it from the group and from the catalog.
+            // Once the member has left, the reconcilers remove it from the Raft peers and from the catalog.
             LogRemovesFailed(logger, member.Name, id, address);
             await lan.ForceLeaveAsync(member.Name, prune: false, cancellationToken);
             return;

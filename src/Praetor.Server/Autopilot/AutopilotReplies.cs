@@ -37,7 +37,7 @@ internal static class AutopilotReplies
         };
 
     /// <summary>The reply of <c>Operator.AutopilotState</c>.</summary>
-    /// <param name="health">What autopilot knows.</param>
+    /// <param name="health">Autopilot's health report.</param>
     /// <param name="state">Has the metadata of the nodes.</param>
     public static AutopilotState State(GroupHealth health, StateView state) =>
         new()

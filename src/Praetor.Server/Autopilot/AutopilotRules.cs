@@ -6,22 +6,21 @@ using Praetor.Server.Group;
 
 namespace Praetor.Server.Autopilot;
 
-/// <summary>What is known at the beginning of a round of autopilot.</summary>
+/// <summary>The input of one autopilot round.</summary>
 internal sealed record AutopilotInput
 {
-    /// <summary>The configuration of autopilot.</summary>
     public required AutopilotConfig Config { get; init; }
 
-    /// <summary>The servers of the Raft group.</summary>
+    /// <summary>The current Raft configuration.</summary>
     public required ServerConfiguration Group { get; init; }
 
-    /// <summary>This server, which leads.</summary>
+    /// <summary>This server, which is the leader.</summary>
     public required ServerId Leader { get; init; }
 
     /// <summary>The servers of the datacenter in the LAN pool.</summary>
     public required IReadOnlyList<GroupMember> Members { get; init; }
 
-    /// <summary>The servers that answered in this round; the leader is always among them.</summary>
+    /// <summary>The servers that responded in this round, always including the leader.</summary>
     public required IReadOnlyDictionary<ServerId, RaftProgress> Progress { get; init; }
 
     /// <summary>
@@ -43,25 +42,25 @@ internal sealed record AutopilotInput
 /// <summary>The rules of autopilot: which servers are healthy, which may vote, and which are removed. Pure.</summary>
 internal static class AutopilotRules
 {
-    // With the highest raft_multiplier.
+    // The heartbeat interval at the highest raft_multiplier.
     private static readonly TimeSpan HeartbeatIntervalMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>The health of the group now.</summary>
-    /// <param name="input">What is known.</param>
+    /// <summary>Computes the current health of the Raft peers.</summary>
+    /// <param name="input">The input of this round.</param>
     /// <param name="before">
-    /// The last result, from which a server keeps the time since when it is stable; null in the first round.
+    /// The previous result, which says since when each server has been stable. Null in the first round.
     /// </param>
     public static GroupHealth Health(AutopilotInput input, GroupHealth? before) =>
         new(input.Leader, [.. input.Group.Servers.Select(server => Health(input, server, before))]);
 
     /// <summary>
-    /// The servers whose vote changes: a non-voter that has been healthy for the stabilization time gets one, and a
-    /// read replica has none.
+    /// Returns the servers to promote or demote. A non-voter is promoted once it has been healthy for the stabilization
+    /// time. A read replica is demoted.
     /// </summary>
     public static IReadOnlyList<RaftServer> Suffrages(AutopilotInput input, GroupHealth health)
     {
-        // A leader that has not led for that long cannot have seen any server be stable: the first servers of a new
-        // group vote at once.
+        // A new leader cannot have observed any server for the whole stabilization time, so it skips the wait. The
+        // first servers of a new cluster therefore vote at once.
         var stabilization = input.Config.ServerStabilizationTime.ToTimeSpan();
         var needed = input.Led < stabilization ? TimeSpan.Zero : stabilization;
         return
@@ -79,10 +78,10 @@ internal static class AutopilotRules
     }
 
     /// <summary>
-    /// The servers that are dead and are removed: those that failed by gossip, and those that gossip does not know and
-    /// that do not answer. No voter is removed if fewer than <see cref="AutopilotConfig.MinQuorum"/> voters would be
-    /// left, and never half of the voters at once. Nor is one if the healthy voters could not commit that: the removed
-    /// server would be ignored when it comes back, although the group needs it.
+    /// Returns the dead servers to remove. A server is dead if gossip reports it as failed, or if it is unknown to
+    /// gossip and does not respond. At least <see cref="AutopilotConfig.MinQuorum"/> voters remain, and fewer than half
+    /// of the voters are removed at once. No voter is removed if the healthy voters could not commit the change,
+    /// because the cluster would ignore a returning server that it needs.
     /// </summary>
     public static IReadOnlyList<ServerHealth> Dead(AutopilotInput input, GroupHealth health)
     {
@@ -116,7 +115,7 @@ internal static class AutopilotRules
         var responded = input.Progress.TryGetValue(server.Id, out var progress);
         var member = MemberOf(input.Members, server);
         var isHealthy = responded && member is { IsAlive: true } && IsCurrent(input, progress);
-        // A server that fails keeps the time, as Consul shows it.
+        // As in Consul, the timestamp does not change when a server becomes unhealthy.
         var isSame = last is not null && (last.IsHealthy || !isHealthy);
         return new ServerHealth
         {
@@ -132,8 +131,8 @@ internal static class AutopilotRules
     private static bool IsCurrent(AutopilotInput input, RaftProgress progress)
     {
         var leader = input.Progress[input.Leader];
-        // The only voter confirms a read by itself, so the round has sent no heartbeat, and the last contact is a
-        // regular one.
+        // A single voter confirms a read by itself. The round has then sent no heartbeat, so the last contact may be a
+        // full heartbeat interval old.
         var pause = input.Group.VoterCount == 1 ? HeartbeatIntervalMax : TimeSpan.Zero;
         return progress.LastContact is { } contact
             && contact.ToTimeSpan() - pause <= input.Config.LastContactThreshold.ToTimeSpan()
@@ -142,7 +141,7 @@ internal static class AutopilotRules
     }
 
     /// <summary>
-    /// The member with the server's ID. Of several, a living one, and of those the one at the server's address.
+    /// Finds the member with the server's ID. Prefers an alive member, and then the member at the server's address.
     /// </summary>
     private static GroupMember? MemberOf(IReadOnlyList<GroupMember> members, RaftServer server) =>
         members.Where(it => it.Id == server.Id).MaxBy(it => (it.IsAlive, it.Address == server.Address));

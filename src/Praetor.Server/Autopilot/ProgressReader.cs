@@ -10,9 +10,7 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Autopilot;
 
-/// <summary>
-/// Reads the last log index and term of every server of the Raft group (<c>Status.RaftStats</c>). From any thread.
-/// </summary>
+/// <summary>Reads the last log index and term of every Raft peer with <c>Status.RaftStats</c>. Thread-safe.</summary>
 internal sealed class ProgressReader(
     RaftNode raft,
     ServerId local,
@@ -23,10 +21,10 @@ internal sealed class ProgressReader(
     TimeProvider time
 )
 {
-    // A server that takes longer is no healthy one.
+    // A server that takes longer counts as unhealthy.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>The servers that answered in time, this one included.</summary>
+    /// <summary>Returns the progress of this server and of the servers that responded in time.</summary>
     public async ValueTask<IReadOnlyDictionary<ServerId, RaftProgress>> ReadAsync(
         ServerConfiguration group,
         CancellationToken cancellationToken

@@ -6,7 +6,7 @@ using Praetor.Server.Group;
 
 namespace Praetor.Server.Autopilot;
 
-/// <summary>How far a server of the Raft group has come with the log, when it was asked last.</summary>
+/// <summary>The replication progress that a Raft peer last reported.</summary>
 /// <param name="LastContact">
 /// The time since its last contact with the leader; zero on the leader, null before the first.
 /// </param>
@@ -31,10 +31,10 @@ internal readonly record struct RaftProgress(
         );
 }
 
-/// <summary>The health of one server of the Raft group.</summary>
+/// <summary>The health of one Raft peer.</summary>
 internal sealed record ServerHealth
 {
-    /// <summary>The server in the group's configuration.</summary>
+    /// <summary>The server's entry in the Raft configuration.</summary>
     public required RaftServer Server { get; init; }
 
     /// <summary>The server in the LAN pool; null if gossip does not know it.</summary>
@@ -46,23 +46,23 @@ internal sealed record ServerHealth
     /// <summary>Whether it is alive, follows the leader and has caught up.</summary>
     public required bool IsHealthy { get; init; }
 
-    /// <summary>When it was found healthy after it had not been, or was seen first; on the monotonic clock.</summary>
+    /// <summary>The monotonic time at which the server last became healthy, or was first seen.</summary>
     public required TimeSpan Since { get; init; }
 
-    /// <summary>The same on the wall clock, for operators.</summary>
+    /// <summary><c>Since</c> as a wall-clock time, for operators.</summary>
     public required GoTime StableSince { get; init; }
 
     public bool IsVoter => Server.Suffrage == Suffrage.Voter;
 }
 
-/// <summary>The health of the Raft group at a moment.</summary>
-/// <param name="Leader">The server that leads and has found this out.</param>
-/// <param name="Servers">Its servers, in the order of the group's configuration.</param>
+/// <summary>The health of the Raft peers at one point in time.</summary>
+/// <param name="Leader">The leader that made this report.</param>
+/// <param name="Servers">The servers, in the order of the Raft configuration.</param>
 internal sealed record GroupHealth(ServerId Leader, IReadOnlyList<ServerHealth> Servers)
 {
     public bool IsHealthy => Servers.All(static it => it.IsHealthy);
 
-    /// <summary>How many of the healthy voters can fail before the group has no majority.</summary>
+    /// <summary>How many healthy voters can fail without a loss of quorum.</summary>
     public int FailureTolerance
     {
         get

@@ -6,7 +6,9 @@ namespace Praetor.Server.Backups;
 /// <summary>
 /// Reports the age of the last good backup (<see cref="BackupRecords.Last"/>) on every server.
 /// </summary>
-/// <remarks>A time in the future counts by its distance too: a negative age would silence every alert.</remarks>
+/// <remarks>
+/// The age is an absolute value, because a timestamp in the future would otherwise silence every alert.
+/// </remarks>
 internal static class BackupMetrics
 {
     public static void Observe(Meter meter, StateStore store, ServerSettings settings, TimeProvider time) =>

@@ -42,7 +42,7 @@ internal sealed class BuiltInProvider(
     public ValueTask<bool> IsInUseAsync(CAState state, CancellationToken cancellationToken) =>
         ValueTask.FromResult(signer is not null);
 
-    /// <summary>What an earlier attempt has stored is used again.</summary>
+    /// <summary>Reuses the root certificate that an earlier attempt has stored, if any.</summary>
     public async ValueTask<string> RootAsync(CAState state, CancellationToken cancellationToken)
     {
         if (RecordIn(state) is { RootCert.Length: > 0 } stored)
@@ -75,7 +75,7 @@ internal sealed class BuiltInProvider(
     public async ValueTask<string> CrossSignAsync(string root, CancellationToken cancellationToken) =>
         _issuer.CrossSign(root, await store.NewTermsAsync(CrossSignedLifetime, author, cancellationToken), Signer);
 
-    /// <summary>Key and intermediate are stored together, so the old ones sign until then.</summary>
+    /// <summary>The new key and intermediate certificate are stored together. The old pair signs until then.</summary>
     public async ValueTask<PendingIntermediate> NewIntermediateAsync(
         CAState state,
         SubjectNames names,
@@ -117,8 +117,9 @@ internal sealed class BuiltInProvider(
     }
 
     /// <summary>
-    /// The key of the next intermediate. The first one is stored at once, by Consul's two entries, so that retries do
-    /// not make a key each. A later one is not: it would replace the key that still signs.
+    /// Returns the key for the next intermediate certificate. The first key is stored at once, with the same two log
+    /// entries as in Consul, so that retries reuse it. Later keys are not stored here, because they would replace the
+    /// key that still signs.
     /// </summary>
     private async ValueTask<string> NextKeyAsync(CAState state, CancellationToken cancellationToken)
     {
@@ -142,7 +143,9 @@ internal sealed class BuiltInProvider(
 
     private string NewKey() => _issuer.NewKey(settings.PrivateKeyType, settings.PrivateKeyBits);
 
-    /// <summary>Consul takes such a root, and no leaf is valid from then on.</summary>
+    /// <summary>
+    /// Validates a configured root certificate. Consul skips these checks, and then issues invalid leaf certificates.
+    /// </summary>
     private string? FaultOfGiven(string root, SubjectKey key) =>
         _issuer.DetailsOf(root) switch
         {

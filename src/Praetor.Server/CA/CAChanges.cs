@@ -34,8 +34,8 @@ internal sealed partial class CAChanges(
     private long _pruned = seams.Time.GetTimestamp();
 
     /// <summary>
-    /// Gives the primary datacenter a root if it has none, and Vault a current intermediate. Answers the index of the
-    /// roots.
+    /// Ensures that the primary datacenter has a root certificate, and that Vault has a current intermediate
+    /// certificate. Returns the index of the roots.
     /// </summary>
     public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
         ChangeAsync(
@@ -45,7 +45,9 @@ internal sealed partial class CAChanges(
             cancellationToken
         );
 
-    /// <summary>Gives a secondary datacenter a current intermediate under the active one of these roots.</summary>
+    /// <summary>
+    /// Ensures that a secondary datacenter has a current intermediate certificate under the active root.
+    /// </summary>
     public ValueTask<RpcResult<ulong>> SettleSecondaryAsync(
         CAConfiguration first,
         IndexedCARoots roots,
@@ -74,12 +76,12 @@ internal sealed partial class CAChanges(
         );
 
     /// <summary>
-    /// Replaces the configuration. Other settings of key or root are a rotation, or in a secondary datacenter a new
-    /// intermediate.
+    /// Replaces the CA configuration. A change to the key or root settings rotates the root certificate, or the
+    /// intermediate certificate in a secondary datacenter.
     /// </summary>
     /// <remarks>
-    /// It is finished also if its caller goes away. Otherwise the next change could read the state before the last
-    /// entry of this one is applied, and delete the key of the new root as unused.
+    /// The change completes even if the client disconnects. Otherwise the next change could read the state before the
+    /// last log entry is applied, and delete the new root's key as unused.
     /// </remarks>
     public ValueTask<RpcResult<ulong>> ConfigureAsync(
         CAConfiguration given,
@@ -152,7 +154,7 @@ internal sealed partial class CAChanges(
             throw new CAException(new RpcError(RpcErrorCode.ReadOnlyField, WellKnownErrors.CAStateReadOnly));
         }
 
-        // A provider that was kept may not know what a later one has done to its mount.
+        // A cached provider may not know how a later provider has changed its mount.
         providers.Forget();
         var provider = providers.Of(state, given, author);
         if (ProviderSettings.FaultOfChange(stored, given) is { } fault)
@@ -191,7 +193,8 @@ internal sealed partial class CAChanges(
     }
 
     /// <summary>
-    /// The change is done, and stays so if the old Vault cannot be reached: that may be the reason for it.
+    /// Only logs a failure. The CA change is complete, and an unreachable old Vault may have been the reason for the
+    /// change.
     /// </summary>
     private async ValueTask CleanUpAsync(
         CAState before,
@@ -219,7 +222,7 @@ internal sealed partial class CAChanges(
     /// <param name="first">Stored before the change if the state has no configuration.</param>
     /// <param name="change">Gets the state and its configuration.</param>
     /// <param name="author">The author of the commands before and after the change.</param>
-    /// <param name="cancellationToken">Ends the wait for the turn.</param>
+    /// <param name="cancellationToken">Cancels the wait for earlier changes.</param>
     private async ValueTask<RpcResult<ulong>> ChangeAsync(
         CAConfiguration first,
         Func<CAState, CAConfiguration, ValueTask> change,
@@ -239,7 +242,7 @@ internal sealed partial class CAChanges(
                     before = store.Read();
                 }
 
-                // Without one, a snapshot was restored meanwhile.
+                // The configuration is missing only if a snapshot was restored meanwhile.
                 await change(before, before.Configuration ?? throw new CAException(RpcError.CANotInitialized));
                 var after = store.ReadNewest();
                 if (
@@ -281,7 +284,8 @@ internal sealed partial class CAChanges(
             return;
         }
 
-        // A root's key stays in a secondary datacenter: it was the primary one, and may have been demoted by mistake.
+        // A secondary datacenter keeps a root's key. Such a datacenter was once the primary, and may have been demoted
+        // by mistake.
         foreach (
             var unused in state.Providers.Where(it =>
                 it.ID != state.Provider?.ID

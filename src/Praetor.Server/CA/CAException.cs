@@ -18,14 +18,11 @@ internal sealed class CAException(RpcError error) : Exception(error.Text)
 
     public RpcError Error => error;
 
-    /// <summary>The value of a result; its error is thrown.</summary>
+    /// <summary>Returns the result's value, or throws its error.</summary>
     public static T ValueOf<T>(RpcResult<T> result) =>
         result.TryGet(out var value, out var failure) ? value : throw new CAException(failure);
 
-    /// <summary>
-    /// Runs steps, and returns the failure of one as an error. So it does with a key or certificate that cannot be
-    /// used.
-    /// </summary>
+    /// <summary>Runs the steps, and converts a failed step or an unusable key or certificate to an RPC error.</summary>
     public static async ValueTask<RpcResult<T>> CatchAsync<T>(Func<ValueTask<T>> steps)
     {
         try

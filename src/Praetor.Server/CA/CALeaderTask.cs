@@ -24,14 +24,15 @@ internal sealed partial class CALeaderTask(
     ILogger<CALeaderTask> logger
 )
 {
-    // Those of replication: a secondary datacenter cannot sign before it has reached the primary one.
+    // The same delays as for replication. A secondary datacenter cannot sign until it has reached the primary.
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
 
-    // Vault can lose or replace its intermediate without a change of the state. A look costs two requests.
+    // Vault can lose or replace its intermediate certificate without a change in the state store, so the task polls.
+    // Each poll costs two requests.
     private static readonly TimeSpan VaultInterval = TimeSpan.FromMinutes(1);
 
-    // The first failure of a secondary datacenter often says only that the WAN pool is not joined yet, which must not
-    // hide the next cause.
+    // The first failure in a secondary datacenter often means only that it has not joined the WAN pool yet. The burst
+    // lets the next error be logged too.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5), burst: 2);
     private bool _hasHadRound;
 
@@ -52,10 +53,12 @@ internal sealed partial class CALeaderTask(
     }
 
     /// <summary>
-    /// As in Consul, the root exists before the leader registers the members, which clients wait for. The loop reports
-    /// errors.
+    /// Creates the root certificate before the leader registers the members, as in Consul, because clients wait for
+    /// that registration. The task's loop reports any errors.
     /// </summary>
-    /// <remarks>Not with Vault, which may be away: the leader's other tasks must not wait for it.</remarks>
+    /// <remarks>
+    /// Skipped with Vault, because the other leader tasks must not wait for a Vault that is unavailable.
+    /// </remarks>
     private async ValueTask FirstRoundAsync(CAConfiguration first, CancellationToken term)
     {
         if (!_hasHadRound)
@@ -80,7 +83,7 @@ internal sealed partial class CALeaderTask(
         {
             LogFailed(logger, error.Text);
 
-            // The usual cause is a token that has ended, and the usual answer is a new one in the file.
+            // The usual cause is an expired token. Operators then put a new token in the file, which has no effect.
             if (first.Provider == ProviderSettings.Vault && store.Read().Configuration is not null)
             {
                 LogFileDoesNotCount(logger);

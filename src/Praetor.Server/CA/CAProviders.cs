@@ -12,7 +12,7 @@ namespace Praetor.Server.CA;
 /// </summary>
 internal sealed class CAProviders(CAStore store, ServerSettings settings, ServerSeams seams)
 {
-    // That of the stored configuration, and that of the one which replaces it.
+    // One provider for the stored configuration, and one for its replacement.
     private const int KeptMax = 2;
 
     private readonly VaultConfig? _ofFiles =
@@ -38,8 +38,8 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
     }
 
     /// <summary>
-    /// Drops the providers of Vault, so that the next one logs in and sets up its mount again: another leader may have
-    /// changed it.
+    /// Drops the cached Vault providers. The next provider logs in and sets up its mount again, because another leader
+    /// may have changed the mount.
     /// </summary>
     public void Forget()
     {

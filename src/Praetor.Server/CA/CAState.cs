@@ -36,7 +36,7 @@ internal sealed class CAState
 
     public IReadOnlyList<StoredRecord<CARoot>> Roots { get; }
 
-    /// <summary>The index of the last change of the roots, which is the condition of the next.</summary>
+    /// <summary>The index of the last change to the roots. The next change uses it for check-and-set.</summary>
     public ulong RootsIndex { get; }
 
     public CARoot? Active { get; }
@@ -53,11 +53,12 @@ internal sealed class CAState
     public Signer? Signer { get; }
 
     /// <summary>
-    /// The certificate that signs this datacenter's leaves, in PEM; null where the root does, or nothing.
+    /// The intermediate certificate that signs this datacenter's leaf certificates, in PEM. Null if the root
+    /// certificate signs them, or if there is none yet.
     /// </summary>
     public string? Intermediate { get; }
 
-    /// <summary>Whether leaves can be signed, as far as the state knows.</summary>
+    /// <summary>Whether the state contains everything that is needed to sign leaf certificates.</summary>
     public bool CanSign { get; }
 
     public string TrustDomain => SpiffeId.TrustDomainOf(Configuration?.ClusterID ?? "");

@@ -14,14 +14,14 @@ namespace Praetor.Server.CA;
 /// <remarks>A proposal throws <see cref="CAException"/> if it fails, or if its condition does not hold.</remarks>
 internal sealed class CAStore(StateStore store, Proposals proposals, ServerSettings settings, TimeProvider time)
 {
-    // A new certificate is valid also for machines whose clock is behind by this much. As in Consul.
+    // As in Consul, certificates are backdated by this much, for hosts whose clock is behind.
     private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(1);
 
     public CAState Read() => new(store.View(), settings.IsPrimary);
 
     /// <summary>
-    /// The state with all entries of earlier leaders. A change must begin with it, because keys are deleted without a
-    /// condition.
+    /// Reads a state that includes all entries of earlier leaders. A change must start from that state, because it
+    /// deletes keys unconditionally.
     /// </summary>
     public CAState ReadNewest() => proposals.HasNewestState ? Read() : throw new CAException(RpcError.NoLeader);
 
@@ -35,7 +35,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
         return watch;
     }
 
-    /// <summary>Waits until they have changed, the time is over or the term has ended.</summary>
+    /// <summary>Waits until the watch fires, the timeout expires or the term ends.</summary>
     public async ValueTask WaitAsync(WatchSet watch, TimeSpan max, CancellationToken term)
     {
         using var due = new CancellationTokenSource(max, time);
@@ -103,7 +103,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
         return new CertificateTerms(serial, start, start.AddSeconds(Math.Floor(lifetime.TotalSeconds)));
     }
 
-    /// <summary>An index that is higher than that of every earlier leaf.</summary>
+    /// <summary>Returns an index that is higher than that of every earlier leaf certificate.</summary>
     public async ValueTask<ulong> NewLeafIndexAsync(CommandAuthor author, CancellationToken cancellationToken)
     {
         var request = new CALeafRequest { Op = "increment-index", Datacenter = settings.Datacenter };

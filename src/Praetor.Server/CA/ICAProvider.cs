@@ -23,15 +23,17 @@ internal interface ICAProvider
     ValueTask<bool> IsInUseAsync(CAState state, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Its root in PEM, which it makes if it has none. Under an outside root, the certificates above its own follow.
+    /// Returns the provider's root certificate in PEM, and creates it if necessary. If an external CA issued the
+    /// certificate, the rest of the chain follows.
     /// </summary>
     ValueTask<string> RootAsync(CAState state, CancellationToken cancellationToken);
 
-    /// <summary>A certificate with the name and key of another root, issued by its own.</summary>
+    /// <summary>Issues a certificate with the name and key of another root, signed by this provider's root.</summary>
     ValueTask<string> CrossSignAsync(string root, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Makes the key of an intermediate. The key that signs leaves stays in use until that is installed.
+    /// Creates the key for a new intermediate certificate. The current key keeps signing until the new certificate is
+    /// installed.
     /// </summary>
     ValueTask<PendingIntermediate> NewIntermediateAsync(
         CAState state,
@@ -39,10 +41,10 @@ internal interface ICAProvider
         CancellationToken cancellationToken
     );
 
-    /// <summary>An authority for leaves under its root, in PEM.</summary>
+    /// <summary>Signs an intermediate certificate with the provider's root, and returns it in PEM.</summary>
     ValueTask<string> SignIntermediateAsync(CheckedRequest request, CancellationToken cancellationToken);
 
-    /// <summary>A leaf, with its serial number and its validity. The certificates above it are not included.</summary>
+    /// <summary>Signs a leaf certificate. The result has its serial number and validity, but no chain.</summary>
     ValueTask<IssuedCert> SignLeafAsync(CheckedRequest request, CancellationToken cancellationToken);
 }
 
@@ -55,6 +57,6 @@ internal sealed record CheckedRequest(string Pem, SubjectKey Key, SubjectNames N
 /// <summary>A new private key whose intermediate certificate has not been signed yet.</summary>
 /// <param name="Request">Its signing request, in PEM.</param>
 /// <param name="InstallAsync">
-/// Takes the certificate and the root above it. Leaves are signed with that key from then on.
+/// Installs the signed certificate with its root. The new key then signs leaf certificates.
 /// </param>
 internal sealed record PendingIntermediate(string Request, Func<string, CARoot, ValueTask> InstallAsync);

@@ -11,8 +11,8 @@ namespace Praetor.Server.CA;
 /// </summary>
 internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time)
 {
-    // Every leaf carries the whole list, and Go tries 100 signatures. Renewals add two a year; repairs could add one a
-    // minute.
+    // Every leaf certificate carries the whole list, and Go checks at most 100 signatures. Renewals add two
+    // certificates a year, but repairs could add one a minute.
     private const int KeptMax = 8;
 
     /// <summary>Whether the state has an intermediate that is in the first half of its life.</summary>
@@ -21,8 +21,8 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
         && issuer.DetailsOf(intermediate).Terms is var terms
         && time.GetUtcNow() < terms.NotBefore + ((terms.NotAfter - terms.NotBefore) / 2);
 
-    /// <summary>Checks the certificate for a new key, and has the provider use it.</summary>
-    /// <returns>The root with that intermediate as its last, for the caller to store.</returns>
+    /// <summary>Validates the certificate for a new key, and installs it in the provider.</summary>
+    /// <returns>The root with the intermediate certificate appended, for the caller to store.</returns>
     public async ValueTask<CARoot> InstallAsync(PendingIntermediate pending, string pem, CARoot root, string uri)
     {
         var (details, now) = (issuer.DetailsOf(pem), time.GetUtcNow());

@@ -28,10 +28,11 @@ internal sealed class LeafSigner(
     ServerSeams seams
 )
 {
-    // A request is parsed before the rights for it are known. This is enough for a gateway with a thousand host names.
+    // A request is parsed before it is authorized, so its length is limited. The limit is enough for a gateway with a
+    // thousand host names.
     private const int RequestLengthMax = 64 * 1024;
 
-    // As in Consul, a request waits half a second for an authority that is being set up or renewed.
+    // As in Consul, a request waits half a second for a CA that is being initialized or renewed.
     private const int ReadyTriesMax = 10;
     private static readonly TimeSpan ReadyPause = TimeSpan.FromMilliseconds(50);
 
@@ -49,7 +50,7 @@ internal sealed class LeafSigner(
         return new LeafRequest(pem, requested, ValueOf(LeafRules.IdentityOf(requested)));
     }
 
-    /// <summary>The authority, if it can sign now or within half a second.</summary>
+    /// <summary>Waits up to half a second until the CA can sign.</summary>
     public async ValueTask<ReadyCA> ReadyAsync(CommandAuthor author, CancellationToken cancellationToken)
     {
         var state = store.Read();
@@ -62,10 +63,10 @@ internal sealed class LeafSigner(
         return ReadyCA.Of(state, providers, seams.Certificates, seams.Time.GetUtcNow(), author);
     }
 
-    /// <summary>The leaf, followed by the intermediates of the active root.</summary>
+    /// <summary>Returns the signed leaf certificate, followed by the intermediates of the active root.</summary>
     /// <param name="request">From <see cref="RequestOf"/>.</param>
     /// <param name="author">The author of the commands that take a serial number and an index.</param>
-    /// <param name="cancellationToken">Ends the waits.</param>
+    /// <param name="cancellationToken">Cancels the signing.</param>
     public async ValueTask<IssuedCert> SignAsync(
         LeafRequest request,
         CommandAuthor author,

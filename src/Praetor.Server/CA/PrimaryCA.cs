@@ -30,11 +30,12 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
     private readonly Intermediates _intermediates = new(seams.Certificates, seams.Time);
 
     /// <summary>
-    /// Makes the first root, or gives Vault a new intermediate if it has not the stored one or half of that one's life
-    /// is over.
+    /// Creates the first root certificate. With Vault, also renews the intermediate certificate if Vault lacks the
+    /// stored one, or if half of its lifetime has passed.
     /// </summary>
     /// <exception cref="CAException">
-    /// Among others: the root's key is lost. Another root would cut off every proxy, so that is left to an operator.
+    /// For example, the root's key is lost. Only an operator may replace the root then, because that cuts off every
+    /// proxy.
     /// </exception>
     public async ValueTask SettleAsync(CAState state, CAConfiguration stored, CancellationToken cancellationToken)
     {

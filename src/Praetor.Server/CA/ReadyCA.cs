@@ -11,7 +11,7 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
 {
     private const string Unready = "CA is uninitialized and unable to sign certificates yet";
 
-    /// <exception cref="CAException">The authority of this state cannot sign at this time.</exception>
+    /// <exception cref="CAException">The CA cannot sign at this time.</exception>
     public static ReadyCA Of(
         CAState state,
         CAProviders providers,

@@ -11,7 +11,7 @@ namespace Praetor.Server.CA;
 /// </summary>
 internal sealed class SigningLimits(TimeProvider time)
 {
-    // As in Consul: a few requests that come together are served, and agents retry the others at random times.
+    // As in Consul. Small bursts are served, and agents retry the rejected requests at random times.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMilliseconds(500);
     private static readonly RpcError Refusal = new(RpcErrorCode.RateLimited, WellKnownErrors.SigningRateLimited);
 
@@ -22,8 +22,8 @@ internal sealed class SigningLimits(TimeProvider time)
     /// <summary>Runs the signing when the limits allow it.</summary>
     /// <param name="settings">The limits.</param>
     /// <param name="sign">Called at most once.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="CAException">They do not within half a second.</exception>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <exception cref="CAException">The limits do not allow the signing within half a second.</exception>
     public async ValueTask<T> RunAsync<T>(
         CAProviderConfig settings,
         Func<ValueTask<T>> sign,

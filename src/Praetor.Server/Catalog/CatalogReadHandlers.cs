@@ -12,7 +12,7 @@ namespace Praetor.Server.Catalog;
 
 /// <summary>The catalog's nodes and services: the reads of <c>Catalog.*</c>.</summary>
 /// <param name="queries">Runs the reads.</param>
-/// <param name="store">The state, for what is never waited for.</param>
+/// <param name="store">The state store, for reads that never block.</param>
 /// <param name="directory">Knows the datacenters.</param>
 /// <param name="settings">Names this server.</param>
 /// <param name="servers">The servers of all datacenters with their coordinates.</param>
@@ -85,8 +85,7 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                // Services that the caller may not read stay until their names are removed below, whether they are
-                // wanted or not.
+                // The filter skips services that the caller may not read. They are removed by name below.
                 Func<ServiceNode, bool>? isWanted =
                     filter.MatchesAll && request.NodeMetaFilters is null
                         ? null
@@ -116,8 +115,8 @@ internal sealed class CatalogReadHandlers(
         );
 
     /// <summary>
-    /// The list of services needs no right on nodes, so its filter and <c>node-meta</c> must not tell what is in a node
-    /// that the caller may not read.
+    /// Listing services needs no node permission. The filter and <c>node-meta</c> therefore must not see the data of a
+    /// node that the caller may not read.
     /// </summary>
     private static ServiceNode WithoutHiddenNode(ServiceNode instance, Authorizer permissions) =>
         permissions.CanRead(instance)
@@ -290,7 +289,7 @@ internal sealed class CatalogReadHandlers(
                 return new IndexedNodeServiceList
                 {
                     Index = index,
-                    // Consul answers null for a node without services, but not where it has filtered.
+                    // Consul returns null for a node without services, unless the request has a filter.
                     NodeServices = list with
                     {
                         Services = filter.MatchesAll ? readable : filter.Apply(readable ?? []),

@@ -6,19 +6,19 @@ using Praetor.Model.Transactions;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// Checks nodes, services and checks before they go into the log, and fills in what they leave out: the same for
-/// <c>Catalog.Register</c>, for the operations of a transaction, and for what the leader writes itself. Error texts are
-/// Consul's.
+/// Validates nodes, services and checks before they are proposed, and fills in defaults. The same rules apply to
+/// <c>Catalog.Register</c>, transactions and the leader's own writes. The error texts are Consul's.
 /// </summary>
 internal static class CatalogRules
 {
     /// <summary>
-    /// Only the stream of a peering writes what is imported from it: no rule of this cluster means those names.
+    /// Only a peering stream may write imported records, because this cluster's ACL rules do not refer to a peer's
+    /// names.
     /// </summary>
     public static RpcError PeerNameRefused { get; } =
         RpcError.Invalid("cannot register requests with PeerName in them");
 
-    /// <summary>The request as it goes into the log, or why it is refused.</summary>
+    /// <summary>Returns the completed request for the Raft log, or a validation error.</summary>
     public static RpcResult<RegisterRequest> Apply(RegisterRequest request)
     {
         if (FaultOfNode(request.Node, request.ID, request.PeerName) is { } fault)
@@ -55,10 +55,10 @@ internal static class CatalogRules
     }
 
     /// <summary>
-    /// The operation as it goes into the log, or why it is refused. An operation that only reads is not checked.
+    /// Returns the completed operation for the Raft log, or a validation error. Reads are not validated.
     /// </summary>
     /// <param name="operation">One operation of a transaction.</param>
-    /// <param name="datacenter">The datacenter of nodes that name none.</param>
+    /// <param name="datacenter">The default datacenter for nodes.</param>
     public static RpcResult<TxnOp> Apply(TxnOp operation, string datacenter)
     {
         if (FaultOfLengths(operation) is { } tooLong)
@@ -69,7 +69,7 @@ internal static class CatalogRules
         switch (operation)
         {
             case { Intention: not null }:
-                // Servers of Consul would apply it without any check of rights, or stop at one that they cannot decode.
+                // A Consul server would apply the operation without an ACL check, or crash if it cannot decode it.
                 return RpcError.Invalid("operations on intentions are not supported in a transaction");
             case { Node: { Verb: not TxnVerb.Get, Node: var node } write }:
                 return FaultOfNode(node.Name, node.ID, node.PeerName) is { } fault
@@ -174,7 +174,7 @@ internal static class CatalogRules
             var completed = WithId(check) with
             {
                 Node = check.Node.Length > 0 ? check.Node : request.Node,
-                // Not so in a transaction: its checks keep the type they came with.
+                // A transaction does not derive the type of its checks.
                 Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Of(check.Definition),
             };
             if (CatalogSizes.FaultOfNames(completed) is { } tooLong)
@@ -199,7 +199,9 @@ internal static class CatalogRules
         };
     }
 
-    /// <summary>Only for writes: what Consul has stored under a longer name can be read and deleted.</summary>
+    /// <summary>
+    /// Checks only writes, so that a record which Consul has stored under a longer name can still be read and deleted.
+    /// </summary>
     private static string? FaultOfLengths(TxnOp operation) =>
         operation switch
         {

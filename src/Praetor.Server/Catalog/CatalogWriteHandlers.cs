@@ -34,8 +34,8 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return denial;
         }
 
-        // Without the right to write the node, it was allowed because it does not change the node. That must hold when
-        // it is applied, too.
+        // A request without node:write is allowed only because it does not change the node. That must still be true
+        // when the request is applied.
         if (permissions.WriteNode(completed.Node) is not null)
         {
             if (completed is { Service: null, Checks: null or [] })
@@ -132,7 +132,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
 
     private CatalogWritePermissions PermissionsOf(Caller caller) => new(caller.Permissions, store.View());
 
-    // Lazy: without access control they are not needed.
+    // Evaluated lazily, because the keys are not needed if ACLs are disabled.
     private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWritePermissions permissions)
     {
         var node = permissions.ChangesNode(request) ? RecordKey.OfNode(request.Node, request.ID) : [];
@@ -149,7 +149,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         : RecordKey.OfNode(request.Node, "");
 
     /// <summary>
-    /// The first check of a service that neither the request nor the catalog has; null if there is none.
+    /// Returns an error text for the first check whose service is in neither the request nor the catalog, or null.
     /// </summary>
     private string? UnknownServiceOf(RegisterRequest request)
     {

@@ -80,7 +80,10 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         return new RpcError(RpcErrorCode.NotRegistered, $"{WellKnownErrors.UnknownCheckId} '{request.CheckID}'");
     }
 
-    /// <summary>The ID of another node renames that node, which deletes all that is registered on it.</summary>
+    /// <summary>
+    /// Also requires permission for the stored node with the same ID. The write would rename that node, which deletes
+    /// everything that is registered on it.
+    /// </summary>
     public RpcError? WriteNode(Node node)
     {
         if (WriteNode(node.Name) is { } denial)

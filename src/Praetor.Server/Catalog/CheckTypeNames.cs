@@ -3,12 +3,10 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary>
-/// The <c>Type</c> of checks that others than agents register, which follows from how the check is done.
-/// </summary>
+/// <summary>Derives the <c>Type</c> of a check from its definition, for checks that no agent has registered.</summary>
 internal static class CheckTypeNames
 {
-    /// <summary>The type's name; empty for a definition that says too little to do the check.</summary>
+    /// <summary>Returns the type's name, or an empty string if the definition is incomplete.</summary>
     public static string Of(HealthCheckDefinition definition) =>
         definition switch
         {

@@ -9,7 +9,7 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary>The reads of <c>Internal.*</c> that give consoles large parts of the catalog at once.</summary>
+/// <summary>Handles the <c>Internal.*</c> reads that return large parts of the catalog to a web UI.</summary>
 internal sealed class DumpHandlers(BlockingQuery queries)
 {
     public void AddTo(MethodTable table)
@@ -21,7 +21,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         table.Add(CatalogMethods.GatewayServices, ServedBy.UpToDateServer, GatewayLinksAsync);
     }
 
-    /// <summary>A node that the caller may read, without the services and checks that it may not.</summary>
+    /// <summary>Removes the services and checks that the caller may not read from a node.</summary>
     public static NodeDump Readable(NodeDump node, Authorizer permissions) =>
         node with
         {
@@ -132,7 +132,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
             cancellationToken
         );
 
-    /// <summary>What a read gives for each peering, in the order of their names.</summary>
+    /// <summary>Runs a read for each peering in name order, and concatenates the results.</summary>
     private static Indexed<IReadOnlyList<T>> OfAllPeers<T>(
         StateView view,
         WatchSet? watch,

@@ -110,8 +110,8 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         || permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
 
     /// <summary>
-    /// The answer of the first member of a sameness group that has an instance which is not critical, or else of its
-    /// first member.
+    /// Returns the result of the first sameness group member that has a non-critical instance, or else the result of
+    /// the first member.
     /// </summary>
     private async ValueTask<RpcResult<IndexedCheckServiceNodes>> InGroupAsync(
         ServiceSpecificRequest request,
@@ -257,8 +257,8 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                 var (index, checks) = query(view, watch, nodeMeta);
                 var readable = permissions.Readable(checks, CatalogPermissions.CanRead);
 
-                // Whether something is hidden must not depend on the metadata, or it would confirm a guess at that of a
-                // hidden node.
+                // The flag must not depend on the metadata filter. Otherwise a client could use it to guess the
+                // metadata of a hidden node.
                 var isFiltered =
                     nodeMeta is null || permissions.AllowsEverything
                         ? readable.Count < checks.Count

@@ -14,10 +14,9 @@ using Praetor.State;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// Makes the catalog agree with gossip: which agents exist, and which of them are alive. By level: each round compares
-/// members with nodes and writes what differs, at once when the members changed or a snapshot was restored, and every
-/// minute for the case that a client changed the catalog. A member that cannot be written waits for its retry; the
-/// others are not affected.
+/// Reconciles the catalog with the gossip members and their status. It compares members with nodes, and writes the
+/// differences. The comparison runs after a membership change or a restore, and also once a minute in case a client has
+/// changed the catalog. A failed write is retried later, and does not affect other members.
 /// </summary>
 internal sealed partial class MemberReconciler(
     GossipPool lan,
@@ -32,8 +31,9 @@ internal sealed partial class MemberReconciler(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// A server that has just started knows no other member until it has rejoined the pool, and may lead before that.
-    /// Until then it removes no node for being unknown: an agent that runs would lose its services, sessions and locks.
+    /// How long a server that has just started keeps nodes that gossip does not know. The server may become the leader
+    /// before it has rejoined the pool. Removing the node of a running agent would delete its services, sessions and
+    /// locks.
     /// </summary>
     private static readonly TimeSpan RejoinMax = TimeSpan.FromSeconds(30);
 
@@ -45,16 +45,18 @@ internal sealed partial class MemberReconciler(
 
     public void AddTo(LeaderTasks tasks) => tasks.AddRounds(term => RoundAsync(tasks.Now, term), reset: Reset);
 
-    /// <summary>Another server leads: the first round of the next leadership compares everything.</summary>
+    /// <summary>
+    /// Called when the leadership ends, so that the first round of the next term compares everything.
+    /// </summary>
     private void Reset()
     {
         (_reconciled, _next) = ([], TimeSpan.Zero);
         _retries.Clear();
     }
 
-    /// <summary>Writes to the catalog what is due.</summary>
+    /// <summary>Reconciles the members that are due.</summary>
     /// <param name="now">The time since this server started.</param>
-    /// <param name="cancellationToken">The term ends.</param>
+    /// <param name="cancellationToken">Cancelled when the term ends.</param>
     private async ValueTask RoundAsync(TimeSpan now, CancellationToken cancellationToken)
     {
         var members = lan.View.Members;
@@ -63,7 +65,7 @@ internal sealed partial class MemberReconciler(
         _comparedAt = version;
         if (!isDue && members == _reconciled && version.Epoch == before.Epoch)
         {
-            // Clients find servers by this server's own registration, so that it is missing for no longer than a round.
+            // Clients find servers through the catalog, so the leader repairs its own registration within one round.
             var names = version == before ? _retries.Due(now) : [lan.Name, .. _retries.Due(now)];
             foreach (var name in names)
             {
@@ -91,7 +93,7 @@ internal sealed partial class MemberReconciler(
     /// <param name="name">The member's name.</param>
     /// <param name="member">The member; null if gossip no longer knows it.</param>
     /// <param name="now">The time.</param>
-    /// <param name="cancellationToken">The term ends.</param>
+    /// <param name="cancellationToken">Cancelled when the term ends.</param>
     private async ValueTask ReconcileAsync(
         string name,
         SerfMember? member,
@@ -141,8 +143,9 @@ internal sealed partial class MemberReconciler(
     }
 
     /// <summary>
-    /// Gossip carries no token. So with access control it changes only nodes that it has registered itself, or that an
-    /// agent with the right to write the node has registered under the member's ID.
+    /// Returns a conflicting node that gossip may not change, or null. Gossip carries no token. With ACLs, it therefore
+    /// changes only nodes that it has registered itself, or that an agent with <c>node:write</c> has registered under
+    /// the member's ID.
     /// </summary>
     private Node? ExternalNode(string name, SerfMember? member) =>
         settings.Acl.Enabled && name != settings.NodeName
@@ -157,7 +160,7 @@ internal sealed partial class MemberReconciler(
             )
             : null;
 
-    /// <summary>Writes what the member's status demands; returns why that failed, or null.</summary>
+    /// <summary>Updates the catalog for the member's status. Returns the error, or null.</summary>
     private ValueTask<RpcError?> WriteAsync(SerfMember member, CancellationToken cancellationToken) =>
         member.Status switch
         {
@@ -224,8 +227,8 @@ internal sealed partial class MemberReconciler(
     }
 
     /// <summary>
-    /// Names that differ only in case are two members to gossip and one node to the catalog. What one of them does must
-    /// not take that node from the other while it is alive.
+    /// Drops the request if an alive member has the same name in a different case. Both members map to one catalog
+    /// node, which the alive member must not lose.
     /// </summary>
     private T? UnlessNamesakeLives<T>(T? request, string name)
         where T : class =>

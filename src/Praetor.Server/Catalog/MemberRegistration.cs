@@ -58,16 +58,15 @@ internal static class MemberRegistration
             node is not null
             && HasService(snapshot, node, wanted.Service)
             && SerfHealthOf(snapshot, member.Name) == HealthStatus.Passing;
-        // The agent itself writes its node's metadata and further addresses, perhaps at this moment: they stay, unless
-        // the catalog has the node with another ID or address. A node that does not exist is created all the same.
+        // The agent writes its node's metadata and tagged addresses itself, possibly concurrently. They are kept unless
+        // the node's ID or address has changed. A missing node is still created.
         return isThere ? null : wanted with { SkipNodeUpdate = true };
     }
 
     /// <summary>
-    /// What marks the node that a living member replaces as critical: an agent that came back with an empty data
-    /// directory has its old name and a new ID. Gossip knows one member of a name, so the agent with the old ID is
-    /// gone, and the state store gives the name of a critical node to the new one. Null if the catalog's node is the
-    /// member, or is not healthy.
+    /// Returns the request that marks a replaced node as critical. An agent that restarts with an empty data directory
+    /// has its old name and a new ID. Names are unique in gossip, so the old agent is gone. The state store lets a new
+    /// node take the name of a critical node. Returns null if the IDs match or the old node is not healthy.
     /// </summary>
     public static RegisterRequest? Replaced(StateView snapshot, SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id

@@ -38,7 +38,7 @@ internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
         return _last.Overview;
     }
 
-    /// <summary>A node and an instance each count with their own checks only.</summary>
+    /// <summary>The status of a node or an instance depends only on its own checks.</summary>
     private static CatalogOverview Count(StateView view)
     {
         var nodes = view.NodeDumps(null, peer: "").Value;

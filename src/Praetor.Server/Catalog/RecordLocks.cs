@@ -7,31 +7,31 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// Lets one write at a time concern a node, an instance or a check. The rights of a write depend on the stored record,
-/// and a registration that is still in the log is not stored yet: without these locks a token could delete, or attach a
-/// check to, another service's instance in the moment of its registration. Writes of other records do not wait. The
-/// leader asks before it proposes, from any thread.
+/// Serializes the writes to each node, service instance and check. The permissions for a write depend on the stored
+/// record, and a registration is not stored until it is applied. Without these locks, a token could delete or add a
+/// check to another service's instance while that instance is being registered. The leader takes the locks before it
+/// proposes a write. Thread-safe.
 /// </summary>
-/// <param name="isEnabled">Whether access control is on. Without it nothing is locked.</param>
-/// <param name="stillHas">Whether the token with a secret still has these rights.</param>
+/// <param name="isEnabled">Whether ACLs are enabled. If not, nothing is locked.</param>
+/// <param name="stillHas">Checks whether a token still has the given permissions.</param>
 internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, CancellationToken, ValueTask<bool>> stillHas)
 {
     private static readonly Hold Nothing = new(null, []);
 
-    // Guards _last: for each record the write that has asked for it last. Its size is bounded by the budget of
-    // requests.
+    // Guards _last, which maps each record to the last write in its queue. The request budget limits the map's size.
     private readonly Lock _gate = new();
     private readonly Dictionary<RecordKey, Hold> _last = [];
 
     /// <summary>
-    /// Waits until the earlier writes of the records are applied, and checks the rights again. The caller disposes the
-    /// result when its entry is applied, or will not be proposed.
+    /// Waits until earlier writes to the records are applied, and then checks the permissions again. Dispose the result
+    /// once the log entry is applied or abandoned.
     /// </summary>
     /// <param name="records">
-    /// Those of a request that was allowed, so that no caller holds up the records of others.
+    /// The records to lock. The request must already be authorized, so that a client cannot block the records of
+    /// others.
     /// </param>
-    /// <param name="caller">Whose request it is.</param>
-    /// <param name="denialOf">Checks the rights of the request against the present state.</param>
+    /// <param name="caller">The sender of the request.</param>
+    /// <param name="denialOf">Authorizes the request against the current state.</param>
     public async ValueTask<Hold> LockAsync(IEnumerable<RecordKey> records, Caller caller, Func<RpcError?> denialOf)
     {
         if (!isEnabled || records.Distinct().ToList() is not { Count: > 0 } distinct)
@@ -43,10 +43,10 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
         var earlier = Enqueue(hold);
         try
         {
-            // Also if the caller disconnects: later writes wait for this one only.
+            // Wait even if the client disconnects, because each later write waits only for its predecessor.
             await Task.WhenAll(earlier);
 
-            // The caller chooses how long the queue is, so a token must not keep its rights in it.
+            // A client controls the length of the queue, so a queued write must not keep revoked permissions.
             hold.Denial =
                 earlier.Count > 0 && !await stillHas(caller.Token, caller.Permissions, CancellationToken.None)
                     ? new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited)
@@ -114,7 +114,7 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
 }
 
 /// <summary>
-/// A record of the catalog, by a hash of its names: two records with the same hash merely wait for each other.
+/// Identifies a catalog record by a hash of its names. A collision only makes unrelated writes wait for each other.
 /// </summary>
 internal readonly record struct RecordKey(int Hash)
 {
@@ -126,7 +126,7 @@ internal readonly record struct RecordKey(int Hash)
 
     public static RecordKey OfCheck(string node, string id) => Of('c', node, id);
 
-    /// <summary>The check, and the instance whose rights it needs.</summary>
+    /// <summary>Returns the keys of the check and of the service instance that determines its permissions.</summary>
     public static RecordKey[] OfCheck(HealthCheck check) =>
         check.ServiceID.Length > 0
             ? [OfCheck(check.Node, check.CheckID), OfService(check.Node, check.ServiceID)]

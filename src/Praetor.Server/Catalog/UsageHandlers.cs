@@ -32,7 +32,7 @@ internal sealed class UsageHandlers(
         }
 
         var result = await queries.RunAsync<UsageReply>(
-            // As Consul's, any server answers, also while there is no leader.
+            // As in Consul, any server responds, even without a leader.
             request with
             {
                 AllowStale = true,
@@ -68,7 +68,7 @@ internal sealed class UsageHandlers(
         return request.IsGlobal ? await WithOthersAsync(own, request, cancellationToken) : own;
     }
 
-    /// <summary>Adds the counts of the other datacenters; an error if one of them does not answer.</summary>
+    /// <summary>Adds the counts of the other datacenters. Fails if any of them does not respond.</summary>
     private async ValueTask<RpcResult<UsageReply>> WithOthersAsync(
         UsageReply own,
         UsageRequest request,

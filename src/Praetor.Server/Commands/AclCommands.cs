@@ -6,7 +6,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>What the commands of access control do. A command has a list, and is done whole or not at all.</summary>
+/// <summary>Applies ACL commands. The list of records in a command is applied atomically.</summary>
 internal static class AclCommands
 {
     public static WriteOutcome Apply(StateTransaction transaction, MessageType type, ReadOnlySpan<byte> record)

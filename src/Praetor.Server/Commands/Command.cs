@@ -18,8 +18,8 @@ internal static class Command
     private static ArrayBufferWriter<byte>? Scratch;
 
     /// <summary>
-    /// The result has no spare room: the log keeps thousands of commands in memory, and the garbage collector moves
-    /// them.
+    /// Returns an array of the exact size, because the log keeps thousands of commands in memory and the garbage
+    /// collector moves them.
     /// </summary>
     public static ReadOnlyMemory<byte> Encode<T>(MessageType type, T record)
         where T : IWireRecord<T>
@@ -55,9 +55,8 @@ internal static class Command
     }
 
     /// <summary>
-    /// A server of Consul stops, at every start, at an entry whose type it does not know, unless the entry has the
-    /// flag. So only the types that Consul 1.16 writes without the flag are listed here, and every other type has it,
-    /// also one that is added later.
+    /// Sets the ignore-unknown flag for every type except those that Consul 1.16 writes without it. New types therefore
+    /// get the flag too. Without the flag, an unknown type crashes a Consul server at every start.
     /// </summary>
     private static byte FirstByteOf(MessageType type) =>
         type

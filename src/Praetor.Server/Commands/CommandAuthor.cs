@@ -71,8 +71,8 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     }
 
     /// <summary>
-    /// Empty for lists and protobuf. The command of a configuration entry is a byte string that holds the entry's kind,
-    /// then the map.
+    /// Returns the command's msgpack map, or an empty span for lists and protobuf. A config entry command is a byte
+    /// string that holds the kind and then the map.
     /// </summary>
     private static ReadOnlySpan<byte> MapOf(ReadOnlySpan<byte> command, out ReadOnlySpan<byte> kind)
     {

@@ -7,19 +7,17 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// Commands that are too large for one entry of Consul's log travel in several. What an entry is a part of stands in
-/// its extensions, as a <see cref="ChunkPlace"/>.
+/// Splits and reassembles commands that are too large for one entry of Consul's log. The extensions of each entry
+/// identify the chunk with a <see cref="ChunkPlace"/>.
 /// </summary>
 internal static class CommandChunks
 {
-    /// <summary>How many bytes of a command one entry takes at most, in Consul's log.</summary>
+    /// <summary>The maximum size of a chunk, as in Consul.</summary>
     public const int BytesMax = 512 * 1024;
 
     /// <summary>Divides a command into the entries that are to be proposed one after the other, in one term.</summary>
     /// <param name="command">A command of more than <see cref="BytesMax"/> bytes.</param>
-    /// <param name="opNum">
-    /// The number by which the parts are found together; no other command of the term may have it.
-    /// </param>
+    /// <param name="opNum">Identifies the chunks of this command. It must be unique within the term.</param>
     public static IReadOnlyList<(ReadOnlyMemory<byte> Data, ReadOnlyMemory<byte> Extensions)> Split(
         ReadOnlyMemory<byte> command,
         ulong opNum

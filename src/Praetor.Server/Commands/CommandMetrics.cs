@@ -87,10 +87,10 @@ internal sealed class CommandMetrics
         return new Application(this, type, _time.GetTimestamp());
     }
 
-    /// <summary>Measures how long the state is written to a snapshot. From any thread.</summary>
+    /// <summary>Measures the time for writing the state to a snapshot. Thread-safe.</summary>
     public TimedSection Persistence() => new(_persisted, _time);
 
-    /// <summary>The command under way is one of several operations, which are measured apart.</summary>
+    /// <summary>Sets the label <c>op</c> for the command that is being measured.</summary>
     public void Operation(string name) => _operation = name;
 
     private void End(MessageType type, TimeSpan took)
@@ -105,7 +105,7 @@ internal sealed class CommandMetrics
         }
     }
 
-    /// <summary>A command that the state machine applies.</summary>
+    /// <summary>Measures one command until it is disposed.</summary>
     public readonly struct Application(CommandMetrics metrics, MessageType type, long began) : IDisposable
     {
         public void Dispose() => metrics.End(type, metrics._time.GetElapsedTime(began));

@@ -6,8 +6,8 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// Every answer that <see cref="ServerStateMachine"/> can give to an entry. <see cref="Proposals"/> turns it into the
-/// reply of a method. The frequent answers are shared instances, so that they allocate nothing.
+/// The result of applying a log entry in <see cref="ServerStateMachine"/>. <see cref="Proposals"/> converts it to an
+/// RPC reply. Frequent results are shared instances, to avoid allocations.
 /// </summary>
 internal abstract record CommandResult : ApplyResult
 {
@@ -20,7 +20,7 @@ internal abstract record CommandResult : ApplyResult
     public static CommandResult NotDone { get; } = new ConditionFailed();
 
     /// <summary>
-    /// The entry is a part of a command that still lacks other parts. The last part answers for the whole command.
+    /// The entry is a chunk of an incomplete command. The last chunk returns the result of the whole command.
     /// </summary>
     public static CommandResult Incomplete { get; } = new PartStored();
 
@@ -47,9 +47,9 @@ internal abstract record CommandResult : ApplyResult
     /// <summary>The state is hashed at the index of this entry.</summary>
     internal sealed record Checkpoint(ulong Index) : CommandResult;
 
-    /// <summary>A number for a certificate that no other certificate has had.</summary>
+    /// <summary>A unique number for a certificate.</summary>
     internal sealed record Serial(ulong Value) : CommandResult;
 
-    /// <summary>Virtual addresses were assigned by hand, and these services lost one of theirs.</summary>
+    /// <summary>Virtual IPs were assigned manually, and were taken from these services.</summary>
     internal sealed record AddressesTaken(IReadOnlyList<PeeredServiceName> From) : CommandResult;
 }

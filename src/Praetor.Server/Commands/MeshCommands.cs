@@ -5,9 +5,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>
-/// What the commands of the service mesh do: configuration entries, intentions and the certificate authority.
-/// </summary>
+/// <summary>Applies the commands for config entries, intentions and the CA.</summary>
 internal static class MeshCommands
 {
     public static WriteOutcome ApplyConfigEntry(StateTransaction transaction, ConfigEntryRequest request)
@@ -30,7 +28,7 @@ internal static class MeshCommands
         }
     }
 
-    /// <summary>A request has an intention for the old table or a mutation of a configuration entry.</summary>
+    /// <summary>A request contains either a legacy intention or a mutation of a config entry.</summary>
     public static WriteOutcome ApplyIntention(StateTransaction transaction, IntentionRequest request)
     {
         if (request.Op == IntentionRequest.DeleteAll)
@@ -58,7 +56,7 @@ internal static class MeshCommands
         }
     }
 
-    /// <summary>Answers whether the condition held, or a serial number.</summary>
+    /// <summary>Returns whether the condition held, or a serial number.</summary>
     public static CommandResult ApplyCertificateAuthority(StateTransaction transaction, CARequest request)
     {
         var configuration = request.Config ?? StoredRecord<CAConfiguration>.Empty;

@@ -6,7 +6,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>What the commands of peerings do. Their requests are protobuf messages.</summary>
+/// <summary>Applies the peering commands, which are protobuf messages.</summary>
 internal static class PeeringCommands
 {
     public static WriteOutcome Apply(StateTransaction transaction, MessageType type, ReadOnlySpan<byte> request)

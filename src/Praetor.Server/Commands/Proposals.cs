@@ -18,13 +18,12 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
 {
     private static readonly EmptyReply Nothing = new();
 
-    // Numbers the commands that need several entries. Parts from another term are discarded, and a process leads in a
-    // term only once, so a counter that restarts with each process gives no number twice.
+    // Numbers the chunked commands. The counter may restart with the process, because chunks from other terms are
+    // discarded and a restarted server never leads in the same term again.
     private ulong _lastChunked;
 
     /// <summary>
-    /// False in a new leader until it has applied what its predecessors committed: it does not know their lock delays
-    /// before.
+    /// False until a new leader has applied the entries of earlier terms, from which it learns the lock delays.
     /// </summary>
     public bool KnowsLockDelays => HasNewestState;
 
@@ -41,7 +40,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         where TCommand : IWireRecord<TCommand> =>
         ProposeRecordAsync(type, command, author, NothingOf, cancellationToken);
 
-    /// <summary>Proposes a command regardless of the state's quota. For what gossip reports about members.</summary>
+    /// <summary>Proposes a command regardless of the state quota. Used for membership changes from gossip.</summary>
     public async ValueTask<RpcResult<EmptyReply>> ProposeWithoutQuotaAsync<TCommand>(
         MessageType type,
         TCommand command,
@@ -59,9 +58,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         where TRecord : IWireRecord<TRecord> =>
         ProposeAsync(type, Command.EncodeList(type, records), CommandAuthor.None, NothingOf, cancellationToken);
 
-    /// <summary>
-    /// Proposes a command of peerings, which is a protobuf message. One that has nothing to change is no error.
-    /// </summary>
+    /// <summary>Proposes a peering command, which is a protobuf message. It succeeds even if nothing changes.</summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeMessageAsync(
         MessageType type,
         IMessage command,
@@ -75,7 +72,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             cancellationToken
         );
 
-    /// <summary>Proposes a command that may have a condition. Answers false if the condition did not hold.</summary>
+    /// <summary>Proposes a command that may have a condition. Returns false if the condition did not hold.</summary>
     public ValueTask<RpcResult<bool>> ProposeConditionalAsync<TCommand>(
         MessageType type,
         TCommand command,
@@ -97,9 +94,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             cancellationToken
         );
 
-    /// <summary>
-    /// Proposes a transaction. One that is rolled back is no error: its response lists the operations that failed.
-    /// </summary>
+    /// <summary>Proposes a transaction. A rollback is not an error: the response lists the failed operations.</summary>
     public ValueTask<RpcResult<TxnResponse>> ProposeTxnAsync(
         TxnRequest request,
         CommandAuthor author,
@@ -113,7 +108,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             cancellationToken
         );
 
-    /// <summary>Proposes an entry at which every server hashes its state, and answers its index.</summary>
+    /// <summary>Proposes an entry at which every server hashes its state, and returns its index.</summary>
     public ValueTask<RpcResult<ulong>> ProposeCheckpointAsync(CancellationToken cancellationToken) =>
         ProposeAsync(
             MessageType.RaftLogVerifierCheckpoint,
@@ -123,9 +118,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             cancellationToken
         );
 
-    /// <summary>
-    /// Proposes a command of the certificate authority that answers a number which no certificate has had.
-    /// </summary>
+    /// <summary>Proposes a CA command that returns a unique number for a certificate.</summary>
     public ValueTask<RpcResult<ulong>> ProposeNumberAsync<TCommand>(
         MessageType type,
         TCommand command,
@@ -203,8 +196,8 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         CancellationToken cancellationToken
     )
     {
-        // The write of a key has no free-form field, and is the most frequent command. Those of peerings are no
-        // msgpack.
+        // Skip the check for KV writes, which are the most frequent commands and have no free-form field, and for
+        // peering commands, which are not msgpack.
         var mayBeDeep =
             type is not (MessageType.Kvs or (>= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite));
         if (mayBeDeep && StoredValues.FaultOf(command.Span[1..]) is { } fault)
@@ -255,9 +248,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         };
 
     /// <summary>
-    /// Can be cancelled only until Raft has accepted the command: parts of a command that is never complete would stay
-    /// in the state of every server. A command that is too large for one entry is split as in Consul, because an entry
-    /// of many megabytes would hold up heartbeats and the writes of others.
+    /// Appends a command, and splits a large one into chunks as Consul does. A single entry of many megabytes would
+    /// delay heartbeats and other writes. Cancellation works only until Raft has accepted the command, because the
+    /// chunks of an incomplete command would stay in every server's state.
     /// </summary>
     private async ValueTask<ProposeOutcome> AppendWholeAsync(
         ReadOnlyMemory<byte> command,
@@ -278,7 +271,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             }
         }
 
-        // The parts came into different terms and were discarded.
+        // The chunks were appended in different terms, and were discarded.
         return new ProposeOutcome(ProposeStatus.LeadershipLost, default, null);
     }
 

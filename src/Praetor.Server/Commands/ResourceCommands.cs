@@ -6,8 +6,8 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// What the commands of Consul's experimental resource API do. An entry that is no <see cref="ResourceOperation"/> is
-/// not applied.
+/// Applies the commands of Consul's experimental resource API. An entry that is not a <see cref="ResourceOperation"/>
+/// is not applied.
 /// </summary>
 internal static class ResourceCommands
 {

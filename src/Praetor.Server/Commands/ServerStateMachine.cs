@@ -16,8 +16,8 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// Applies the log to the state. Each entry is one transaction: all of it is published or nothing. Called by the apply
-/// loop only; a function of the state and the entry alone.
+/// Applies each log entry to the state store as one atomic transaction. The result depends only on the state and the
+/// entry. Only the apply loop calls this class.
 /// </summary>
 internal sealed partial class ServerStateMachine(
     StateStore store,
@@ -40,8 +40,8 @@ internal sealed partial class ServerStateMachine(
     public LogIndex ReplayFloor => new(Volatile.Read(ref _replayFloor));
 
     /// <summary>
-    /// How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk
-    /// begins so.
+    /// The prefix of the extensions in a checkpoint of Consul's log verifier. A range and its checksum follow. The
+    /// extensions of a chunk never have this prefix.
     /// </summary>
     private static ReadOnlySpan<byte> VerifierMark => [0x03, 0xa5, 0x92, 0x03, 0xd6, 0xf9, 0xd1, 0xaf];
 
@@ -58,7 +58,7 @@ internal sealed partial class ServerStateMachine(
         var response = ApplyOrRollBack(entry);
         if (response.IsRefused && !entry.Extensions.IsEmpty)
         {
-            // The rollback has brought back the earlier parts of the refused command.
+            // The rollback has restored the earlier chunks of the rejected command.
             using var transaction = store.Begin(entry.Index.Value);
             CommandChunks.Remove(transaction, entry.Extensions.Span);
             transaction.Commit();
@@ -105,7 +105,7 @@ internal sealed partial class ServerStateMachine(
         var response = Apply(transaction, entry);
         if (response is CommandResult.Checkpoint)
         {
-            // Hashing takes a published state.
+            // Hashing requires a published state.
             transaction.Commit();
             hashes.Take(transaction.Index, store.View());
             return response;
@@ -138,7 +138,7 @@ internal sealed partial class ServerStateMachine(
         }
     }
 
-    /// <summary>An entry is a command, or a part of one, which is applied when its last part is there.</summary>
+    /// <summary>Applies a command or stores a chunk. A chunked command is applied with its last chunk.</summary>
     private CommandResult Apply(StateTransaction transaction, LogEntry entry)
     {
         var command = entry.Data.Span;
@@ -170,8 +170,8 @@ internal sealed partial class ServerStateMachine(
     }
 
     /// <summary>
-    /// Another server of the group knows the type: skipping it would make the states diverge, unless the entry is
-    /// marked as safe to skip.
+    /// Skips an unknown command type only if the entry is marked as safe to skip. Another server knows the type, so the
+    /// states would otherwise diverge.
     /// </summary>
     private CommandResult Unknown(byte flaggedType)
     {

@@ -12,7 +12,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>What each type of command does to the state. It changes nothing but the transaction.</summary>
+/// <summary>Applies each type of command to a transaction, without other side effects.</summary>
 /// <param name="metrics">Null for trials, which run on any thread.</param>
 internal sealed class StateCommands(CommandMetrics? metrics)
 {
@@ -53,7 +53,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
             case MessageType.ConnectCA:
                 return CertificateAuthority(transaction, Read<CARequest>(record));
             case MessageType.ConnectCALeaf:
-                // Consul's leader asks for the index of an entry as a number that no certificate had before.
+                // Consul's leader uses the entry's index as a unique number for a certificate.
                 return new CommandResult.Serial(transaction.Index);
             case MessageType.ConfigEntry:
                 return ConfigEntry(transaction, Read<ConfigEntryRequest>(record));
@@ -79,7 +79,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
     private static T Read<T>(ReadOnlySpan<byte> record)
         where T : IWireRecord<T> => WireRecords.Decode<T>(record);
 
-    /// <summary>For a command whose proposer is told only of a refusal.</summary>
+    /// <summary>For commands whose proposer only needs to know about a rejection.</summary>
     private static CommandResult DoneUnlessRefused(WriteOutcome outcome) =>
         outcome.IsRefused ? new CommandResult.Refused(outcome.Refusal) : CommandResult.Done;
 
@@ -146,7 +146,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
         }
     }
 
-    /// <summary>Answers which services lost an address; nothing if the service has no virtual address.</summary>
+    /// <summary>Returns the services that lost an address, or <c>Done</c> if the service has no virtual IP.</summary>
     private static CommandResult ManualVirtualIPs(StateTransaction transaction, ServiceVirtualIP request) =>
         transaction.AssignManualVirtualIPs(request.Service, request.ManualIPs) is { } losers
             ? new CommandResult.AddressesTaken(losers)

@@ -11,17 +11,17 @@ using Praetor.State.Watches;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Merges configuration entries into the proxies and gateways that one request has found and may read, for clients that
-/// ask for it (<c>merge-central-config</c>). The index becomes that of the entries where they changed later.
+/// Implements <c>merge-central-config</c> for one request: merges config entries into the readable proxies and gateways
+/// in the result. The result's index also covers the config entries.
 /// </summary>
 internal sealed class CentralConfigQuery
 {
-    // An override without settings is work too, and adds nothing to the reply.
+    // The charge for each override. An empty override costs work although it adds nothing to the reply.
     private const int OverrideBytes = 32;
 
     private long _bytesLeft;
 
-    /// <summary>The answer of the request; an error if the last merge was cut off at its limit.</summary>
+    /// <summary>Returns the reply, or an error if the last merge exceeded the size limit.</summary>
     public async ValueTask<RpcResult<TReply>> UnlessCutOffAsync<TReply>(ValueTask<RpcResult<TReply>> responding)
     {
         var response = await responding;
@@ -90,7 +90,7 @@ internal sealed class CentralConfigQuery
             ? (index, service with { Proxy = proxy })
             : null;
 
-    /// <summary>Null for a service about which entries say nothing, or more than can be resolved.</summary>
+    /// <summary>Returns null if config entries do not apply to the service, or if a size limit is exceeded.</summary>
     private (ulong Index, ConnectProxyConfig Merged)? Merge(
         StateView view,
         WatchSet? watch,

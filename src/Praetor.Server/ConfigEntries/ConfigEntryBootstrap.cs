@@ -9,8 +9,8 @@ using Praetor.State;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Writes the configuration entries of <c>config_entries.bootstrap</c> that do not exist, once for each leader and each
-/// reload: an entry that an operator deletes afterwards stays deleted until then. A task of the leader.
+/// The leader task that writes the missing config entries of <c>config_entries.bootstrap</c>. It runs after each
+/// election and each reload, so a deleted config entry stays deleted until then.
 /// </summary>
 internal sealed partial class ConfigEntryBootstrap(
     StateStore store,
@@ -24,7 +24,7 @@ internal sealed partial class ConfigEntryBootstrap(
 
     public void AddTo(LeaderTasks tasks) => tasks.AddRounds(RoundAsync, reset: () => _written = null);
 
-    /// <summary>Other entries, after a reload. From any thread.</summary>
+    /// <summary>Replaces the config entries after a reload. Thread-safe.</summary>
     public void Replace(IReadOnlyList<ConfigEntry> entries) => _entries = entries;
 
     /// <summary>Writes what is missing. After an error the next round tries again.</summary>

@@ -14,7 +14,7 @@ using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>Configuration entries: <c>ConfigEntry.*</c>. The primary datacenter takes all changes.</summary>
+/// <summary>Handles the <c>ConfigEntry.*</c> methods. All writes go to the primary datacenter.</summary>
 internal sealed class ConfigEntryHandlers(
     Proposals proposals,
     BlockingQuery queries,
@@ -65,7 +65,8 @@ internal sealed class ConfigEntryHandlers(
     }
 
     /// <summary>
-    /// Exports are not replicated, so a client that means its own datacenter would change those of another one.
+    /// Rejects <c>exported-services</c>, which is not replicated. Forwarding the write would change the exports of a
+    /// datacenter that the client did not mean.
     /// </summary>
     private static RpcError? FaultOfSecondary(ConfigEntryRequest request) =>
         request.Entry.Kind != ConfigEntryKinds.ExportedServices
@@ -89,7 +90,8 @@ internal sealed class ConfigEntryHandlers(
             return refusal;
         }
 
-        // Only now is the entry known to be decodable, and the stored one may be another than before the turn.
+        // Authorize again. Only now is the config entry known to be decodable, and the stored version may have changed
+        // while this request was queued.
         if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
         {
             return denial;
@@ -100,7 +102,7 @@ internal sealed class ConfigEntryHandlers(
             return ofContent;
         }
 
-        // As Consul does: an entry that says the same is neither written nor compared with the caller's index.
+        // As in Consul, an unchanged config entry is not written, and its check-and-set index is ignored.
         if (entry is null)
         {
             return true;
@@ -112,7 +114,7 @@ internal sealed class ConfigEntryHandlers(
             return await ProposeAsync(request with { Entry = entry, Op = op }, caller);
         }
 
-        // As in the log, a condition that fails comes before the checks.
+        // As in the state machine, a failed check-and-set takes precedence over validation errors.
         return op == ConfigEntryOp.UpsertCas && entry.ModifyIndex != (Stored(entry.Kind, entry.Name)?.ModifyIndex ?? 0)
             ? false
             : fault;
@@ -152,7 +154,8 @@ internal sealed class ConfigEntryHandlers(
         EntryLimits limits
     )
     {
-        // Also with a condition. So no kind reaches the log that Consul's servers do not know: they would stop at it.
+        // Deleting a missing config entry succeeds, even with check-and-set. An unknown kind therefore never reaches
+        // the log, where it would crash Consul servers.
         if (Stored(request.Entry.Kind, request.Entry.Name) is not { } stored)
         {
             return new ConfigEntryDeleteResponse { Deleted = true };
@@ -163,7 +166,7 @@ internal sealed class ConfigEntryHandlers(
             return denial;
         }
 
-        // As in the log, a condition that fails comes before the checks.
+        // As in the state machine, a failed check-and-set takes precedence over validation errors.
         var holds = request.Op != ConfigEntryOp.DeleteCas || request.Entry.ModifyIndex == stored.ModifyIndex;
         if (holds && limits.FaultOfDeletion(stored) is { } fault)
         {
@@ -310,7 +313,9 @@ internal sealed class ConfigEntryHandlers(
         return Stored(entry.Kind, entry.Name) is { } replaced ? permissions.RequireWrite(replaced) : null;
     }
 
-    /// <summary>An entry needs the right to read the services that it names, and <c>mesh:write</c> for code.</summary>
+    /// <summary>
+    /// Requires read permission for the services that the config entry names, and <c>mesh:write</c> for code.
+    /// </summary>
     private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer permissions, StateView view) =>
         entry.Kind == ConfigEntryKinds.ServiceDefaults
             ? permissions.RequireForCode(ProxyCode.In(entry.As<ServiceDefaults>()))
@@ -321,7 +326,7 @@ internal sealed class ConfigEntryHandlers(
                 .FirstOrDefault(static denial => denial is not null);
 
     /// <summary>
-    /// Entries are found without regard to case, and rules match exact names: the stored name decides too.
+    /// The stored name must be authorized too, because lookups ignore case while ACL rules match exact names.
     /// </summary>
     private ConfigEntry? Stored(string kind, string name) => store.View().ConfigEntry(null, kind, name).Value;
 

@@ -2,18 +2,16 @@ using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>
-/// Finds what a secondary datacenter has to write to have the configuration entries of the primary one. Pure.
-/// </summary>
+/// <summary>Computes the changes that make a secondary datacenter's config entries match the primary's. Pure.</summary>
 internal static class EntryDifference
 {
     /// <summary>
-    /// The changes, deletions first: an entry may have taken the place of another. Entries are compared by their
-    /// hashes, which the leader of the primary datacenter has computed, and which stay with them.
+    /// Returns the changes with deletions first, because a config entry may have replaced another. Compares the stored
+    /// hashes that the primary's leader has computed.
     /// </summary>
     /// <param name="local">The entries of this datacenter.</param>
-    /// <param name="primary">Those of the primary one.</param>
-    /// <param name="kinds">The kinds that the primary one was asked for; others are left alone.</param>
+    /// <param name="primary">The entries of the primary datacenter.</param>
+    /// <param name="kinds">The kinds that were requested from the primary. Other kinds are ignored.</param>
     public static IEnumerable<ConfigEntryRequest> Between(
         IReadOnlyList<ConfigEntry> local,
         IReadOnlyList<ConfigEntry> primary,
@@ -38,6 +36,6 @@ internal static class EntryDifference
 
     private static (string Kind, string Name) KeyOf(ConfigEntry entry) => (entry.Kind, entry.Name);
 
-    /// <summary>Entries that controllers of Consul write have none.</summary>
+    /// <summary>Computes the hash if it is missing, as in config entries from Consul's controllers.</summary>
     private static ulong HashOf(ConfigEntry entry) => entry.Hash is var hash and > 0 ? hash : entry.WithHash().Hash;
 }

@@ -13,10 +13,7 @@ using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>
-/// Keeps the configuration entries of a secondary datacenter equal to those of the primary one, which takes all
-/// changes. A task of the leader.
-/// </summary>
+/// <summary>The leader task that replicates config entries from the primary datacenter to a secondary.</summary>
 internal sealed partial class EntryReplication(
     StateStore store,
     Proposals proposals,
@@ -60,8 +57,7 @@ internal sealed partial class EntryReplication(
         var token = tokens[AgentTokenKind.Replication];
         if (token.Length == 0 && settings.Acl is { Enabled: true, AllowsByDefault: false })
         {
-            // The primary datacenter would answer with a filtered list, and the entries that are missing in it would be
-            // deleted here.
+            // The primary would return a filtered list, and this datacenter would delete the omitted config entries.
             return RpcError.Invalid("no replication token is set");
         }
 
@@ -104,7 +100,7 @@ internal sealed partial class EntryReplication(
                 CommandAuthor.Replication,
                 cancellationToken
             );
-            // A refused entry may need one that comes later in this round. The next round then writes it.
+            // A rejected config entry may depend on a later one in this round. The next round then writes it.
             failure ??= written.Error;
         }
 

@@ -9,8 +9,8 @@ using Praetor.State;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Lets clients change entries and intentions one at a time. So the leader checks <see cref="EntryLimits"/> on the
-/// state to which the change will be applied: concurrent changes could each keep a limit, and exceed it together.
+/// Serializes clients' changes to config entries and intentions, so that the leader checks <see cref="EntryLimits"/>
+/// against the state to which the change is applied. Concurrent changes could otherwise exceed a limit together.
 /// </summary>
 internal sealed class EntryTurns(StateStore store, Proposals proposals, VersionLimits versions)
 {
@@ -30,12 +30,13 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, VersionL
         }
     }
 
-    /// <summary>Runs a change in its turn. </summary>
-    /// <param name="permissions">Those of the caller.</param>
+    /// <summary>Runs a change after the earlier changes have finished.</summary>
+    /// <param name="permissions">The caller's permissions.</param>
     /// <param name="change">
-    /// Decides on the view and proposes. It must wait until the proposal is applied, also if the caller disconnects.
+    /// Validates against the view, and proposes. It must wait until the proposal is applied, even if the client
+    /// disconnects.
     /// </param>
-    /// <param name="cancellationToken">Ends the wait for the turn.</param>
+    /// <param name="cancellationToken">Cancels the wait for earlier changes.</param>
     public async ValueTask<RpcResult<T>> RunAsync<T>(
         Authorizer permissions,
         Func<StateView, EntryLimits, ValueTask<RpcResult<T>>> change,

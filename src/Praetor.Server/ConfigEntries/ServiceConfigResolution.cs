@@ -10,9 +10,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Computes what configuration entries say about a service's proxy. The defaults of the service go before those of all
-/// proxies; for an upstream, its own entry comes first, then the defaults for all upstreams, the registration's mesh
-/// gateway, and the override for this one.
+/// Resolves the central configuration of a service's proxy. <c>service-defaults</c> override <c>proxy-defaults</c>. For
+/// an upstream, each of these sources overrides the previous ones: the upstream's own config entry, the defaults for
+/// all upstreams, the registration's mesh gateway mode, and the upstream's override.
 /// </summary>
 internal static class ServiceConfigResolution
 {
@@ -33,7 +33,7 @@ internal static class ServiceConfigResolution
             return reply;
         }
 
-        // An entry is decoded once, in however many spellings the request names its service.
+        // Decode each config entry only once, even if the request spells the service in different cases.
         var protocols = new Dictionary<string, string>(NameCase.Comparer);
         return
             Upstreams(request, reply, service.UpstreamConfig, ProtocolOf) is { } upstreams

@@ -43,7 +43,8 @@ internal sealed partial class CoordinateLoop(
         {
             if (await write(batch, stopping) is { } error)
             {
-                // Coordinates age in seconds: their nodes send newer ones to the next leader.
+                // Do not retry. Coordinates are outdated within seconds, and the nodes send newer ones to the next
+                // leader.
                 LogNotWritten(logger, error.Text);
                 return;
             }

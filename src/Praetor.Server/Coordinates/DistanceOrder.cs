@@ -4,13 +4,12 @@ using Praetor.State;
 
 namespace Praetor.Server.Coordinates;
 
-/// <summary>Answers in order of the estimated round trip from a node: what <c>?near=</c> asks for.</summary>
+/// <summary>Implements <c>?near=</c>, which sorts results by the estimated round-trip time from a node.</summary>
 internal static class DistanceOrder
 {
     /// <summary>
-    /// Sorts the items by the distance of their nodes, those of nodes without a coordinate last; items at the same
-    /// distance keep their order. Returns them unsorted if the source is no node of this datacenter or has no
-    /// coordinate.
+    /// Sorts the items by the distance of their nodes, with unknown distances last. The sort is stable. The order is
+    /// unchanged if the source is not a node of this datacenter or has no coordinate.
     /// </summary>
     /// <remarks>
     /// Coordinates are read from the same view of the state and not watched: they change every few seconds, and would

@@ -9,8 +9,8 @@ namespace Praetor.Server.Coordinates;
 /// thread; only <see cref="CoordinateLoop"/> takes them.
 /// </summary>
 /// <param name="placesMax">
-/// How many are kept; more are counted and discarded, and their nodes send newer ones. It is the number that one period
-/// may write, so that the coordinates of a large datacenter do not delay other writes.
+/// The most coordinates that one period may write, so that a large datacenter does not delay other writes. Further
+/// coordinates are counted and discarded, and their nodes send newer ones later.
 /// </param>
 internal sealed class PendingCoordinates(int placesMax)
 {

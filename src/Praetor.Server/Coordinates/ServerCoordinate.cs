@@ -13,7 +13,7 @@ public sealed record ServerCoordinate
     /// <summary>The datacenter it serves.</summary>
     public required string Datacenter { get; init; }
 
-    /// <summary>The pool: <c>wan</c>. Places of different pools cannot be compared.</summary>
+    /// <summary>The gossip pool, such as <c>wan</c>. Coordinates from different pools are not comparable.</summary>
     public required string Area { get; init; }
 
     public required NetworkCoordinate Coordinate { get; init; }

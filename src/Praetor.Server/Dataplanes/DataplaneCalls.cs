@@ -14,8 +14,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Dataplanes;
 
 /// <summary>
-/// Answers the calls of dataplanes that have no method in the server's table. Each is counted, waits for a state, and
-/// has its token checked.
+/// Handles the dataplane calls that are not in the server's method table. Each call passes the rate limiter, waits
+/// until the server has a state, and has its token checked.
 /// </summary>
 internal sealed class DataplaneCalls(
     StateStore store,
@@ -145,7 +145,8 @@ internal sealed class DataplaneCalls(
     }
 
     /// <summary>
-    /// Waits for as long as the token exists. Other rules for it change nothing: these streams need no rights.
+    /// Waits for the next value while the token exists. These streams need no permissions, so a change to the token's
+    /// rules does not end them.
     /// </summary>
     private async ValueTask<RpcResult<T>> WaitAsync<T>(
         string token,

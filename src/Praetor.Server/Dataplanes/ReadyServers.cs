@@ -7,9 +7,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Dataplanes;
 
 /// <summary>
-/// The servers of the Raft group that are alive in gossip, but for those that still wait for their vote. The list
-/// depends on the group and on two pools, so one timer compares it for all callers, and only while one waits. From any
-/// thread.
+/// Lists the Raft peers that are alive in gossip, except those that await promotion to voter. The list depends on Raft
+/// and on both gossip pools, so one shared timer polls it while any caller is waiting. Thread-safe.
 /// </summary>
 internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, ServerSettings settings, TimeProvider time)
 {
@@ -24,7 +23,7 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>The list, as soon as it differs from the one that the caller has.</summary>
-    /// <param name="known">Null for none.</param>
+    /// <param name="known">The caller's current list, or null at first.</param>
     public async ValueTask<IReadOnlyList<ReadyServer>> NextAsync(
         IReadOnlyList<ReadyServer>? known,
         CancellationToken cancellationToken
@@ -95,7 +94,7 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
             var server in raft.View.Configuration.Servers.OrderBy(static it => it.Id.Value, StringComparer.Ordinal)
         )
         {
-            // The address is the one that the group has agreed on: any agent can claim an ID in gossip.
+            // Use the address in the Raft configuration, because any agent can claim an ID in gossip.
             if (
                 directory.Find(server) is { IsAlive: true, Server: var member }
                 && member.Address.Address == server.Address

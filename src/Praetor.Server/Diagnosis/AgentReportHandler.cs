@@ -35,7 +35,7 @@ internal sealed class AgentReportHandler(
             return denial;
         }
 
-        // The report would give away the address of a member that does not answer.
+        // This needs a permission, because the report reveals the address of a member that does not respond.
         var requester = caller.Permissions.Allows(AclResource.Agent, AclAccess.Read, request.Node) ? request.Node : "";
         if (!(await seams.MakeReport(requester, cancellationToken)).TryGet(out var report, out var error))
         {

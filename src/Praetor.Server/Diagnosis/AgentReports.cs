@@ -3,12 +3,12 @@ using Praetor.Model.Proxies;
 namespace Praetor.Server.Diagnosis;
 
 /// <summary>
-/// The last report of each agent, about its proxies or its problems. In memory only: a new leader has all again after
-/// one interval. From any thread.
+/// Keeps each agent's latest report about its proxies or problems in memory. A new leader has all reports again after
+/// one interval. Thread-safe.
 /// </summary>
 internal sealed class AgentReports<T>(TimeProvider time, Func<T, long> sizeOf, Func<TimeSpan> lifetime)
 {
-    // About 80,000 proxies. A report that does not fit is refused.
+    // Enough for about 80,000 proxies. A report that does not fit is rejected.
     private const long SizeMax = 16L * ProxyReport.SizeMax;
 
     // Guards the fields below.
@@ -17,7 +17,7 @@ internal sealed class AgentReports<T>(TimeProvider time, Func<T, long> sizeOf, F
     private long _size;
 
     /// <summary>
-    /// Replaces an agent's report. False if it is too large; the previous one is removed all the same.
+    /// Replaces an agent's report. Returns false if the report is too large, but still removes the previous one.
     /// </summary>
     public bool TryReplace(string agent, IReadOnlyList<T> items)
     {

@@ -101,7 +101,9 @@ internal sealed class FindingHandlers(
     private List<JournalEvent> CatalogEvents() =>
         [.. journal.View.Queues[(int)EventGroup.Catalog].Events.OfType<JournalEvent>()];
 
-    /// <summary>The services whose failing checks have all had their status since they were just registered.</summary>
+    /// <summary>
+    /// Returns the services whose failing checks are all newly registered and have not changed status yet.
+    /// </summary>
     private HashSet<string> StartingServices(StateView view, List<JournalEvent> events)
     {
         var since = GoTime.From(time.GetUtcNow() - StartMax);

@@ -6,7 +6,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Diagnosis;
 
-/// <summary><c>Praetor.Load</c>: the leader's last hour, for a console on any agent.</summary>
+/// <summary>
+/// Handles <c>Praetor.Load</c>, which returns the leader's load samples of the last hour for the web UI.
+/// </summary>
 internal static class LoadHandler
 {
     public static void AddTo(MethodTable table, Func<AgentLoad> read) =>

@@ -7,7 +7,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Diagnosis;
 
-/// <summary><c>Praetor.Readers</c>: who has asked this server for a key or a service.</summary>
+/// <summary>
+/// Handles <c>Praetor.Readers</c>, which lists the clients that have read a KV entry or a service from this server.
+/// </summary>
 internal sealed class ReadersHandler(RecentReads? reads, ServerSettings settings)
 {
     public void AddTo(MethodTable table) =>
@@ -17,7 +19,7 @@ internal sealed class ReadersHandler(RecentReads? reads, ServerSettings settings
             (request, caller, _) => ValueTask.FromResult(List(request, caller.Permissions))
         );
 
-    /// <summary>The rights that this server's own HTTP API asks for.</summary>
+    /// <summary>Requires the same permissions as this server's HTTP API.</summary>
     private RpcResult<ReaderList> List(ReaderRequest request, Authorizer permissions)
     {
         if (permissions.Require(AclResource.Agent, AclAccess.Read, settings.NodeName) is { } ofAgent)

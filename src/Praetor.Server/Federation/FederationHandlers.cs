@@ -9,7 +9,7 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>Answers <see cref="FederationMethods"/>.</summary>
+/// <summary>Handles the RPC methods in <see cref="FederationMethods"/>.</summary>
 internal sealed class FederationHandlers(
     BlockingQuery queries,
     FederationLog log,
@@ -49,7 +49,7 @@ internal sealed class FederationHandlers(
         var stamped = state with
         {
             UpdatedAt = state.UpdatedAt == GoTime.Zero ? GoTime.From(time.GetUtcNow()) : state.UpdatedAt,
-            // The log entry gives it.
+            // The index is set when the log entry is applied.
             PrimaryModifyIndex = 0,
         };
         var error = request.Op switch

@@ -9,8 +9,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Federation;
 
 /// <summary>
-/// Proposes changes of federation states, unless a server would stop at their log entries. Each method answers null
-/// when it is done.
+/// Proposes changes to federation states, unless the log entries would crash an old server. Each method returns an
+/// error, or null on success.
 /// </summary>
 internal sealed class FederationLog(Proposals proposals, ServerDirectory servers, ServerSettings settings)
 {

@@ -10,9 +10,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>
-/// Keeps the federation states of a secondary datacenter equal to those of the primary one. A task of the leader.
-/// </summary>
+/// <summary>The leader task that replicates federation states from the primary datacenter to a secondary.</summary>
 internal sealed partial class FederationReplication(
     StateStore store,
     FederationLog log,

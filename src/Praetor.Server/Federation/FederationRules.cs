@@ -8,11 +8,11 @@ namespace Praetor.Server.Federation;
 /// <summary>Decides which federation states are written, and through which gateways a server connects. Pure.</summary>
 internal static class FederationRules
 {
-    /// <summary>The gateways as Consul writes them: one without checks has nil for them.</summary>
+    /// <summary>Replaces empty check lists with nil, as Consul stores them.</summary>
     public static IReadOnlyList<CheckServiceNode> AsStored(IReadOnlyList<CheckServiceNode> gateways) =>
         [.. gateways.Select(static it => it.Checks is [] ? it with { Checks = null } : it)];
 
-    /// <summary>Whether the state of the leader's own datacenter says what the catalog has.</summary>
+    /// <summary>Whether this datacenter's federation state matches the gateways in the catalog.</summary>
     /// <param name="gateways">The mesh gateways in the catalog.</param>
     /// <param name="stored">The state in this datacenter's table; null if there is none.</param>
     /// <param name="written">What this leader wrote last; null for nothing.</param>
@@ -22,22 +22,21 @@ internal static class FederationRules
         FederationState? written
     )
     {
-        // A primary datacenter of Consul drops the fields that it does not know, so the stored copy alone might differ
-        // for ever.
+        // A primary datacenter that runs Consul drops unknown fields, so the stored copy might never match.
         var known = written is not null && stored?.UpdatedAt == written.UpdatedAt ? written : stored;
         return known is not null
             && ContentEquality.Lists(gateways, known.MeshGateways ?? [], static (one, other) => one.SameContent(other));
     }
 
     /// <summary>
-    /// The states of the primary datacenter that a secondary one lacks or has in another version, as it stores them.
+    /// Returns the primary's federation states that are missing or different locally, ready to be stored.
     /// </summary>
     public static IEnumerable<FederationState> ToCopy(
         IReadOnlyList<FederationState> local,
         IReadOnlyList<FederationState> primary
     )
     {
-        // With the time, because a primary datacenter that was built anew can give an index twice.
+        // Compare the time too, because a rebuilt primary datacenter can reuse an index.
         var present = local.Select(static it => (it.Datacenter, it.PrimaryModifyIndex, it.UpdatedAt)).ToHashSet();
         return from state in primary
             where !present.Contains((state.Datacenter, state.ModifyIndex, state.UpdatedAt))
@@ -53,7 +52,7 @@ internal static class FederationRules
 
     /// <summary>The gateways of a datacenter that carry the traffic of servers and have no critical check.</summary>
     /// <param name="states">All federation states.</param>
-    /// <param name="datacenter">Whose gateways.</param>
+    /// <param name="datacenter">The datacenter of the gateways.</param>
     /// <param name="isRemote">Whether the caller is in another datacenter.</param>
     public static IEnumerable<DnsEndPoint> GatewaysOf(
         IReadOnlyList<FederationState> states,

@@ -29,7 +29,7 @@ internal sealed partial class FederationWriter(
     ILogger<FederationWriter> logger
 )
 {
-    // As in Consul: each write of a gateway's check output is copied to every datacenter.
+    // The same rate limit as in Consul. Each change to a gateway's check output is replicated to every datacenter.
     private static readonly QueryRate Rate = new(PerSecond: 0.2, BurstMax: 5);
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
 
@@ -43,7 +43,8 @@ internal sealed partial class FederationWriter(
     }
 
     /// <summary>
-    /// Waits until the state differs from the catalog, and writes it once: so the rate is that of writes.
+    /// Waits until the federation state differs from the catalog, and writes it once. The rate limit of the rounds
+    /// therefore limits the writes.
     /// </summary>
     /// <returns>How many rounds have succeeded.</returns>
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong rounds, CancellationToken term)

@@ -6,7 +6,7 @@ using Praetor.State;
 namespace Praetor.Server.Federation;
 
 /// <summary>
-/// Chooses the mesh gateways through which this server connects to other datacenters. From any thread; never waits.
+/// Chooses the mesh gateways through which this server connects to other datacenters. Thread-safe and non-blocking.
 /// </summary>
 public sealed class GatewayLocator
 {
@@ -14,7 +14,8 @@ public sealed class GatewayLocator
     // primary datacenter.
     private const int FailuresMax = 3;
 
-    // Of each of the two sets, so that a connection to a datacenter that is down fails within seconds.
+    // Limits the local and the primary gateways to try, so that connecting to an unreachable datacenter fails within
+    // seconds.
     private const int CandidatesMax = 2;
 
     private readonly Func<IReadOnlyList<FederationState>> _states;
@@ -31,9 +32,9 @@ public sealed class GatewayLocator
 
     /// <summary>The gateways to try for one connection, in this order; empty if none is known.</summary>
     /// <remarks>
-    /// A server uses the gateways of its own datacenter. A secondary datacenter can also use those of the primary one,
-    /// for the primary one only:
-    /// its own gateways get no certificates, and are unknown there, before that has worked.
+    /// A server normally uses the local gateways. To reach the primary datacenter, a secondary can also use the
+    /// primary's gateways. Until that connection has worked, the local gateways have no certificates and are unknown to
+    /// the primary.
     /// </remarks>
     public IReadOnlyList<DnsEndPoint> To(string datacenter)
     {
@@ -65,7 +66,7 @@ public sealed class GatewayLocator
         ];
     }
 
-    /// <summary>Replaces the addresses that <c>primary_gateways</c> stands for.</summary>
+    /// <summary>Replaces the resolved addresses of <c>primary_gateways</c>.</summary>
     public void UsePrimaryGateways(IReadOnlyList<DnsEndPoint> addresses)
     {
         lock (_gate)
@@ -75,8 +76,8 @@ public sealed class GatewayLocator
     }
 
     /// <summary>
-    /// The federation states, with that of the own datacenter taken from the catalog. The stored one comes back from
-    /// the primary datacenter, so it would never show that the only gateway which leads there has recovered.
+    /// Returns the federation states, but takes the local gateways from the catalog. The stored local state is
+    /// replicated from the primary, so it could never show that the only gateway to the primary has recovered.
     /// </summary>
     internal static IReadOnlyList<FederationState> StatesIn(StateView view, string datacenter) =>
         [
@@ -88,9 +89,7 @@ public sealed class GatewayLocator
             },
         ];
 
-    /// <summary>
-    /// Takes note of the replication of federation states, which shows whether the primary datacenter is reached.
-    /// </summary>
+    /// <summary>Records a replication event, which shows whether the primary datacenter is reachable.</summary>
     internal void Report(ReplicationEvent happened)
     {
         lock (_gate)

@@ -27,7 +27,7 @@ internal sealed partial class ApiGatewayController(
     ILogger<ApiGatewayController> logger
 )
 {
-    // A few changes are answered at once. A service that changes its entries all the time costs ten rounds a second.
+    // A few changes are handled at once. Continuous changes cost at most ten rounds a second.
     private static readonly QueryRate Rate = new(PerSecond: 10, BurstMax: 20);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(10));
 
@@ -53,12 +53,12 @@ internal sealed partial class ApiGatewayController(
             return error;
         }
 
-        // Its own writes end the wait too, as does the change that made the condition of one fail.
+        // The watch also fires for this task's own writes, and for a change that made a check-and-set fail.
         await watch.WaitAsync(term);
         return store.View().EntrySet(null).Index;
     }
 
-    /// <returns>The first error. A write that is refused does not stop the others.</returns>
+    /// <returns>The first error. A rejected write does not stop the other writes.</returns>
     private async ValueTask<RpcError?> SettleAsync(WatchSet watch, CancellationToken term)
     {
         List<ConfigEntryRequest> changes;

@@ -10,8 +10,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Gateways;
 
 /// <summary>
-/// Which gateway serves which service, by the entries of ingress and terminating gateways. Consul keeps a table of
-/// these links; here each query derives them, so that they cannot depend on the order of earlier writes.
+/// Derives the links between gateways and services from the config entries of ingress and terminating gateways. Consul
+/// stores these links in a table. Here each query derives them, so that they cannot depend on the order of earlier
+/// writes.
 /// </summary>
 internal sealed class GatewayLinks(StateView view, WatchSet? watch)
 {
@@ -76,7 +77,9 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         return new(IndexOf(gateways), [.. ordered]);
     }
 
-    /// <summary>What fits a wildcard also depends on protocols, so on other entries.</summary>
+    /// <summary>
+    /// With a wildcard, the index covers all config entries, because matches also depend on protocols.
+    /// </summary>
     private ulong IndexOf(List<ConfigEntry> gateways) =>
         Math.Max(
             Math.Max(view.GatewayServicesIndex(watch), gateways.Count > 0 ? view.ServiceNamesIndex(watch) : 0),

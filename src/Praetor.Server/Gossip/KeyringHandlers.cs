@@ -123,8 +123,8 @@ internal sealed class KeyringHandlers(
     }
 
     /// <summary>
-    /// Has a server of another datacenter do the same with its LAN pool. An operator who rotates keys must see which
-    /// datacenters were not reached before the old key is removed, so a failure becomes a response.
+    /// Forwards the operation to another datacenter's LAN pool. A failure becomes a response, because an operator must
+    /// see which datacenters were not reached before removing the old key.
     /// </summary>
     private async Task<IReadOnlyList<KeyringResponse>> ForwardAsync(
         string datacenter,

@@ -7,7 +7,8 @@ using Praetor.Server.Leadership;
 namespace Praetor.Server.Gossip;
 
 /// <summary>
-/// The leader's task that sends the event on which agents write at once what they could not write without a leader.
+/// The leader task that broadcasts the new-leader event. Agents then immediately retry the writes that failed without a
+/// leader.
 /// </summary>
 internal sealed partial class LeaderAnnouncement(
     GossipPool lan,
@@ -18,7 +19,7 @@ internal sealed partial class LeaderAnnouncement(
     public void AddTo(LeaderTasks tasks) =>
         tasks.Add("leader-announcement", ended => AnnounceAsync(PoolEventNames.NewLeader, ended));
 
-    /// <summary>Has the agents compare their services with the restored catalog.</summary>
+    /// <summary>Triggers an anti-entropy sync on the agents after a restore.</summary>
     public Task AnnounceRestoreAsync() => AnnounceAsync(PoolEventNames.Restored, CancellationToken.None);
 
     private async Task AnnounceAsync(string eventName, CancellationToken cancellationToken)

@@ -2,17 +2,17 @@ using Praetor.Consensus;
 
 namespace Praetor.Server.Group;
 
-/// <summary>What a server that expects others before it founds a group does next. Pure.</summary>
+/// <summary>The next step of a server that waits to bootstrap a cluster with <c>bootstrap_expect</c>. Pure.</summary>
 internal abstract record BootstrapStep
 {
     /// <summary>Too few voters are alive.</summary>
     internal sealed record Wait : BootstrapStep;
 
     /// <summary>
-    /// The servers contradict each other: nothing is founded until an operator has changed one of them.
+    /// The servers' settings conflict. The cluster is not bootstrapped until an operator corrects them.
     /// </summary>
-    /// <param name="Reason">What the log says.</param>
-    /// <param name="Member">The server that contradicts this one.</param>
+    /// <param name="Reason">The message to log.</param>
+    /// <param name="Member">The server with the conflicting setting.</param>
     internal sealed record Refuse(string Reason, string Member) : BootstrapStep;
 
     /// <summary>
@@ -23,7 +23,8 @@ internal abstract record BootstrapStep
     internal sealed record QueryServers(IReadOnlyList<GroupMember> Servers) : BootstrapStep
     {
         /// <summary>
-        /// The first configuration. Every founder writes the same one, as the first entry of its log.
+        /// The initial Raft configuration. Every bootstrapping server writes the same configuration as its first log
+        /// entry.
         /// </summary>
         public ServerConfiguration Configuration =>
             new([
@@ -42,7 +43,7 @@ internal abstract record BootstrapStep
     public static BootstrapStep Next(IReadOnlyList<GroupMember> members, ServerId local, int expect)
     {
         var alive = members.Where(static it => it.IsAlive).ToList();
-        // A server that expects nothing (0) was started to join a group, and becomes a member of this one.
+        // A server without bootstrap_expect (0) was started to join a cluster, so it is no conflict.
         if (alive.Find(it => it.Server.Expect != 0 && it.Server.Expect != expect) is { } other)
         {
             return new Refuse(

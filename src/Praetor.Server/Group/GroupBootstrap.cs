@@ -10,19 +10,20 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// Bootstraps the Raft group of a new datacenter once <see cref="ServerSettings.BootstrapExpect"/> servers have found
-/// each other by gossip. Runs until this server has a log: because it founded the group, or because a group that
-/// existed has added it.
+/// Bootstraps the Raft cluster of a new datacenter once <see cref="ServerSettings.BootstrapExpect"/> servers have found
+/// each other through gossip. Runs until this server has a Raft log, or finds an existing cluster.
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>Wait until enough servers are alive, none of them contradicts another (<see cref="BootstrapStep"/>), and no
-/// further one has come for a second.</item>
-/// <item>Ask each of them for the members of its group. If one has a group, no other may be founded: two groups would
-/// each accept writes. This server then waits for that group's leader to add it.</item>
 /// <item>
-/// If none has one, write the first configuration. All servers do this, each for itself, with the same configuration.
+/// Wait until enough servers are alive, their settings do not conflict (<see cref="BootstrapStep"/>), and the list of
+/// servers has not changed for a second.
 /// </item>
+/// <item>
+/// Ask each server for its Raft peers. If any server has peers, wait until the leader of that cluster adds this server.
+/// A second cluster would accept conflicting writes.
+/// </item>
+/// <item>Otherwise write the initial configuration. Each server writes the same one independently.</item>
 /// </list>
 /// </remarks>
 internal sealed partial class GroupBootstrap(
@@ -35,15 +36,14 @@ internal sealed partial class GroupBootstrap(
     ILogger<GroupBootstrap> logger
 )
 {
-    // Members are compared at this interval, and not on each event: this runs only while there is no group, and misses
-    // nothing.
+    // Polling cannot miss an event, and it runs only until the cluster exists.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    // One second without a change. More servers may come than are expected: when three that expect two join each other
-    // at once, the first and the third could found one group, and the second and the third another.
+    // Wait for one second without a membership change, because more servers may arrive than expected. For example,
+    // three servers with bootstrap_expect=2 could otherwise bootstrap two overlapping clusters.
     private const int UnchangedRoundsMin = 4;
 
-    // As Consul: after 1, 2, 4, 8 and 16 s.
+    // As in Consul, the retries follow after 1, 2, 4, 8 and 16 s.
     private const int AttemptsMax = 6;
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(16));
 
@@ -80,7 +80,7 @@ internal sealed partial class GroupBootstrap(
             await Task.Delay(Interval, time, stopping);
         }
 
-        // Mostly the leader adds a server before the server has asked for the group.
+        // The leader usually adds a server before that server has queried the Raft peers.
         var leader = raft.View.Leader?.Id;
         var members = GroupMember.Of(lan.View.Members, settings.Datacenter);
         LogAddedToGroup(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
@@ -101,7 +101,7 @@ internal sealed partial class GroupBootstrap(
     private BootstrapStep Next() =>
         BootstrapStep.Next(GroupMember.Of(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
 
-    /// <summary>Bootstraps the group unless there is one; true if this server has nothing more to do.</summary>
+    /// <summary>Bootstraps the cluster unless it exists. Returns true if this server has nothing more to do.</summary>
     private async ValueTask<bool> TryFoundAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
     {
         var responses = await Task.WhenAll(
@@ -113,8 +113,8 @@ internal sealed partial class GroupBootstrap(
             return true;
         }
 
-        // A server that did not answer may have a group. One that came or went meanwhile would be missing in, or too
-        // many for, the configurations of the others, which have to be the same.
+        // A server that did not respond may belong to a cluster. If a server joined or left meanwhile, the servers
+        // would write different configurations.
         if (!responses.All(static it => it.IsKnown) || !IsSame(send, Next()))
         {
             return false;
@@ -130,7 +130,7 @@ internal sealed partial class GroupBootstrap(
         return status == GroupStatus.Done;
     }
 
-    /// <summary>Asks a server for the members of its group, several times if it does not answer.</summary>
+    /// <summary>Asks a server for its Raft peers, and retries after errors.</summary>
     private async ValueTask<PeersResponse> RequestAsync(GroupMember member, CancellationToken stopping)
     {
         var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };

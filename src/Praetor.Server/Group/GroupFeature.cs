@@ -4,7 +4,7 @@ using Praetor.Server.Versions;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// Adds the status and operator methods, and the loops that bootstrap the Raft group and keep its peers up to date.
+/// Adds the status and operator methods, and the loops that bootstrap Raft and keep its peers up to date.
 /// </summary>
 internal static class GroupFeature
 {

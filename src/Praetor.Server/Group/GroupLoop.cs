@@ -8,8 +8,8 @@ using Praetor.Server.Leadership;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// The leader's task that changes the Raft group. It has a loop of its own, because it asks other servers. It sleeps
-/// until one of its duties is due, or until <see cref="Wake"/>.
+/// The leader task that changes the Raft configuration. It has its own loop because it calls other servers. It sleeps
+/// until the reconciler or autopilot is due, or until <see cref="Wake"/> is called.
 /// </summary>
 internal sealed class GroupLoop(
     GossipPool lan,
@@ -19,10 +19,10 @@ internal sealed class GroupLoop(
     TimeProvider time
 )
 {
-    // How late the loop notices a change that nothing woke it for.
+    // The longest sleep, which limits how late the loop notices a change without a wake-up.
     private static readonly TimeSpan RoundMax = TimeSpan.FromSeconds(2);
 
-    // Between two rounds while a duty cannot be done yet.
+    // The shortest sleep, for work that is due but cannot be done yet.
     private static readonly TimeSpan RoundMin = TimeSpan.FromMilliseconds(250);
 
     private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
@@ -34,7 +34,7 @@ internal sealed class GroupLoop(
 
     public void AddTo(LeaderTasks tasks) => tasks.Add("raft group", RunAsync);
 
-    /// <summary>Members changed. From any thread; does not wait.</summary>
+    /// <summary>Signals a membership change. Thread-safe and non-blocking.</summary>
     public void Wake() => _wake.Writer.TryWrite(true);
 
     private async Task RunAsync(CancellationToken term)
@@ -50,7 +50,7 @@ internal sealed class GroupLoop(
         {
             while (await _wake.Reader.WaitToReadAsync(term))
             {
-                // Before looking at the members: a change from here on wakes the loop again.
+                // Clear the signal before reading the members, so that a later change wakes the loop again.
                 _wake.Reader.TryRead(out _);
                 timer.Change(await RoundAsync(started, term), Timeout.InfiniteTimeSpan);
             }
@@ -62,7 +62,7 @@ internal sealed class GroupLoop(
         }
     }
 
-    /// <summary>Does what is due, and returns how long there is nothing to do.</summary>
+    /// <summary>Runs the work that is due, and returns the delay until the next round.</summary>
     private async ValueTask<TimeSpan> RoundAsync(long started, CancellationToken term)
     {
         var now = time.GetElapsedTime(started);

@@ -5,7 +5,7 @@ using Praetor.Model.Membership;
 
 namespace Praetor.Server.Group;
 
-/// <summary>A server of this datacenter in the LAN pool, those that failed or left among them.</summary>
+/// <summary>A server of this datacenter in the LAN pool. It may have failed or left.</summary>
 /// <param name="Server">What it announces in its tags.</param>
 /// <param name="Status">Its status in the pool.</param>
 /// <param name="Version">The version of Consul that it is, or is compatible with.</param>

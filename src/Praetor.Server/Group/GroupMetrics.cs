@@ -7,7 +7,7 @@ using Praetor.Server.Autopilot;
 
 namespace Praetor.Server.Group;
 
-/// <summary>Reports who is in the datacenter, and how well its servers are.</summary>
+/// <summary>Reports the numbers of members, the leadership and autopilot's health.</summary>
 internal sealed class GroupMetrics
 {
     private readonly GossipPool _lan;

@@ -3,26 +3,26 @@ using Praetor.Gossip.Serf;
 
 namespace Praetor.Server.Group;
 
-/// <summary>A change of one server that the leader makes in the Raft group.</summary>
-/// <param name="Server">The server as it is to be; for a removal, as it was.</param>
+/// <summary>A change to one server in the Raft configuration.</summary>
+/// <param name="Server">The desired entry, or the current entry for a removal.</param>
 /// <param name="IsRemoval">Whether the server is removed.</param>
-/// <param name="Reason">What the log says.</param>
+/// <param name="Reason">The reason for the log message.</param>
 internal sealed record GroupChange(RaftServer Server, bool IsRemoval, string Reason);
 
 /// <summary>
-/// What has to change in the Raft group so that it agrees with gossip. Pure. A server that failed stays:
-/// <c>Autopilot</c> decides when it is removed, and when a new server may vote.
+/// The changes that make the Raft configuration agree with gossip. Pure. The plan neither removes failed servers nor
+/// promotes new ones, because autopilot does that.
 /// </summary>
 /// <param name="Changes">The changes, to be made one at a time in this order.</param>
 /// <param name="Conflicts">
-/// Servers that contradict each other, and are left as they are until an operator has changed one.
+/// Describes conflicting servers, which stay unchanged until an operator resolves the conflict.
 /// </param>
 internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyList<string> Conflicts)
 {
-    /// <summary>Compares the group with the members of the pool.</summary>
+    /// <summary>Compares the Raft configuration with the gossip members.</summary>
     /// <param name="current">The configuration in force.</param>
     /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.Of"/>.</param>
-    /// <param name="due">Those among them that are compared; the others only count as contradictions.</param>
+    /// <param name="due">The members to compare. The other members are used only to detect conflicts.</param>
     /// <param name="local">This server, the leader, which is never removed.</param>
     public static GroupPlan Of(
         ServerConfiguration current,
@@ -79,7 +79,7 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
             : null;
     }
 
-    /// <summary>The changes that make the group agree with one living server; none if it does.</summary>
+    /// <summary>Returns the changes that one alive server needs in the Raft configuration, if any.</summary>
     private static IEnumerable<GroupChange> ChangesFor(
         GroupMember member,
         List<GroupMember> alive,
@@ -93,8 +93,8 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
             yield break;
         }
 
-        // A server whose data directory was lost came back with another ID: the server that had its address before no
-        // longer exists. A living server that has only moved gets its own change.
+        // A server that has lost its data directory returns with a new ID, so remove the old ID at its address. An
+        // alive server that has only moved gets its own change.
         foreach (var old in current.Servers)
         {
             if (

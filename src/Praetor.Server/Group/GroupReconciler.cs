@@ -11,9 +11,8 @@ using Praetor.Server.Versions;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// The leader's duty to keep the Raft group as gossip shows the servers: makes the changes of <see cref="GroupPlan"/>.
-/// A server is compared when it has changed, until that succeeds, and every minute. Called by <see cref="GroupLoop"/>
-/// only.
+/// Keeps the Raft peers in sync with gossip by applying a <see cref="GroupPlan"/> on the leader. It reconciles a server
+/// after a change, with retries, and all servers once a minute. Only <see cref="GroupLoop"/> calls it.
 /// </summary>
 internal sealed partial class GroupReconciler(
     RaftNode raft,
@@ -24,7 +23,8 @@ internal sealed partial class GroupReconciler(
     ILogger<GroupReconciler> logger
 )
 {
-    // Consul's. In between an operator can remove a server that runs (`operator raft remove-peer`) and then stop it.
+    // The same interval as in Consul. It gives an operator time to remove a running server (`operator raft
+    // remove-peer`) and then stop it.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(60);
 
     // After a change that failed.
@@ -35,18 +35,18 @@ internal sealed partial class GroupReconciler(
     private TimeSpan? _retryAt;
     private int _failures;
 
-    /// <summary>
-    /// When it has something to do although no member changes: a retry, or the next comparison of all servers.
-    /// </summary>
+    /// <summary>The time of the next retry or full reconciliation, whichever is earlier.</summary>
     public TimeSpan NextDue => _retryAt is { } retry && retry < _next ? retry : _next;
 
-    /// <summary>Another server leads: the first round of the next leadership compares all servers.</summary>
+    /// <summary>
+    /// Called when the leadership ends, so that the first round of the next term compares all servers.
+    /// </summary>
     public void Reset() => (_compared, _next, _retryAt, _failures) = ([], TimeSpan.Zero, null, 0);
 
     /// <summary>Makes the changes that are due.</summary>
     /// <param name="members">The servers of the datacenter.</param>
     /// <param name="now">The time.</param>
-    /// <param name="cancellationToken">The term ends.</param>
+    /// <param name="cancellationToken">Cancelled when the term ends.</param>
     public async ValueTask RoundAsync(
         IReadOnlyList<GroupMember> members,
         TimeSpan now,
@@ -94,8 +94,7 @@ internal sealed partial class GroupReconciler(
     }
 
     /// <returns>
-    /// False if some change must be tried again. One server that does not answer does not hold up the changes of
-    /// others.
+    /// False if a change must be retried. An unresponsive server does not block the changes for other servers.
     /// </returns>
     private async ValueTask<bool> TryChangeAsync(
         IReadOnlyList<GroupChange> changes,
@@ -135,9 +134,8 @@ internal sealed partial class GroupReconciler(
             : members.First(it => it.IsAlive && it.Id == change.Server.Id);
 
     /// <summary>
-    /// Whether a server that would be added has a group already, none of whose servers is in this one. Two clusters
-    /// were joined then:
-    /// the leader's log would replace the other cluster's data. Null if the server does not answer.
+    /// Whether a new server already belongs to a Raft cluster that shares no server with this one. Adding that server
+    /// would overwrite the other cluster's data. Returns null if the server does not respond.
     /// </summary>
     private async ValueTask<bool?> IsOfOtherGroupAsync(
         GroupChange change,
@@ -173,8 +171,8 @@ internal sealed partial class GroupReconciler(
     }
 
     /// <summary>
-    /// Whether the group that a server remembers has servers of this one, by their IDs: after all of them have moved to
-    /// other addresses, the addresses say nothing.
+    /// Whether a server's Raft configuration shares a server ID with ours. Comparing addresses is not enough, because
+    /// all servers may have moved.
     /// </summary>
     private async ValueTask<bool> HasServersOfAsync(
         ServerConfiguration group,
@@ -189,8 +187,8 @@ internal sealed partial class GroupReconciler(
             return remembered.Servers?.Any(it => group.Find(new ServerId(it.ID)) is not null) == true;
         }
 
-        // With access control no token would do: the server may be a stranger, and without a leader it has no tokens to
-        // compare with.
+        // With ACLs, use a method that needs no token. The server may be untrusted, and it cannot validate tokens
+        // without a leader.
         var open = await remote.CallAsync(server, StatusMethods.RaftServerIds, request, cancellationToken);
         return open.TryGet(out var ids, out _) && ids?.Any(id => group.Find(new ServerId(id)) is not null) == true;
     }

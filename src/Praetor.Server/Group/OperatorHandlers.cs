@@ -12,7 +12,7 @@ using Praetor.State;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// What operators ask of the Raft group and of autopilot: <c>Operator.*</c>. Needs <c>operator</c> rights.
+/// Handles the <c>Operator.*</c> methods for Raft and autopilot, which require <c>operator</c> permissions.
 /// </summary>
 internal sealed class OperatorHandlers(
     RaftNode raft,
@@ -68,7 +68,7 @@ internal sealed class OperatorHandlers(
         };
     }
 
-    /// <summary>The last known log index of a server that does not answer.</summary>
+    /// <summary>The last known log index of a server that does not respond.</summary>
     private ulong LastIndexOf(ServerId server) =>
         autopilot.Health?.Servers.FirstOrDefault(it => it.Server.Id == server)?.Progress.LastIndex ?? 0;
 
@@ -168,7 +168,7 @@ internal sealed class OperatorHandlers(
             caller.Author,
             cancellationToken
         );
-        // Consul's servers answer false where there was no condition.
+        // Consul returns false for a write without check-and-set.
         return result.TryGet(out var isDone, out var error) ? request.CompareAndSet && isDone : error;
     }
 
@@ -180,7 +180,7 @@ internal sealed class OperatorHandlers(
         ValueTask.FromResult<RpcResult<ServerHealthReply>>(
             DenialOfRead(caller) is { } denial ? denial
             : autopilot.Health is { } health ? AutopilotReplies.Health(health)
-            // A new leader knows it after a moment: the request is repeated.
+            // A new leader has no health report yet. This error causes a retry.
             : RpcError.NoLeader
         );
 

@@ -8,7 +8,7 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Group;
 
-/// <summary>The leader and the servers of the group: <c>Status.*</c>. Needs no rights.</summary>
+/// <summary>Handles the <c>Status.*</c> methods for the leader and the Raft peers, which need no permissions.</summary>
 internal sealed class StatusHandlers(RaftNode raft, ServerId local, StateQuota quota)
 {
     public void AddTo(MethodTable table)

@@ -11,9 +11,9 @@ using Praetor.State;
 namespace Praetor.Server.Intentions;
 
 /// <summary>
-/// The leader's switch from the table of intentions that Consul had before 1.9 to configuration entries, and the
-/// refusal of writes until then. Every new cluster goes through it, with an empty table. It keeps no state: the next
-/// leader repeats what was interrupted.
+/// Migrates the legacy intentions of Consul before 1.9 to config entries, and rejects writes until that is done. Every
+/// new cluster runs the migration with an empty table. The class keeps no state, so the next leader repeats an
+/// interrupted migration.
 /// </summary>
 internal sealed class IntentionMigration(
     StateStore store,
@@ -24,8 +24,8 @@ internal sealed class IntentionMigration(
 )
 {
     /// <summary>
-    /// Writes the entries for the old table, and then empties it. That also sets the index of the configuration
-    /// entries, by which clients can wait for the first one. The caller has made sure that all servers know these log
+    /// Writes config entries for the legacy table, and then empties the table. That also sets the config entry index,
+    /// so that clients can block for the first config entry. The caller must check that all servers support these log
     /// entries.
     /// </summary>
     public async ValueTask<RpcError?> RoundAsync(CancellationToken cancellationToken)
@@ -60,7 +60,8 @@ internal sealed class IntentionMigration(
     }
 
     /// <summary>
-    /// A secondary datacenter gives up its old table once it has the entries that the primary one made of its own.
+    /// Drops the legacy table in a secondary datacenter, once the primary's migrated config entries have been
+    /// replicated.
     /// </summary>
     /// <param name="index">The index of the primary datacenter up to which its entries are stored here.</param>
     /// <param name="token">The replication token.</param>
@@ -97,7 +98,7 @@ internal sealed class IntentionMigration(
     }
 
     /// <summary>
-    /// Why entries of a kind cannot be changed now; null if they can, and for every kind but intentions.
+    /// Returns an error if the kind is <c>service-intentions</c> and cannot be changed now, and otherwise null.
     /// </summary>
     public async ValueTask<RpcError?> FaultOfChangeAsync(
         string kind,

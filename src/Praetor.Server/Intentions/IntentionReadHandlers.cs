@@ -15,17 +15,15 @@ using Praetor.State;
 
 namespace Praetor.Server.Intentions;
 
-/// <summary>
-/// Reads intentions and decides by them: <c>Intention.Get</c>, <c>List</c>, <c>Match</c> and <c>Check</c>.
-/// </summary>
+/// <summary>Handles <c>Intention.Get</c>, <c>List</c>, <c>Match</c> and <c>Check</c>.</summary>
 internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSettings settings)
 {
     // Proxies and the command line ask for one name. Each name can cost a pass over all intentions, and repeats those
     // of the wildcard.
     private const int MatchNamesMax = 64;
 
-    // Some 180,000 intentions. Each repeats a part of its entry, and a match may repeat each, so a reply can be far
-    // longer than the state.
+    // Enough for about 180,000 intentions. A reply can be far larger than the state, because each intention repeats
+    // part of its config entry, and a match can repeat intentions.
     private const int ReplyBytesMax = 64 * 1024 * 1024;
 
     private static readonly RpcError TooLong = RpcError.Invalid(
@@ -62,7 +60,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             return RpcError.Invalid(fault);
         }
 
-        // Decided on the names alone, so that the answer does not tell whether the intention exists.
+        // Authorize by the names alone, so that the response does not reveal whether the intention exists.
         if (
             request.Exact is { } requested
             && !CanRead(
@@ -213,7 +211,9 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             );
     }
 
-    /// <summary>Reads all intentions, or stops at the limit. A caller that may do everything has none.</summary>
+    /// <summary>
+    /// Enumerates the intentions until they exceed the size limit. Callers with all permissions have no limit.
+    /// </summary>
     private static bool IsTooLong(IEnumerable<Intention> intentions, Authorizer permissions)
     {
         var length = 0L;
@@ -252,7 +252,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         var names = (match.Entries ?? []).Select(static it => it.Name);
         if (match.Type == IntentionQueryMatch.ByDestination)
         {
-            // Entries are found without regard to case, and rules match exact names: the stored name decides too.
+            // Authorize the stored name too, because lookups ignore case while ACL rules match exact names.
             names = names.Concat(
                 names.Select(name =>
                     view.ConfigEntry(null, ConfigEntryKinds.ServiceIntentions, name).Value?.Name ?? name
@@ -291,7 +291,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             return denial;
         }
 
-        // The answer has no index to wait for, but a consistent one needs a confirmed leader.
+        // This query never blocks, but a consistent read still has to confirm the leadership.
         var result = await queries.RunAsync<IndexedIntentions>(
             request with
             {
@@ -314,7 +314,8 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     }
 
     /// <summary>
-    /// The right to either end suffices. Rules for local services say nothing about a peer's service of the same name.
+    /// Read permission for the source or the destination is enough. Rules for local services do not apply to a peer's
+    /// service with the same name.
     /// </summary>
     private static bool CanRead(Authorizer permissions, Intention intention) =>
         permissions.Allows(AclResource.Intention, AclAccess.Read, intention.DestinationName)

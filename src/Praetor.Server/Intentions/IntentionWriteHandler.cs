@@ -13,7 +13,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Intentions;
 
-/// <summary>Changes single intentions: <c>Intention.Apply</c>. The primary datacenter takes all changes.</summary>
+/// <summary>
+/// Handles <c>Intention.Apply</c>, which changes one intention. All writes go to the primary datacenter.
+/// </summary>
 internal sealed class IntentionWriteHandler(
     Proposals proposals,
     EntryTurns turns,

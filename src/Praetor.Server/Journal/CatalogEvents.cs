@@ -36,7 +36,9 @@ internal static class CatalogEvents
             ),
         };
 
-    /// <summary>An ID can pass to another service, whose readers must not see the fields of the former one.</summary>
+    /// <summary>
+    /// If another service reuses the instance ID, its readers must not see the fields of the previous service.
+    /// </summary>
     public static JournalEvent OfService(RecordChange change, NodeService service) =>
         new()
         {
@@ -52,7 +54,9 @@ internal static class CatalogEvents
             ),
         };
 
-    /// <summary>Null if the status stays: many checks have another output at every run.</summary>
+    /// <summary>
+    /// Returns null if the status is unchanged, because the output of many checks differs at every run.
+    /// </summary>
     public static JournalEvent? OfCheck(RecordChange change, HealthCheck check)
     {
         var after = change.After as HealthCheck;

@@ -13,19 +13,20 @@ using Praetor.State;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Says what the journal remembers of a changed record. Nothing else copies from the state, so this decides which
-/// secrets stay out. Pure.
+/// Converts a changed record to a journal event. No other code copies records into the journal, so this class must omit
+/// the secrets. Pure.
 /// </summary>
 /// <remarks>
-/// Records stay in msgpack until they are read: a conversion to JSON can fail, and the loop that applies the log must
-/// not.
+/// Records stay in msgpack until they are read, because a conversion to JSON can fail and the apply loop must not fail.
 /// </remarks>
 internal static class ChangeEvents
 {
     // Enough for the reason in a check's output.
     private const int DetailLengthMax = 1024;
 
-    /// <summary>The event without its place, time and author; null for a change that is not remembered.</summary>
+    /// <summary>
+    /// Returns the event without its position, time and author, or null if the journal ignores the change.
+    /// </summary>
     public static JournalEvent? Of(RecordChange change, KeptKeys kept) =>
         (change.After ?? change.Before) switch
         {

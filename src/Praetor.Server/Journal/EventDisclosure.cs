@@ -12,7 +12,8 @@ using Praetor.State;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// What one caller sees of events. An event needs the rights that reading its object needs now. Pure.
+/// Filters and redacts journal events for one caller. Reading an event requires the current permission to read its
+/// object. Pure.
 /// </summary>
 internal sealed class EventDisclosure(JournalRequest request, Authorizer permissions, AclSettings acl, StateView state)
 {

@@ -3,8 +3,8 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Each group has a queue, and the largest queue loses its oldest event when the journal is full. So the keys of a busy
-/// Vault do not displace the one change of a policy. The numbers are positions in the journal's file.
+/// Each group has its own queue. When the journal is full, the largest queue drops its oldest event, so frequent KV
+/// writes do not displace a rare policy change. The numeric values are positions in the journal file.
 /// </summary>
 internal enum EventGroup
 {

@@ -4,8 +4,8 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Events in the order of the log, with one writer. A view shares the array, so it costs no copy: the writer appends
-/// behind the view's end, and within it only clears the oldest places and removes values. Pure.
+/// A queue of events in log order, with a single writer. Views share the array without copying it. The writer appends
+/// beyond the end of a view, and inside a view it only clears the oldest slots and removes values. Pure.
 /// </summary>
 internal sealed class EventQueue
 {
@@ -18,7 +18,7 @@ internal sealed class EventQueue
 
     public long Bytes { get; private set; }
 
-    /// <summary>No event after this time is missing. Zero until a log entry has told the time.</summary>
+    /// <summary>No event after this time is missing. Zero until a log entry has provided a timestamp.</summary>
     public GoTime KnownSince { get; set; }
 
     public JournalEvent? Oldest => _start < _end ? _events[_start] : null;

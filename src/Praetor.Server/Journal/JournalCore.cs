@@ -10,14 +10,14 @@ namespace Praetor.Server.Journal;
 /// </summary>
 internal sealed class JournalCore(JournalSettings settings)
 {
-    /// <summary>The actions of an event of a key that make the journal forget values.</summary>
+    /// <summary>The action of a KV event that removes kept values from the journal.</summary>
     public const string Purged = "purged";
     public const string PurgedTree = "purged-tree";
 
     // An event that would take more than this share of the journal is kept without its values.
     private const int EventShareDivisor = 8;
 
-    // A key has no limit of its own. A longer one is listed by its start, and without its values.
+    // KV keys have no length limit. A longer key is truncated, and its values are not kept.
     private const int NameLengthMax = 4096;
 
     // A longer gap between two entries may be a jump of the leader's clock.
@@ -37,7 +37,7 @@ internal sealed class JournalCore(JournalSettings settings)
 
     public JournalView ViewAt(ulong index) => new(index, Array.ConvertAll(_queues, static it => it.View), Kept);
 
-    /// <summary>Tells the time of a log entry, before its events are added.</summary>
+    /// <summary>Advances the clock to the time of a log entry. Call this before adding the entry's events.</summary>
     /// <remarks>
     /// After a long gap the expiry catches up at twice the speed, so one wrong clock does not erase the journal. Reads
     /// hide what is too old.
@@ -77,7 +77,7 @@ internal sealed class JournalCore(JournalSettings settings)
         Shrink();
     }
 
-    /// <summary>Changes whose values are kept, and forgets the values of all other keys.</summary>
+    /// <summary>Sets the keys whose values are kept, and removes the values of all other keys.</summary>
     public void Keep(KeptKeys kept)
     {
         Kept = kept;

@@ -8,12 +8,14 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// The journal on disk: a <see cref="SavedJournal"/> in msgpack, then its SHA-256. A failure is logged and costs only
-/// the past: a server must still start, and still take the snapshot that frees its disk.
+/// Stores the journal as a <see cref="SavedJournal"/> in msgpack, followed by its SHA-256. A failure loses only history
+/// and is just logged, because the server must still start and take the snapshots that free disk space.
 /// </summary>
 internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logger)
 {
-    /// <summary>Beside the log whose indexes it names, so that an operator who removes one removes both.</summary>
+    /// <summary>
+    /// The file is next to the Raft log whose indexes it uses, so that an operator removes both together.
+    /// </summary>
     public const string Path = "raft/journal.bin";
 
     // Above what the largest journal.max_size_mb can write.

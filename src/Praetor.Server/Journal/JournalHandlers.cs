@@ -27,8 +27,8 @@ internal sealed class JournalHandlers(
     }
 
     /// <summary>
-    /// The reply does not say that events were left out: with a chosen prefix, that would spell the names of hidden
-    /// keys.
+    /// The reply does not say whether ACLs filtered any events. A client could otherwise find hidden keys by trying
+    /// prefixes.
     /// </summary>
     private ValueTask<RpcResult<JournalReply>> ListAsync(
         JournalRequest request,

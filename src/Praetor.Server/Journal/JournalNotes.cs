@@ -8,8 +8,8 @@ using Praetor.Server.Leadership;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Proposes the events that change no record. One that fails is not repeated: the leader has lost its term, or is
-/// overloaded.
+/// Proposes journal events that change no record. A failed proposal is not retried, because the leader has then lost
+/// its term or is overloaded.
 /// </summary>
 internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
 {
@@ -31,7 +31,9 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
         }
     }
 
-    /// <summary>Names the caller of a command: the agent writes its effects with another token.</summary>
+    /// <summary>
+    /// Records who requested an agent command, because the agent writes the effects with a different token.
+    /// </summary>
     public async ValueTask RecordAgentCommandAsync(AgentCommand command, CommandAuthor author)
     {
         if (settings.Journal.IsOn)

@@ -73,7 +73,7 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
     }
 
     /// <summary>
-    /// The groups that can have selected events. Keys and access control belong to no node or service.
+    /// Returns the groups that can contain matching events. KV and ACL events belong to no node or service.
     /// </summary>
     private IEnumerable<EventGroup> Groups() =>
         _kinds

@@ -8,8 +8,8 @@ using Praetor.State;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Derives this server's journal from the entries that it applies; see docs/decisions/0008-the-journal-is-derived.md.
-/// Called by the loop that applies the log, but for <see cref="View"/>.
+/// Derives this server's journal from the log entries that it applies. See
+/// docs/decisions/0008-the-journal-is-derived.md. Only the apply loop uses this class, except for <see cref="View"/>.
 /// </summary>
 internal sealed class JournalRecorder(JournalSettings settings, JournalFile file)
 {
@@ -20,7 +20,7 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
     /// <summary>The journal after the last batch of entries. From any thread.</summary>
     public JournalView View => _view;
 
-    /// <summary>Records a command that was not refused, while its transaction is still open.</summary>
+    /// <summary>Records an accepted command while its transaction is still open.</summary>
     public void Record(StateTransaction transaction, LogEntry entry, ReadOnlySpan<byte> command)
     {
         if (!settings.IsOn)
@@ -63,8 +63,8 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
     }
 
     /// <summary>
-    /// Continues from a snapshot. If the file ends before it, this server has missed entries, perhaps a purge, or the
-    /// state is from an archive, with other tokens. The journal then begins anew.
+    /// Loads the journal for a restored snapshot. The journal starts empty if its file ends before the snapshot. In
+    /// that case the server may have missed a purge, or the state comes from an archive with different tokens.
     /// </summary>
     public void Restore(StateView state, ulong index)
     {
@@ -77,7 +77,7 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
         _core.Keep(KeptKeys.Of(state.SystemMetadata(null, KeptKeys.MetadataKey).Value, settings));
     }
 
-    /// <summary>An entry without a time has that of the entry before it.</summary>
+    /// <summary>An entry without a timestamp inherits the time of the previous entry.</summary>
     private void Advance(GoTime time)
     {
         if (time.IsZero)

@@ -8,7 +8,7 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Kv;
 
 /// <summary>
-/// <c>Praetor.SearchKeys</c>. Nothing in the answer depends on the value of a key that the caller may not read.
+/// Handles <c>Praetor.SearchKeys</c>. The response never depends on a value that the caller may not read.
 /// </summary>
 internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings settings, TimeProvider time)
 {
@@ -18,8 +18,8 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
     // In the worst case a search compares this many characters for each byte of the values.
     private const int TextLengthMax = 256;
 
-    // Chosen values and texts take a hundred times as long as usual ones. Small stores never fail, however busy the
-    // machine is.
+    // Crafted values and search texts can take a hundred times longer than usual. The timeout applies only beyond this
+    // size, so a small store never fails on a busy host.
     private const long BytesWithoutLimit = 4 * 1024 * 1024;
     private static readonly TimeSpan TimeMax = TimeSpan.FromMilliseconds(500);
 

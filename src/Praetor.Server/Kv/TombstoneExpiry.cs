@@ -1,9 +1,8 @@
 namespace Praetor.Server.Kv;
 
 /// <summary>
-/// When the tombstones of deleted keys may be removed. Pure: it is given the time, and is owned by
-/// <see cref="TombstoneReaper"/>. A client that sends an index older than the time to live can see the index of a list
-/// decrease, and has to start from 0 again.
+/// Decides when the tombstones of deleted keys may be removed. Pure: its owner <see cref="TombstoneReaper"/> passes in
+/// the time. A client whose index is older than the TTL can see a list's index decrease, and must then restart from 0.
 /// </summary>
 internal sealed class TombstoneExpiry
 {

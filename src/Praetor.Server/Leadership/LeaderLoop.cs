@@ -39,8 +39,8 @@ internal sealed partial class LeaderLoop(
     }
 
     /// <summary>
-    /// Ends with the term. The next one may have begun already with this server as its leader: it is established as any
-    /// other.
+    /// Runs the leader tasks until the term ends. If this server also leads the next term, it establishes its
+    /// leadership again.
     /// </summary>
     private async ValueTask LeadAsync(Term term, Background background, CancellationToken stopping)
     {

@@ -58,7 +58,7 @@ internal sealed class LeaderMetrics
     public TimedSection SessionInvalidation() => new(_invalidation, _time);
 
     /// <param name="lastContact">
-    /// How long ago it had heard the leader; null if it does not answer, or never has.
+    /// The time since the follower's last contact with the leader, or null if that is unknown.
     /// </param>
     public void FollowerResponded(TimeSpan? lastContact)
     {

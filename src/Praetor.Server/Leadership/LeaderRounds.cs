@@ -9,7 +9,7 @@ namespace Praetor.Server.Leadership;
 /// </summary>
 internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 {
-    // How late a round can be that nothing wakes the loop for.
+    // The longest time between rounds without a wake-up.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly List<RoundTask> _tasks = [];
@@ -64,7 +64,7 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 
                 timer.FireIn(BeginDueRounds(tasks, allDue, ending.Token) - Now);
                 await _signals.Reader.WaitToReadAsync(term);
-                // Before looking at the tasks: a change from here on signals again.
+                // Clear the signal before checking the tasks, so that a later change signals again.
                 _signals.Reader.TryRead(out _);
             }
         }
@@ -89,8 +89,8 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 
             if (!task.HasRun)
             {
-                // As in Consul, a new leader writes what a cluster starts with before it registers members; clients
-                // wait for the latter.
+                // The first rounds run in order. As in Consul, a new leader writes the initial records before it
+                // registers the members, because clients wait for that registration.
                 break;
             }
 

@@ -19,8 +19,8 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
     public TimeSpan Now => _rounds.Now;
 
     /// <summary>
-    /// Adds a task that runs on the thread pool beside all others, once in each term. It may wait for anything, and may
-    /// end early.
+    /// Adds a task that runs once in each term, on the thread pool and concurrently with the other tasks. It may wait
+    /// for anything, and may return early.
     /// </summary>
     /// <param name="name">Names the task in the log if it throws, which ends the process.</param>
     /// <param name="run">
@@ -59,7 +59,7 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
     /// <summary>Starts all tasks for one term, and does not wait. The earlier term's token must be cancelled.</summary>
     /// <param name="background">Owns the tasks.</param>
     /// <param name="isCurrent">
-    /// False when the term is over, which the token may show later. No round begins then.
+    /// Returns false once the term is over, possibly before the token is cancelled. No round begins after that.
     /// </param>
     /// <param name="term">Cancelled when the term ends or the server stops.</param>
     public void Start(Background background, Func<bool> isCurrent, CancellationToken term)
@@ -77,7 +77,8 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
     }
 
     /// <summary>
-    /// A task waits only for its own earlier run, so one that is slow to end delays no other in the next term.
+    /// Each task waits only for its own previous run, so a task that stops slowly does not delay other tasks in the
+    /// next term.
     /// </summary>
     private static Task RunAfterAsync(Task earlier, Background background, LeaderTask task, CancellationToken term)
     {

@@ -7,18 +7,16 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Leadership;
 
-/// <summary>
-/// Keeps one table of a secondary datacenter equal to that of the primary one. Runs as a task of the leader.
-/// </summary>
+/// <summary>Replicates one table from the primary datacenter to a secondary, as a leader task.</summary>
 /// <param name="round">
 /// Waits for a change in the primary datacenter, compares the whole table and writes what differs.
 /// </param>
 /// <param name="logFailure">
-/// Called with the error of a round, once a minute, and once more if the error is another one.
+/// Logs the error of a round. Called at most once a minute, and once more if the error changes.
 /// </param>
 /// <param name="metrics">The gauges of the table.</param>
 /// <param name="jitter">
-/// Varies the pauses after errors: all secondary datacenters lose the primary one at the same moment.
+/// Randomizes the retry delays, because all secondary datacenters lose the primary at the same moment.
 /// </param>
 /// <param name="time">The clock.</param>
 internal sealed class ReplicationLoop(

@@ -2,12 +2,10 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Server.Leadership;
 
-/// <summary>
-/// Reports how far the leader of a secondary datacenter has one table of the primary one. From any thread.
-/// </summary>
+/// <summary>Reports the replication progress of one table on a secondary datacenter's leader. Thread-safe.</summary>
 internal sealed class ReplicationMetrics
 {
-    // Not numbers while this server does not replicate.
+    // Both are NaN while this server is not replicating.
     private double _status = double.NaN;
     private double _index = double.NaN;
 

@@ -11,8 +11,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Machines;
 
 /// <summary>
-/// Gives the cluster's DNS token to agents: docs/internals/machines.md. An agent proves what it is with
-/// <c>node:write</c>, which the token of a service does not have.
+/// Gives the cluster's DNS token to agents. See docs/internals/machines.md. The caller needs <c>node:write</c>, which
+/// the token of a service lacks.
 /// </summary>
 internal sealed class DnsTokenHandler(BlockingQuery queries)
 {

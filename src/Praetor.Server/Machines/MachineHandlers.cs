@@ -16,7 +16,7 @@ using Praetor.State;
 namespace Praetor.Server.Machines;
 
 /// <summary>
-/// Admits machines that have a join token: docs/internals/machines.md. Anyone who reaches the server port can call
+/// Admits nodes that have a join token. See docs/internals/machines.md. Anyone who reaches the server port can call
 /// these methods.
 /// </summary>
 internal sealed partial class MachineHandlers(
@@ -186,7 +186,8 @@ internal sealed partial class MachineHandlers(
     }
 
     /// <summary>
-    /// The new token may write the node of this name, so no other machine may have it, however that one has joined.
+    /// Checks that no other node uses the name, however it has joined, because the new token can write the node with
+    /// this name.
     /// </summary>
     private RpcError? FaultOfName(string node, StateView view)
     {
@@ -219,8 +220,8 @@ internal sealed partial class MachineHandlers(
     }
 
     /// <summary>
-    /// A holder of the gossip key can remove an agent from the members and the catalog, but not the rights that were
-    /// made for it.
+    /// Whether any ACL object refers to the node. A holder of the gossip key can remove an agent from the members and
+    /// the catalog, but cannot remove its ACL objects.
     /// </summary>
     private static bool IsGranted(string node, StateView view)
     {

@@ -11,7 +11,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Mesh;
 
 /// <summary>
-/// <c>DiscoveryChain.Get</c>: the chain that the entries give, with what the rest of the state adds to it.
+/// Handles <c>DiscoveryChain.Get</c>. It compiles the chain from config entries, and adds virtual IPs and the
+/// localities of peers.
 /// </summary>
 internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettings settings)
 {
@@ -42,7 +43,7 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
     private static RpcResult<DiscoveryChainReply> Read(StateView view, WatchSet? watch, DiscoveryChainRequest request)
     {
         var (index, entries) = view.EntrySet(watch);
-        // The names of targets contain it, and a chain can be asked for before there is an authority.
+        // Target names contain the trust domain. A client can request a chain before the CA is initialized.
         var (configured, cluster) = view.ClusterId(watch);
         index = Math.Max(index, configured);
         var trustDomain = SpiffeId.TrustDomainOf(cluster ?? Guid.Empty.ToString());

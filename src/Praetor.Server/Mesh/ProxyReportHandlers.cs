@@ -19,7 +19,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
 {
     private readonly AgentReports<ProxyStatus> _reports = NewReports(time);
 
-    // Apart, so that traffic takes no room from states.
+    // A separate store, so that traffic reports cannot crowd out the proxies' states.
     private readonly AgentReports<ProxyStatus> _traffic = NewReports(time);
 
     public void AddTo(MethodTable table)

@@ -19,9 +19,9 @@ namespace Praetor.Server.Mesh;
 /// Pure.
 /// </summary>
 /// <param name="view">The version of the state that is read.</param>
-/// <param name="watch">Gets everything that the answers depend on.</param>
+/// <param name="watch">Records everything that the results depend on.</param>
 /// <param name="service">The name of the service, or of a gateway.</param>
-/// <param name="allowsByDefault">What holds where no intention decides.</param>
+/// <param name="allowsByDefault">Whether a call is allowed if no intention matches.</param>
 internal sealed class Topology(StateView view, WatchSet? watch, string service, bool allowsByDefault)
 {
     private readonly EntrySet _entries = view.EntrySet(watch).Value;
@@ -47,9 +47,9 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         return new(_index, [.. Allowed(all, decidingOf)]);
     }
 
-    /// <summary>The neighbours of the service that the caller may read.</summary>
-    /// <param name="kind">That of an ordinary service, an ingress gateway or an api gateway.</param>
-    /// <param name="permissions">Those of the caller.</param>
+    /// <summary>Returns the upstreams and downstreams that the caller may read.</summary>
+    /// <param name="kind">The service kind: typical, ingress gateway or API gateway.</param>
+    /// <param name="permissions">The caller's permissions.</param>
     public IndexedServiceTopology Neighbours(string kind, Authorizer permissions)
     {
         var mesh = Read(view.MeshInstances(watch)).ToLookup(static it => it.ProxiedName, NameCase.Comparer);

@@ -15,7 +15,8 @@ using Praetor.State;
 namespace Praetor.Server.Mesh;
 
 /// <summary>
-/// Answers <see cref="TopologyMethods"/>, but for the intentions of gateways, which are read like other intentions.
+/// Handles the topology and virtual IP methods of <see cref="TopologyMethods"/>. <c>IntentionReadHandlers</c> handles
+/// the intentions of gateways.
 /// </summary>
 internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposals, ServerSettings settings)
 {
@@ -137,7 +138,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         return permissions.RequireGatewayRead(view, request.ServiceName);
     }
 
-    /// <summary>Any proxy may know them all, as it may read all imported instances.</summary>
+    /// <summary>Any proxy may list all imported services, because it may read all imported instances.</summary>
     private ValueTask<RpcResult<IndexedPeeredServices>> ImportsAsync(
         DCSpecificRequest request,
         Caller caller,
@@ -187,8 +188,8 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
     }
 
     /// <summary>
-    /// .NET also reads forms that Go refuses, such as <c>1</c>. Consul's text has <c>&lt;nil&gt;</c> for what is no
-    /// address.
+    /// .NET also parses forms that Go rejects, such as <c>1</c>. Consul's error text shows <c>&lt;nil&gt;</c> for an
+    /// unparsable address.
     /// </summary>
     private static RpcError? FaultOfAddress(string text)
     {

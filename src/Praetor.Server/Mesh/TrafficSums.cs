@@ -6,15 +6,15 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary>Decides which counts of proxies are believed, and sums them for each pair of services. Pure.</summary>
+/// <summary>Validates the traffic counts that proxies report, and sums them for each pair of services. Pure.</summary>
 internal static class TrafficSums
 {
     // An operator who has seen a call fail needs a moment to run `praetor status`. After that an error is history.
     private const long ErrorSecondsMax = 120;
 
     /// <summary>
-    /// Whether the catalog confirms the service of a proxy: the token of an agent has rights only on its node. Mesh and
-    /// terminating gateways carry the calls of others.
+    /// Whether the catalog confirms the service that a proxy reports, because an agent's token covers only its node.
+    /// Mesh and terminating gateways are excluded, because they carry the calls of other services.
     /// </summary>
     public static bool MayReport(ProxyStatus proxy, NodeService? registered) =>
         registered?.Kind switch
@@ -42,7 +42,10 @@ internal static class TrafficSums
             },
         ];
 
-    /// <summary>An error is a line of the proxy's log, and has the addresses of instances.</summary>
+    /// <summary>
+    /// Hides the error from callers who may not read the proxy. The error is a log line that contains the addresses of
+    /// instances.
+    /// </summary>
     private static CallCount Readable(CallCount count, ProxyStatus proxy, Authorizer permissions) =>
         count.LastError.Length == 0 || permissions.CanReadProxy(proxy, proxy.Node)
             ? count
@@ -52,8 +55,8 @@ internal static class TrafficSums
             };
 
     /// <summary>
-    /// Both ends count a call, unless one is Envoy or the call does not arrive, so the larger figure is taken. Only the
-    /// destination knows what it has denied: the source sees a status, or a connection that ends.
+    /// Uses the larger of the two ends' counts. Both ends count a call, unless one is Envoy or the call does not
+    /// arrive. Denials come only from the destination, because the source sees just a status or a closed connection.
     /// </summary>
     private static EdgeTraffic Sum(IEnumerable<CallCount> counts, DateTimeOffset now)
     {

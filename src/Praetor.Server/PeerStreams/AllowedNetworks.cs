@@ -6,19 +6,19 @@ using Praetor.Model.Protos;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Holds the gateways and servers that a peer names to the networks in the metadata of its peering. Our mesh gateways
-/// pass any caller on to those addresses, so a peer that named an address of ours would reach it. Without that metadata
-/// every address is taken, as in Consul. Pure.
+/// Restricts the addresses of a peer's gateways and servers to the networks in the peering's metadata. Our mesh
+/// gateways forward any client to those addresses, so a peer could otherwise reach an address in our network. Without
+/// the metadata, every address is accepted, as in Consul. Pure.
 /// </summary>
 internal static class AllowedNetworks
 {
     /// <summary>
-    /// Its value is a list of networks in CIDR notation, separated by commas. One that cannot be read allows nothing.
+    /// The value is a comma-separated list of networks in CIDR notation. An invalid network allows nothing.
     /// </summary>
     public const string MetaKey = "allowed-networks";
 
     /// <summary>
-    /// The address of a proxy's node does not count: the instances of another name could change it later.
+    /// Ignores the address of a proxy's node, because the import of another service could change it later.
     /// </summary>
     public static string? FaultOf(Peering peering, IReadOnlyList<CheckServiceNode> instances) =>
         FaultOfHosts(
@@ -48,7 +48,7 @@ internal static class AllowedNetworks
             : null;
     }
 
-    // Only the usual spelling: a proxy would take 010.1 for a host name, or for another address.
+    // Accepts only the canonical form. A proxy could read 010.1 as a host name or as a different address.
     private static bool IsIn(List<IPNetwork> networks, string host) =>
         IPAddress.TryParse(host, out var address)
         && address.ToString() == host

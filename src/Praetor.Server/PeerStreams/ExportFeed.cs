@@ -10,13 +10,13 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The responses that one stream owes its peer. Each resource has a watch of its own; when that wakes, the resource
-/// becomes due, and is read when its turn comes. So a peer that reads slowly gets the newest content and builds no
-/// queue. Owned by the loop that writes the stream.
+/// Produces the resources that one stream must send to its peer. A change marks a resource as due, but the resource is
+/// read only when it is sent. A slow peer therefore gets the newest content, and causes no backlog. The stream's writer
+/// loop owns this object.
 /// </summary>
-/// <param name="datacenter">This server's.</param>
+/// <param name="datacenter">The local datacenter.</param>
 /// <param name="peer">This cluster's name for the peer.</param>
-/// <param name="post">Has the owner's loop run an action; called from any thread.</param>
+/// <param name="post">Schedules an action on the writer loop. Called from any thread.</param>
 internal sealed class ExportFeed(string datacenter, string peer, Action<Action> post) : IDisposable
 {
     private readonly Subject _list = new(ResourceUrls.Names, "exported-service-list");
@@ -41,7 +41,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
     /// <summary>The next resource that differs from what was last sent under its ID; null if none is due.</summary>
     public PeerResponse? Next(StateView view)
     {
-        // Not left to the plan's watch, which wakes later: no instance may be read under an export that has ended.
+        // Check the plan now, because its watch fires later. Instances must not be read for an export that was removed.
         if (_due.Count > 0 && _plan?.HoldsIn(view) == false && ResponseOf(_list, view) is { } list)
         {
             return list;
@@ -123,8 +123,8 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         var isSent = !AreSame(_list.Sent, list);
         foreach (var subject in _services.Values)
         {
-            // The importer removes what the list does not keep, also the proxies of a name that is exported for the
-            // mesh only.
+            // The importer removes everything that the list does not cover, including the proxies of a name that is
+            // exported only for the mesh.
             if (isSent && !ExportedInstances.IsKeptBy(plan.Listed, subject.Id))
             {
                 subject.Sent = null;
@@ -172,7 +172,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
             )
             : null;
 
-    /// <summary>Never an empty list, with which the dialer could not come back.</summary>
+    /// <summary>Never returns an empty list, because the dialer could then not reconnect.</summary>
     private static AddressesResource? AddressesOf(StateView view, WatchSet watch)
     {
         var addresses = PeerAddresses.AreThroughGateways(view, watch)
@@ -194,8 +194,8 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         };
 
     /// <summary>
-    /// An instance that was registered under another name meanwhile is sent again: that name's resource has replaced it
-    /// at the peer.
+    /// Also compares the index. If an instance was registered under another name meanwhile, the peer has replaced it
+    /// and needs it again.
     /// </summary>
     private static bool AreSame(CheckServiceNode sent, CheckServiceNode present) =>
         sent.SameContent(present) && sent.Service?.ModifyIndex == present.Service?.ModifyIndex;
@@ -208,7 +208,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
 
         public bool IsDue { get; set; }
 
-        /// <summary>Of the last reading.</summary>
+        /// <summary>The watch from the last read of the resource.</summary>
         public WatchSet? Watch { get; set; }
 
         /// <summary>What the peer has; null if it has nothing, or that is not known.</summary>

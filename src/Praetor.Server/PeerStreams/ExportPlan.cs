@@ -8,7 +8,7 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Which resources of services one peer is sent, and all that their made-up proxies are made of, in one version of the
+/// The service resources that are sent to one peer, and the data for their synthetic proxies, in one version of the
 /// state. Pure.
 /// </summary>
 internal sealed class ExportPlan
@@ -22,9 +22,9 @@ internal sealed class ExportPlan
 
     /// <param name="view">The state.</param>
     /// <param name="watch">
-    /// Notes what the plan depends on, which the instances of the exported services are not.
+    /// Records what the plan depends on. That does not include the instances of the exported services.
     /// </param>
-    /// <param name="datacenter">This server's.</param>
+    /// <param name="datacenter">The local datacenter.</param>
     /// <param name="peer">This cluster's name for the peer.</param>
     public ExportPlan(StateView view, WatchSet? watch, string datacenter, string peer)
     {
@@ -41,7 +41,8 @@ internal sealed class ExportPlan
         foreach (var name in meshNames)
         {
             var protocol = Protocols.Of(view.EntrySet(watch).Value, name);
-            // Without HTTP the gateway does not end TLS, so the caller sees the certificate of the chain's target.
+            // Without HTTP, the gateway does not terminate TLS, so the client sees the certificate of the chain's
+            // target.
             var targets = Protocols.IsHttp(protocol) ? [] : exports.TargetsOf(name).Select(static it => it.Service);
             var identity = new PeeringServiceMeta
             {
@@ -64,7 +65,7 @@ internal sealed class ExportPlan
     /// <summary>The list of exported services, sorted.</summary>
     public IReadOnlyList<string> Names { get; }
 
-    /// <summary>The same, in any case.</summary>
+    /// <summary>The exported services as a case-insensitive set.</summary>
     public IReadOnlySet<string> Listed { get; }
 
     /// <summary>The IDs of the resources with proxies.</summary>

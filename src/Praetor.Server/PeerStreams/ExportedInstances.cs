@@ -7,11 +7,12 @@ using Praetor.Model.Proxies;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// What a peer is told of instances: no proxies, no checks but their sum, and nothing of the local mesh. Pure.
+/// Converts instances to their exported form, which has one aggregated check and no data about the local mesh or its
+/// proxies. Pure.
 /// </summary>
 internal static class ExportedInstances
 {
-    /// <summary>After the name of a service, it names the resource with the service's proxies.</summary>
+    /// <summary>Appended to a service's name to identify the resource with its proxies.</summary>
     public const string ProxySuffix = "-sidecar-proxy";
 
     private const string VirtualAddressTag = "consul-virtual";
@@ -34,7 +35,8 @@ internal static class ExportedInstances
         ];
 
     /// <summary>
-    /// A proxy for each mesh gateway: traffic from a peer always passes one, so the service's own proxies stay hidden.
+    /// Returns a synthetic proxy for each mesh gateway. A peer's traffic always passes a gateway, so the service's real
+    /// proxies stay hidden.
     /// </summary>
     public static List<CheckServiceNode> ProxiesOf(
         string service,
@@ -63,7 +65,7 @@ internal static class ExportedInstances
             ),
         ];
 
-    /// <summary>The service whose proxies a name stands for; null for any other name.</summary>
+    /// <summary>Removes the proxy suffix from a name. Returns null if the name has no such suffix.</summary>
     public static string? DestinationOf(string name) =>
         name.EndsWith(ProxySuffix, StringComparison.Ordinal) ? name[..^ProxySuffix.Length] : null;
 

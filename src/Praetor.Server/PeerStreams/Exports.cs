@@ -15,13 +15,13 @@ namespace Praetor.Server.PeerStreams;
 /// instances wakes no watch here.
 /// </summary>
 /// <param name="view">The state.</param>
-/// <param name="watch">Notes what the answers depend on.</param>
-/// <param name="datacenter">This server's, in which chains are compiled.</param>
+/// <param name="watch">Records what the results depend on.</param>
+/// <param name="datacenter">The local datacenter, in which discovery chains are compiled.</param>
 internal sealed class Exports(StateView view, WatchSet? watch, string datacenter)
 {
     private const string Wildcard = "*";
 
-    // It lists the servers.
+    // The service "consul" lists the servers.
     private const string NeverExported = "consul";
 
     private readonly EntrySet _entries = view.EntrySet(watch).Value;
@@ -29,7 +29,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     // A chain is compiled once, however many peers it is exported to.
     private readonly Dictionary<string, IReadOnlyList<ChainTarget>> _targets = new(StringComparer.Ordinal);
 
-    /// <summary>The index of everything that the answers depend on.</summary>
+    /// <summary>The index of everything that the results depend on.</summary>
     public ulong Index => Math.Max(view.EntrySet(null).Index, view.ServiceNamesIndex(null));
 
     private IReadOnlyList<ExportedService> Items => field ??= _entries.Exports.Services ?? [];
@@ -41,7 +41,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private IReadOnlyList<ConfigEntry> Gateways => field ??= [.. _entries.OfKind(ConfigEntryKinds.TerminatingGateway)];
 
-    /// <summary>What a peer is sent.</summary>
+    /// <summary>Returns the services that are exported to a peer.</summary>
     public PeerExports To(string peer)
     {
         var listed = Items
@@ -61,8 +61,8 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     }
 
     /// <summary>
-    /// The peers whose roots the proxies of a service trust: those of its last item, and only without one those of the
-    /// wildcard.
+    /// Returns the peers whose root certificates a service's proxies trust. They come from the last export that names
+    /// the service, or else from the wildcard export.
     /// </summary>
     public IReadOnlyList<string> PeersOf(string service) =>
         !NameCase.Same(service, NeverExported)
@@ -107,10 +107,10 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 }
 
 /// <summary>The services that are exported to one peer. Both lists are sorted.</summary>
-/// <param name="Names">Those whose instances it is sent, whether they exist or not.</param>
+/// <param name="Names">The services whose instances are sent to the peer. They need not exist.</param>
 /// <param name="MeshNames">
-/// Those that it may call through the mesh. Under a wildcard, a name that only has a routing entry is not among the
-/// others.
+/// The services that the peer may call through the mesh. With a wildcard, this includes names that have only a routing
+/// config entry and are missing from <c>Names</c>.
 /// </param>
 internal sealed record PeerExports(IReadOnlyList<string> Names, IReadOnlyList<string> MeshNames)
 {

@@ -6,8 +6,8 @@ using Praetor.State;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The log entries that make the imported instances of one name equal to those that the peer has sent; none if they
-/// are. They are Consul's ordinary registrations and deregistrations, so that any server of a group applies them. Pure.
+/// Computes the log entries that make a service's imported instances match what the peer has sent. The entries are
+/// ordinary Consul registrations and deregistrations, so every server can apply them. Pure.
 /// </summary>
 internal sealed class ImportPlan
 {
@@ -40,7 +40,7 @@ internal sealed class ImportPlan
     public List<WriteRequest> Entries { get; } = [];
 
     /// <summary>
-    /// How many stored instances the entries touch beside their own: a change of a node visits all that are on it.
+    /// How many additional stored instances the entries touch. A change to a node touches all of its instances.
     /// </summary>
     public int Visits { get; private set; }
 
@@ -52,7 +52,7 @@ internal sealed class ImportPlan
         var (node, service, checks) = wanted;
         if (stored is null && _view.FindService(node.Name, service.ID, _peer) is not null)
         {
-            // It has had another name, whose checks must not stay.
+            // The instance belonged to another service, whose checks must be removed.
             Entries.Add(Removal(node.Name) with { ServiceID = service.ID });
         }
 
@@ -81,7 +81,8 @@ internal sealed class ImportPlan
                     NodeMeta = node.Meta,
                     Locality = node.Locality,
                     PeerName = _peer,
-                    // Also when it is unchanged: a node that comes with the ID of another one has lost its instances.
+                    // Include an unchanged service too, because a node that takes another node's ID loses its
+                    // instances.
                     Service = service,
                     // The state gives each check the tags of its instance. Repeated here, they would multiply what a
                     // peer can write to the log.
@@ -94,7 +95,8 @@ internal sealed class ImportPlan
     private bool IsStored(Node node) => node.SameContent(_view.FindNodeByName(node.Name, node.PeerName));
 
     /// <summary>
-    /// A node goes with its last instance, in one entry: a new leader would not know of a node that was left empty.
+    /// Removes a node together with its last instances in one log entry, because a new leader would not know about an
+    /// empty node.
     /// </summary>
     private void Remove(IEnumerable<CheckServiceNode> stale, HashSet<string> keptNodes)
     {

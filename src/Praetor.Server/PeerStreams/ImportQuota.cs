@@ -7,8 +7,8 @@ using Praetor.State;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Limits what one peer makes the state hold. It measures the state itself, so that a peer gains nothing by a new
-/// stream. At the limit a peer may still change health and remove instances. Pure.
+/// Limits how much state one peer can import. It measures the stored state, so a new stream does not reset the quota.
+/// At the limit, a peer may still change health and remove instances. Pure.
 /// </summary>
 /// <param name="peer">This cluster's name for the peer.</param>
 /// <param name="weightMax">In the unit of <see cref="SizeLimits.Peers.StoredBytes"/>.</param>
@@ -28,7 +28,8 @@ internal sealed class ImportQuota(
     private long _unmeasured;
 
     /// <summary>
-    /// Why the instances of a name must not replace the stored ones; null if they may, and then they count.
+    /// Checks whether a service's new instances fit the quota. If so, counts them and returns null. Otherwise returns
+    /// the error text.
     /// </summary>
     public string? Admit(StateView view, string name, IReadOnlyList<ImportedInstance> wanted)
     {

@@ -12,20 +12,20 @@ using Praetor.State;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Checks what a peer has sent, and rewrites it so that it is under the peer's name and means nothing else here. Pure.
+/// Validates what a peer has sent, and rewrites it so that it affects only records under the peer's name. Pure.
 /// </summary>
 internal static class ImportRules
 {
     private const int HostLengthMax = 253;
 
-    // An exporter appends to the ID of the service, which may have the greatest length of a name already.
+    // An exporter appends a suffix to the service ID, which may already have the maximum name length.
     private const int CheckIdLengthMax = 2048;
 
     private static readonly SearchValues<char> HostCharacters = SearchValues.Create(
         "-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"
     );
 
-    /// <summary>Why the instances of the resource with this name are refused; null if they may be imported.</summary>
+    /// <summary>Validates the instances of a resource. Returns the error text, or null.</summary>
     public static string? FaultOf(string name, IReadOnlyList<CheckServiceNode> instances)
     {
         var ids = new HashSet<(string Node, string Kind, string Id)>();
@@ -59,8 +59,8 @@ internal static class ImportRules
     }
 
     /// <summary>
-    /// Instances without a fault as the catalog will have them, but for indexes and virtual addresses. If the
-    /// cluster version has no named ports, the instances keep only their default port.
+    /// Converts validated instances to their catalog form, without indexes and virtual IPs. If the cluster version has
+    /// no named ports, the instances keep only their default port.
     /// </summary>
     public static List<ImportedInstance> Rewritten(
         string peer,
@@ -68,9 +68,9 @@ internal static class ImportRules
         bool dropsPorts = false
     )
     {
-        // A node that differed between its instances would be rewritten for each, with all that is on it. The shortest
-        // form is taken: each entry of the log repeats the node, so one long form would make a message a thousand times
-        // longer there.
+        // Use one version of each node. Otherwise each instance would rewrite the node and everything on it. Choose the
+        // shortest version, because each log entry repeats the node, and a long version could grow a message a
+        // thousandfold in the log.
         var nodes = instances
             .Select(static it => it.Node ?? Node.Empty)
             .GroupBy(static it => it.Name, NameCase.Comparer)
@@ -91,7 +91,7 @@ internal static class ImportRules
     }
 
     /// <summary>
-    /// Why a bundle is refused, apart from the content of its certificates; null if it may be stored.
+    /// Validates a trust bundle, except for the content of its certificates. Returns the error text, or null.
     /// </summary>
     public static string? FaultOf(PeeringTrustBundle bundle, StateView view)
     {
@@ -100,8 +100,8 @@ internal static class ImportRules
             return "the trust domain is not a valid host name";
         }
 
-        // In the patterns of intentions a dot matches any character, so with another number of dots a domain could pass
-        // for another.
+        // A dot matches any character in the patterns of intentions, so a domain with a different number of dots could
+        // impersonate another domain.
         if (bundle.TrustDomain.AsSpan().Count('.') != 1)
         {
             return "the trust domain does not have exactly one dot";
@@ -127,8 +127,8 @@ internal static class ImportRules
     }
 
     /// <summary>
-    /// Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped
-    /// character takes six bytes.
+    /// Checks the size of the exported names. Each read of the peering returns them in JSON, where an escaped character
+    /// takes six bytes.
     /// </summary>
     public static string? FaultOfNames(IReadOnlyList<string> names) =>
         names.Sum(static name => name.Length * (name.AsSpan().ContainsAnyExcept(HostCharacters) ? 6L : 1))
@@ -136,7 +136,7 @@ internal static class ImportRules
             ? SizeLimits.Reject($"the names would take more than {SizeLimits.Peers.NamesBytes} bytes")
             : null;
 
-    /// <summary>Why the addresses of an acceptor are refused; null if they may be stored.</summary>
+    /// <summary>Validates an acceptor's addresses. Returns the error text, or null.</summary>
     public static string? FaultOfAddresses(IReadOnlyList<string> addresses) =>
         addresses.Count == 0 ? "the list of addresses is empty"
         : addresses.All(IsAddress) ? null
@@ -171,7 +171,7 @@ internal static class ImportRules
             return "a check does not belong to its instance";
         }
 
-        // It would reserve the node's name, so that the state refuses some entries of an import and applies the others.
+        // Such a check would reserve the node's name, and the state store would then apply only part of an import.
         if (NameCase.Same(check.CheckID, MemberRegistration.SerfHealth))
         {
             return "a check uses the ID that is reserved for the gossip health check";
@@ -229,9 +229,9 @@ internal static class ImportRules
         };
 
     /// <summary>
-    /// Proxies trust the roots of a bundle for all identities of its trust domain. So a domain belongs to this cluster,
-    /// or to the peer that has had it longest, and other peerings with that mesh may only repeat the owner's roots.
-    /// Null if the sender is the owner.
+    /// Returns the root certificates that the sender may use for the trust domain, or null if the sender owns the
+    /// domain. Proxies trust a bundle's roots for every identity in its domain. A domain therefore belongs to this
+    /// cluster or to the peer that has had it longest, and other peerings may only repeat the owner's roots.
     /// </summary>
     private static HashSet<string>? RootsOfOwner(PeeringTrustBundle bundle, StateView view)
     {

@@ -14,18 +14,18 @@ namespace Praetor.Server.PeerStreams;
 /// <summary>
 /// Writes what one stream receives to the log, a resource at a time, and only what differs from the state.
 /// </summary>
-/// <param name="peering">As it was when the stream began.</param>
-/// <param name="pace">Of the peering; see <see cref="NewPace"/>.</param>
+/// <param name="peering">The peering when the stream began.</param>
+/// <param name="pace">The peering's rate limit, from <see cref="NewPace"/>.</param>
 /// <param name="parts">The server.</param>
 internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts parts)
 {
-    // Proposed together, so that they share a write to the disk. Other writes wait for at most so many.
+    // The entries of a batch share one disk write. Other writes wait for at most one batch.
     private const int BatchMax = 64;
 
-    // A change of a peering or of its roots wakes the queries of many proxies, so ten a second are the most.
+    // Allows ten changes a second, because a change to a peering or its roots wakes the queries of many proxies.
     private const int RecordCost = 1000;
 
-    // So comparing takes at most half of a processor, however costly the peer has made what is stored.
+    // Limits the diffs to half of a processor, however expensive the peer has made its stored data.
     private const int CostOfMillisecond = 20;
 
     private const string PemStart = "-----BEGIN";
@@ -35,13 +35,13 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     private readonly ImportQuota _quota = new(peering.Name, SizeLimits.Peers.StoredBytes);
 
     /// <summary>
-    /// A message, a KiB of it, a log entry and an instance that an entry visits each count as one. The burst is for the
-    /// first import of 20,000 instances; the lasting rate takes about a third of the loop that applies the log. A peer
-    /// above it is read more slowly.
+    /// Creates a peering's rate limit. Each message, KiB, log entry and touched instance costs one token. The burst
+    /// allows a first import of 20,000 instances, and the sustained rate takes about a third of the apply loop's time.
+    /// A peer above the limit is read more slowly.
     /// </summary>
     public static TokenBucket NewPace(TimeProvider time) => new(perSecond: 10_000, burst: 50_000, time);
 
-    /// <summary>Waits until the peer may cause so much work.</summary>
+    /// <summary>Waits until the rate limit allows work of this cost.</summary>
     public Task PaceAsync(int cost, CancellationToken cancellationToken) =>
         pace.TryReserve(TimeSpan.MaxValue, cost) is { Ticks: > 0 } pause
             ? Task.Delay(pause, parts.Time, cancellationToken)
@@ -76,7 +76,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             return RpcError.Invalid(fault);
         }
 
-        // Comparing costs for what is stored too, whatever the message has.
+        // The cost of the diff also depends on the stored instances.
         var stored = parts.Store.View().CheckServiceNodes(null, name, peering.Name).Value.Count;
         await PaceAsync((instances.Count + stored) / 8, cancellationToken);
 
@@ -130,8 +130,8 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     }
 
     /// <summary>
-    /// Without a token: the leader removes the imports of a deleted peering when its stream has ended, and no entry may
-    /// follow.
+    /// Cannot be cancelled. The leader removes a deleted peering's imports once its stream has closed, so no entry may
+    /// still be pending then.
     /// </summary>
     private async Task<RpcError?> ProposeAsync(WriteRequest entry) =>
         (
@@ -185,14 +185,16 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         );
     }
 
-    /// <summary>Envoy refuses a whole listener for one root that it cannot read.</summary>
+    /// <summary>
+    /// Parses each root certificate, because Envoy rejects a whole listener if one root is unreadable.
+    /// </summary>
     private string? FaultOfRoots(PeeringTrustBundle bundle)
     {
         try
         {
             foreach (var root in bundle.RootPems)
             {
-                // Under an external authority, a root is a chain. The issuer also judges a text without any block.
+                // With an external CA, a root is a chain. A text without any PEM block is validated as a whole.
                 var blocks = root.Split(PemStart).Skip(1).Select(static it => PemStart + it);
                 foreach (var block in blocks.DefaultIfEmpty(root))
                 {

@@ -8,7 +8,7 @@ namespace Praetor.Server.PeerStreams;
 /// </summary>
 internal sealed record PeerStreamStatus
 {
-    // Only the first is shown. Further refusals are only logged.
+    // Only the first rejected resource is shown. Rejections above this limit are only logged.
     private const int RefusedMax = 64;
 
     // As in Consul: a stream that is back within this time was never unhealthy.
@@ -36,13 +36,13 @@ internal sealed record PeerStreamStatus
     public DateTimeOffset? RefusedByPeerSince { get; init; }
 
     /// <summary>
-    /// The peer's resources whose last version was refused on this stream, the oldest first. Their earlier versions are
+    /// The peer's resources whose latest version this stream has rejected, oldest first. Their previous versions are
     /// still served.
     /// </summary>
     public IReadOnlyList<RefusedResource> Refused { get; init; } = [];
 
     /// <summary>
-    /// The failure that <c>peering read</c> prints: why there is no stream, or else which update was refused.
+    /// The failure that <c>peering read</c> prints: why there is no stream, or else which update was rejected.
     /// </summary>
     public (string Text, DateTimeOffset? Since) Trouble
     {
@@ -97,8 +97,8 @@ internal sealed record PeerStreamStatus
             Refused = [],
         };
 
-    /// <param name="id">Of the resource, shortened.</param>
-    /// <param name="reason">Why it was refused; null if it was applied.</param>
+    /// <param name="id">The shortened resource ID.</param>
+    /// <param name="reason">Why the resource was rejected, or null if it was applied.</param>
     public PeerStreamStatus RecordResponse(string url, string id, string? reason, DateTimeOffset now)
     {
         var earlier = Refused.FirstOrDefault(it => it.Url == url && NameCase.Same(it.Id, id));

@@ -13,8 +13,7 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Takes the streams of dialers while this server leads, at most one for each peering. The texts of refusals are
-/// Consul's.
+/// Accepts peering streams on the leader, at most one for each peering. The error texts are Consul's.
 /// </summary>
 internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 {
@@ -169,7 +168,10 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         return null;
     }
 
-    /// <summary>Anyone who knows the ID can cause a refusal, so it does not change the state that is shown.</summary>
+    /// <summary>
+    /// Records the reason but does not mark the peering as failing, because anyone who knows the ID can cause a
+    /// rejection.
+    /// </summary>
     private void NoteRefusal(Peering peering, CallStatus refusal, CancellationToken term)
     {
         var reason = $"a dialing cluster was rejected: {refusal.Text}";
@@ -215,7 +217,8 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
     }
 
     /// <summary>
-    /// A stream whose secret was replaced, or whose dialer has missed a heartbeat, gives way to the new one.
+    /// Registers the session. It replaces an existing stream if the secret is new or if that stream has missed a
+    /// heartbeat.
     /// </summary>
     private async ValueTask<bool> TryEnterAsync(Slot slot, StreamSession session, bool isNewSecret)
     {

@@ -22,7 +22,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     // The peer names the addresses, and must not make this server scan a network.
     private static readonly TimeSpan BetweenAddresses = TimeSpan.FromMilliseconds(50);
 
-    // After a stream that has lasted so long, the pauses begin again with the shortest.
+    // A stream that stays open this long resets the backoff.
     private static readonly TimeSpan Lasting = TimeSpan.FromSeconds(5);
 
     // Guards _dialed: the IDs of the peerings that have a loop.
@@ -71,7 +71,8 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     }
 
     /// <summary>
-    /// Under the lock: a snapshot may bring the peering back at any moment, and must then find it without a loop.
+    /// Checks under the lock, because a restore may bring the peering back at any moment, and a new loop must then
+    /// start.
     /// </summary>
     private bool TryReleaseGone(string peering)
     {
@@ -126,7 +127,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     }
 
     /// <summary>One round, which ends with the first stream that opens.</summary>
-    /// <returns>Whether that stream has lasted.</returns>
+    /// <returns>Whether that stream stayed open long enough to reset the backoff.</returns>
     private async ValueTask<bool> TryAddressesAsync(string id, TokenBucket pace, CancellationToken term)
     {
         var view = parts.Store.View();
@@ -161,7 +162,8 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     }
 
     /// <summary>
-    /// Which failure of a round is shown: a refusal by the peer's leader says most, and that of a follower least.
+    /// Ranks the failures of a round for display. A rejection by the peer's leader is the most informative, and a
+    /// rejection by a follower the least.
     /// </summary>
     private static int RankOf(StreamOutcome failure) =>
         failure.Status.Code switch

@@ -3,7 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// What the streams of peerings log. A text that a peer has chosen has passed <see cref="StreamOutcome.Printable"/>.
+/// The log messages of peering streams. Texts from a peer must first pass through
+/// <see cref="StreamOutcome.Printable"/>.
 /// </summary>
 internal static partial class StreamLog
 {

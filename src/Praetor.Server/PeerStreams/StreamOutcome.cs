@@ -3,7 +3,9 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>Why a stream has ended.</summary>
-/// <param name="Status">What an acceptor ends the call with. Ok only if the peering itself has ended.</param>
+/// <param name="Status">
+/// The status with which an acceptor closes the call. It is OK only if the peering itself has ended.
+/// </param>
 internal sealed record StreamOutcome(CallStatus Status)
 {
     // A peer chooses texts that are logged and shown.
@@ -27,7 +29,7 @@ internal sealed record StreamOutcome(CallStatus Status)
     public bool WasConnected { get; init; }
 
     /// <summary>
-    /// Whether the peering is shown as failing. As in Consul, that of a dialer is not before it has reached a server.
+    /// Whether the peering is shown as failing. As in Consul, a dialer is not failing until it has reached a server.
     /// </summary>
     public bool IsFailing => IsError && (WasConnected || Status.Code != CallCode.Unavailable);
 
@@ -37,11 +39,11 @@ internal sealed record StreamOutcome(CallStatus Status)
 
     public static StreamOutcome Of(CallCode code, string text) => new(new CallStatus(code, text));
 
-    /// <summary>The stream has ended on the other side, or on the way.</summary>
+    /// <summary>The peer or the network has closed the stream.</summary>
     public static StreamOutcome OfPeer(CallStatus status) =>
         status.Code == CallCode.Ok ? Of(CallCode.Unknown, "stream ended unexpectedly") : new(status);
 
-    /// <summary>A text that a peer may have chosen, made fit for one line.</summary>
+    /// <summary>Truncates an untrusted text, and replaces its control characters and surrogates.</summary>
     public static string Printable(string text) =>
         string.Concat(
             text.Take(TextLengthMax).Select(static it => char.IsControl(it) || char.IsSurrogate(it) ? '?' : it)

@@ -10,7 +10,7 @@ using Praetor.State;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>What the streams of peerings use of their server, in either role.</summary>
+/// <summary>The server components that dialing and accepting peering streams use.</summary>
 internal sealed record StreamParts
 {
     public required StateStore Store { get; init; }
@@ -37,7 +37,7 @@ internal sealed record StreamParts
     /// <summary>
     /// Changes the status of a peering's stream, unless the term has ended: a follower shows the stored state.
     /// </summary>
-    /// <param name="peering">Whose status.</param>
+    /// <param name="peering">The peering to update.</param>
     /// <param name="change">Gets the status and the time.</param>
     /// <param name="term">The leader's term in which the stream began.</param>
     public void Note(
@@ -51,8 +51,8 @@ internal sealed record StreamParts
     }
 
     /// <summary>Shows and logs that a stream has ended, or could not be opened.</summary>
-    /// <param name="peering">Whose stream.</param>
-    /// <param name="outcome">Why.</param>
+    /// <param name="peering">The stream's peering.</param>
+    /// <param name="outcome">Why the stream has ended.</param>
     /// <param name="term">The leader's term in which the stream began.</param>
     public void NoteEnd(Peering peering, StreamOutcome outcome, CancellationToken term)
     {

@@ -9,10 +9,11 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Server.PeerStreams;
 
-// What the session does with the peer's messages. The texts of refusals are Consul's.
+// Handles the peer's messages. The error texts are Consul's.
 internal sealed partial class StreamSession
 {
-    // An answer repeats both, and waits in memory. Consul's have 8 and at most 76 characters.
+    // Limits the nonce and the URL, which each queued reply repeats. Consul's nonces have 8 characters, and its URLs at
+    // most 76.
     private const int EchoLengthMax = 128;
 
     // A new stream makes this server read all that it exports.
@@ -20,8 +21,8 @@ internal sealed partial class StreamSession
 
     private readonly HashSet<string> _subscribed = new(StringComparer.Ordinal);
 
-    // Refused roots are tried again with each heartbeat: the peering that owns their trust domain may just be late with
-    // a rotation.
+    // Rejected roots are retried at each heartbeat, because the peering that owns their trust domain may just be late
+    // with a rotation.
     private PeerResponse? _refusedRoots;
 
     private RateLimitedLog Refusals => field ??= new(_parts.Time, TimeSpan.FromMinutes(1), burst: 10);
@@ -144,7 +145,7 @@ internal sealed partial class StreamSession
         {
             if (error.Kind == RpcErrorKind.LeaderUnavailable)
             {
-                // A peer sends nothing again after a NACK, but everything on a new stream.
+                // Close the stream. A peer resends nothing after a NACK, but resends everything on a new stream.
                 return OutcomeInState(null) ?? StreamOutcome.Of(CallCode.Unavailable, error.Text);
             }
 

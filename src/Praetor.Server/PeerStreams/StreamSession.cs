@@ -11,14 +11,15 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// One stream of a peering, the same in both roles. Three loops run until one of them ends the session: the writer
-/// sends answers, heartbeats and what <see cref="ExportFeed"/> has due; the reader imports (StreamSession.Reading.cs);
-/// the third watches the peering's record. The reader never waits for the writer: two peers that both did would stop
-/// each other when their buffers are full.
+/// Runs one peering stream, as dialer or acceptor. Three loops run until one of them ends the session. The writer sends
+/// replies, heartbeats and the resources from <see cref="ExportFeed"/>. The reader imports resources
+/// (StreamSession.Reading.cs). The third loop watches the peering's record. The reader never waits for the writer,
+/// because two peers with full buffers would deadlock.
 /// </summary>
 internal sealed partial class StreamSession
 {
-    // The peer's first import may have two resources for each name before it reads an answer. Then the session ends.
+    // The session ends above this many queued items. At first, a peer may send two resources for each name before it
+    // reads a reply.
     private const int UnsentMax = 4 * SizeLimits.Peers.Names;
 
     // At most this many responses are sent between two resources.
@@ -28,7 +29,7 @@ internal sealed partial class StreamSession
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMinutes(2);
 
-    // For the last message of a session that has ended, to a peer that may not read.
+    // The timeout for a session's last message, in case the peer is not reading.
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private readonly Peering _peering;
@@ -42,13 +43,13 @@ internal sealed partial class StreamSession
     private StreamOutcome? _outcome;
     private long _lastHeartbeat;
 
-    // Why a message could not be sent. It ends the session only at the next heartbeat: the reader usually learns a
-    // better reason before, and what the peer has sent last may be Terminated.
+    // Why a send failed. The failure ends the session only at the next heartbeat, because the reader usually learns a
+    // better reason first, such as a Terminated message.
     private CallStatus? _unsendable;
 
-    /// <param name="peering">As it is stored.</param>
+    /// <param name="peering">The stored peering.</param>
     /// <param name="stream">The caller closes it afterwards.</param>
-    /// <param name="pace">Of the peering, over all its streams.</param>
+    /// <param name="pace">The rate limit that all streams of the peering share.</param>
     /// <param name="parts">The server.</param>
     /// <param name="term">Cancelled when this server no longer leads.</param>
     public StreamSession(Peering peering, IPeerCall stream, TokenBucket pace, StreamParts parts, CancellationToken term)
@@ -58,7 +59,9 @@ internal sealed partial class StreamSession
         _importer = new Importer(peering, pace, parts);
     }
 
-    /// <summary>Whether the peer has taken part: a dialer does not know before the acceptor's first message.</summary>
+    /// <summary>
+    /// Whether the stream has connected. A dialer knows this only after the acceptor's first message.
+    /// </summary>
     private bool WasConnected { get; set; }
 
     /// <summary>Whether a heartbeat is overdue. From any thread.</summary>
@@ -160,7 +163,7 @@ internal sealed partial class StreamSession
             await SendAsync(open, cancellationToken);
         }
 
-        // Also if the session has ended already: Consul's refusals come after these.
+        // Subscribe even if the session has already ended, because Consul sends its rejections after these requests.
         string[] urls = [ResourceUrls.Instances, ResourceUrls.Names, ResourceUrls.Roots, ResourceUrls.Addresses];
         foreach (var url in _peering.IsDialer ? urls : urls[..^1])
         {
@@ -228,8 +231,8 @@ internal sealed partial class StreamSession
 
     private void Beat()
     {
-        // An import that waits for the disk keeps an ended session from returning. It still counts as connected: no
-        // removal may begin.
+        // An import that waits for the disk blocks an ended session. The stream still counts as connected, so that the
+        // removal of its imports cannot begin.
         if (IsOver && Silence >= HeartbeatTimeout)
         {
             const string Reason = "an import is blocked on a write to the Raft log. Check the disks of the servers";
@@ -251,7 +254,7 @@ internal sealed partial class StreamSession
         Post(new(new PeerHeartbeat(), null));
     }
 
-    /// <summary>The boundary of a connection: nothing that a peer causes may end the process.</summary>
+    /// <summary>Catches every exception, because a peer must not be able to crash the process.</summary>
     private async Task GuardAsync(Func<Task> loop)
     {
         try

@@ -4,8 +4,7 @@ using Praetor.Model.Protos;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// What this server knows of the streams of peerings, by their IDs. Only a leader has streams; nothing here is stored.
-/// From any thread.
+/// Holds the status of each peering's stream in memory, by peering ID. Only the leader has streams. Thread-safe.
 /// </summary>
 internal sealed class StreamStatuses
 {

@@ -41,8 +41,8 @@ internal sealed class EstablishHandler(
             return fault;
         }
 
-        // 2. A peering that works knows the peer better than a token, which may be old or used, and is not touched
-        //    until the exchange is done.
+        // 2. Do not change a working peering until the exchange is done. Its data is more reliable than a peering
+        // token, which may be old or used.
         var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid());
         var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
         var working = present is { IsActive: true } && streams.IsConnected(present.Id) ? present : null;
@@ -63,7 +63,7 @@ internal sealed class EstablishHandler(
             }
         }
 
-        // 3. Without the request's token from here on: a secret that was exchanged and is not stored is lost.
+        // 3. Ignore cancellation from here on, because an exchanged secret is lost unless it is stored.
         var exchange = new SecretExchange(seams.Peers, peering.ToStored(), token.EstablishmentSecret, seams.Time);
         if (!(await exchange.RunAsync(gateways)).TryGet(out var secret, out var refusal))
         {
@@ -88,7 +88,7 @@ internal sealed class EstablishHandler(
         };
         var written = await proposals.WritePeeringAsync(established, secrets, CancellationToken.None);
 
-        // Not the error of a missing leader, after which the request would be repeated with a token that is now used.
+        // Do not return a no-leader error, because the request would be retried with a used peering token.
         return written.Error is { } lost
             ? new RpcError(
                 RpcErrorCode.Internal,

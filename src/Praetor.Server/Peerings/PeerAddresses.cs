@@ -15,7 +15,7 @@ namespace Praetor.Server.Peerings;
 /// </summary>
 internal static class PeerAddresses
 {
-    /// <summary>Whether the entry <c>mesh</c> has the streams of this cluster pass its mesh gateways.</summary>
+    /// <summary>Whether the <c>mesh</c> config entry routes peering streams through mesh gateways.</summary>
     public static bool AreThroughGateways(StateView view, WatchSet? watch) =>
         view.ConfigEntry(watch, ConfigEntryKinds.Mesh, ConfigEntryKinds.Mesh).Value?.As<MeshConfig>().Peering
             is { PeerThroughMeshGateways: true };

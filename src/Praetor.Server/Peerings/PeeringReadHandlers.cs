@@ -13,7 +13,7 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>Answers the reads of peerings and of their trust bundles.</summary>
+/// <summary>Handles the reads of peerings and their trust bundles.</summary>
 internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses streams, ServerSettings settings)
 {
     public void AddTo(MethodTable table)
@@ -132,7 +132,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         var index = Math.Max(peeringsIndex, bundlesIndex);
         var peers = peerings.Where(static it => it.IsActive).Select(static it => it.Name).ToHashSet(NameCase.Comparer);
 
-        // Without peers, a change of entries does not concern the queries of all proxies.
+        // Without peerings, do not watch config entries, because each change would wake the queries of all proxies.
         if (request.Kind != ServiceKinds.MeshGateway && peerings.Count > 0)
         {
             var (entriesIndex, entries) = view.EntrySet(watch);

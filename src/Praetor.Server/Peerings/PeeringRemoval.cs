@@ -28,11 +28,11 @@ internal sealed partial class PeeringRemoval(
     ILogger<PeeringRemoval> logger
 )
 {
-    // With their instances and checks, a few milliseconds of the loop that applies the log.
+    // With these limits, one log entry takes a few milliseconds to apply.
     private const int NodesPerEntry = 128;
     private const int InstancesPerEntry = 2048;
 
-    // As in Consul: the removal of a large peer leaves the log to other writers.
+    // As in Consul, the rate is limited so that removing a large peer does not starve other writes.
     private static readonly QueryRate Rate = new(PerSecond: 10, BurstMax: 5);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(5));
 
@@ -43,7 +43,7 @@ internal sealed partial class PeeringRemoval(
 
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1));
 
-    // Stands for the index of a query: the follower pauses for a second after an answer with the same one.
+    // Serves as the query index, because QueryFollower pauses for a second if the index does not change.
     private ulong _rounds;
 
     public void AddTo(LeaderTasks tasks)

@@ -12,7 +12,7 @@ namespace Praetor.Server.Peerings;
 /// <summary>What the methods for peerings check first, with Consul's error texts.</summary>
 internal static class PeeringRules
 {
-    // That of a DNS label: the name is one in NAME.peer.consul.
+    // The limit of a DNS label, because the name appears in NAME.peer.consul.
     private const int NameLengthMax = 63;
 
     private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
@@ -21,12 +21,12 @@ internal static class PeeringRules
 
     public static RpcError Disabled { get; } = new(RpcErrorCode.FeatureDisabled, WellKnownErrors.PeeringDisabled);
 
-    /// <summary>Null if peering is turned on, and the caller has the right.</summary>
+    /// <summary>Returns null if peering is enabled and the caller has the permission.</summary>
     public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>
         settings.IsPeeringEnabled ? caller.Permissions.Require(AclResource.Peering, access) : Disabled;
 
     /// <summary>
-    /// The same for a write, which is decided on the state: a new leader holds it until it has applied its log.
+    /// Checks a write. Writes depend on the state, so a new leader holds them until it has applied its log.
     /// </summary>
     public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals)
     {
@@ -42,7 +42,7 @@ internal static class PeeringRules
     public static string ServerName(StateView view, ServerSettings settings) =>
         PeeringToken.ServerNameOf(settings.Datacenter, view.CARoots(null).TrustDomain);
 
-    /// <summary>Null if a peering may have this name and these pairs.</summary>
+    /// <summary>Validates a peering's name and metadata. Returns the error, or null.</summary>
     public static RpcError? FaultOf(string name, IReadOnlyDictionary<string, string>? meta)
     {
         if (

@@ -12,8 +12,8 @@ using Praetor.State;
 namespace Praetor.Server.Peerings;
 
 /// <summary>
-/// The acceptor's side of establishing a peering: it makes a token, and exchanges the token's secret for that of the
-/// stream, once.
+/// The acceptor's side of establishing a peering. It generates a peering token, and exchanges the token's single-use
+/// secret for the stream secret.
 /// </summary>
 internal sealed partial class PeeringTokenHandlers(
     StateStore store,
@@ -47,7 +47,7 @@ internal sealed partial class PeeringTokenHandlers(
             return fault;
         }
 
-        // A further token keeps the record, and with it a stream that is open.
+        // Another token for the same peering keeps the record and any open stream.
         var peering =
             view.PeeringByName(null, request.PeerName).Value
             ?? new PeeringDetails

@@ -59,7 +59,7 @@ internal sealed class PeeringWriteHandlers(
             return new EmptyReply();
         }
 
-        // The addresses stay because the state refuses a write that turns a dialer into an acceptor.
+        // Keep the addresses, because the state store rejects a write that turns a dialer into an acceptor.
         var marked = new Peering
         {
             Id = present.Id,
@@ -75,10 +75,10 @@ internal sealed class PeeringWriteHandlers(
     private RpcError? FaultOfWrite(Caller caller) => PeeringRules.FaultOfWrite(settings, caller, proposals);
 }
 
-/// <summary>The log entry that every change of a peering's record is.</summary>
+/// <summary>Proposes the log entry that writes a peering's record.</summary>
 internal static class PeeringProposals
 {
-    /// <summary>Writes the record, and in the same entry what happens to its secrets, if anything does.</summary>
+    /// <summary>Writes the record and an optional change to its secrets in one log entry.</summary>
     public static async ValueTask<RpcResult<EmptyReply>> WritePeeringAsync(
         this Proposals proposals,
         Peering peering,

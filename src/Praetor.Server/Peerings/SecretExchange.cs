@@ -7,7 +7,7 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Server.Peerings;
 
 /// <summary>
-/// Presents the secret of one token at the addresses of the acceptor in turn, until one of them accepts or refuses it.
+/// Sends a peering token's secret to each of the acceptor's addresses, until one accepts or rejects it.
 /// </summary>
 /// <param name="dialer">Null in a server that dials no peers.</param>
 /// <param name="peering">The dialer's record.</param>
@@ -15,14 +15,14 @@ namespace Praetor.Server.Peerings;
 /// <param name="time">For the pauses and limits.</param>
 internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, string secret, TimeProvider time)
 {
-    // Consul's times. The first is what gateways get to learn of the new record.
+    // The same times as in Consul. GatewayDelay lets the gateways learn about the new record.
     private static readonly TimeSpan GatewayDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan RepeatFor = TimeSpan.FromSeconds(3);
 
-    // An attempt that is cancelled may have used up the token, so it gets longer than a slow acceptor needs. An address
-    // that drops all packets takes that long, and must not keep the next ones from being tried. In all, a call ends
-    // within an agent's 60 s.
+    // A cancelled attempt may have used up the token, so the timeout allows for a slow acceptor. An address that drops
+    // all packets takes the whole timeout, and must not prevent attempts at the next addresses. The whole call stays
+    // within an agent's timeout of 60 s.
     private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan FirstAttemptsFor = TimeSpan.FromSeconds(18);
 
@@ -51,7 +51,7 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
             ?? new RpcError(RpcErrorCode.NoResponse, MultiError.Format([.. _failures.Values]));
     }
 
-    /// <summary>Null if no address has given an answer that counts.</summary>
+    /// <summary>Returns null if no address has accepted or rejected the secret.</summary>
     private async ValueTask<RpcResult<string>?> TryAsync(IPeerDialer peers, IReadOnlyList<string> addresses)
     {
         var began = time.GetTimestamp();

@@ -17,10 +17,11 @@ namespace Praetor.Server.PreparedQueries;
 /// <summary>The definitions of prepared queries: <c>PreparedQuery.Apply</c>, <c>Get</c> and <c>List</c>.</summary>
 internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery queries, StateStore store, IIdSource ids)
 {
-    // Hundreds of usual queries. A session's ID is no secret: every reader of a lock sees it.
+    // Limits a session's queries for callers without query:write. It is enough for hundreds of typical queries. A
+    // session ID is not secret, because every reader of a lock sees it.
     private const int BytesWithoutRightMax = 256 * 1024;
 
-    // Writes without the right come one at a time: each is measured against the state that the one before it has left.
+    // Serializes writes without query:write, so that each size check sees the previous write.
     private readonly AsyncSlots _turnWithoutRight = new(1);
 
     public void AddTo(MethodTable table)
@@ -44,7 +45,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
         await _turnWithoutRight.AcquireAsync(cancellationToken);
         try
         {
-            // The turn lasts until the entry is applied, also if the caller disconnects.
+            // Hold the slot until the entry is applied, even if the client disconnects.
             return await ProposeAsync(request, caller, CancellationToken.None);
         }
         finally
@@ -73,7 +74,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
         };
     }
 
-    /// <summary>The request as it goes into the log.</summary>
+    /// <summary>Validates the request, and completes it for the Raft log.</summary>
     private RpcResult<PreparedQueryRequest> Decide(PreparedQueryRequest request, Authorizer permissions)
     {
         var query = request.Query;
@@ -138,8 +139,8 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
     }
 
     /// <summary>
-    /// A query without a name needs only a session. It must not reach the log if it will fail there, nor fill the
-    /// state.
+    /// Checks the session and the size limit for callers without <c>query:write</c>. An unnamed query needs only a
+    /// session, so it could otherwise fill the log or the state store.
     /// </summary>
     private RpcError? DenialOfQuery(PreparedQuery query, Authorizer permissions)
     {

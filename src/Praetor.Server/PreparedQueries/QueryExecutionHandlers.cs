@@ -30,8 +30,8 @@ internal sealed class QueryExecutionHandlers(
         CancellationToken cancellationToken
     )
     {
-        // Set by the read, which also confirms that this server may answer. The query's own token may need a call, so
-        // it runs after it.
+        // The read sets these variables, and confirms that this server may respond. The query's own token is resolved
+        // afterwards, because that may need an RPC.
         StateView state = null!;
         RpcResult<PreparedQuery> named = default;
         var read = await ReadAsync<PreparedQueryExecuteResponse>(
@@ -130,7 +130,7 @@ internal sealed class QueryExecutionHandlers(
         where TReply : QueryMeta =>
         queries.RunAsync(request with { MinQueryIndex = 0 }, caller, query, cancellationToken);
 
-    /// <summary>A query with a token of its own has the rights of that token, and not those of its caller.</summary>
+    /// <summary>A query that has its own token uses that token's permissions instead of the caller's.</summary>
     private ValueTask<RpcResult<Authorizer>> PermissionsForAsync(
         PreparedQuery query,
         Caller caller,

@@ -29,10 +29,10 @@ internal sealed partial class QueryFailover(
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromSeconds(20), burst: 20);
 
     /// <summary>
-    /// The first answer with instances, or else the last answer, with the number of targets that were asked. A target
-    /// that fails counts, and the next one is asked.
+    /// Returns the first response with instances, or else the last response. The failover count includes targets that
+    /// failed and were skipped.
     /// </summary>
-    /// <param name="own">What was found here: nothing.</param>
+    /// <param name="own">The local result, which is empty.</param>
     /// <param name="query">The query.</param>
     /// <param name="request">What the client asked for.</param>
     /// <param name="token">The token for the other datacenters.</param>

@@ -17,11 +17,13 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     private const string NearAgent = "_agent";
     private const string NearClient = "_ip";
 
-    /// <summary>As far down the list Consul looks for the node itself, which is nearer than any neighbour.</summary>
+    /// <summary>
+    /// As in Consul, the source node's own instance moves to the front only if it is among this many results.
+    /// </summary>
     private const int OwnPlaceMax = 10;
 
-    // Thousands of usual expressions. One of 100 characters can take a megabyte, which the quota of the state does not
-    // count.
+    // Enough for thousands of typical regular expressions. An expression of 100 characters can take a megabyte, which
+    // the state quota does not count.
     private const int TemplateBytesMax = 10_000_000;
 
     // The state gives out the same object until the query is changed.
@@ -74,7 +76,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             : ExecuteInCluster(view, query, connect, permissions);
 
     /// <summary>
-    /// The answer of the first member that has instances, or else of the last. A group that does not exist has none.
+    /// Returns the result of the first sameness group member that has instances, or else of the last member. A missing
+    /// group has no instances.
     /// </summary>
     private PreparedQueryExecuteResponse ExecuteInGroup(
         StateView view,
@@ -143,8 +146,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     }
 
     /// <summary>
-    /// The answer in order of the distance from the node that the request names, or else the query. The node's own
-    /// instance is the first of all, even if another node is estimated to be nearer.
+    /// Sorts the instances by distance from the source node of the request, or else of the query. The node's own
+    /// instance comes first if it is among the ten nearest.
     /// </summary>
     public PreparedQueryExecuteResponse NearestFirst(
         StateView view,

@@ -8,15 +8,15 @@ using Praetor.Model.PreparedQueries;
 namespace Praetor.Server.PreparedQueries;
 
 /// <summary>
-/// Checks a prepared query before it goes into the log. The error texts are Consul's, but for sameness groups and the
-/// limit of targets.
+/// Validates a prepared query before it is proposed. The error texts are Consul's, except for sameness groups and the
+/// target limit.
 /// </summary>
 internal static class QueryRules
 {
     /// <summary>What stands in place of a token's secret for those who may not see it.</summary>
     public const string HiddenToken = AclToken.HiddenSecret;
 
-    /// <summary>Why a definition is refused; null if it is not.</summary>
+    /// <summary>Returns the definition's validation error, or null.</summary>
     public static string? FaultOf(PreparedQuery query)
     {
         if (query is { Name: "", Session: "", Template.Type: "" })
@@ -32,7 +32,7 @@ internal static class QueryRules
         return FaultOf(query.Service) ?? FaultOfTtl(query.Dns.Ttl);
     }
 
-    /// <summary>Why a text is no ID; null if it is one.</summary>
+    /// <summary>Returns an error text if the ID is invalid, or null.</summary>
     public static string? FaultOfId(string id) => UuidText.FaultOfLookup(id, "prepared query");
 
     private static string? FaultOf(ServiceQuery service)

@@ -21,17 +21,16 @@ namespace Praetor.Server.Queries;
 internal delegate RpcResult<TReply> StateQuery<TReply>(StateView view, WatchSet? watch, Authorizer permissions);
 
 /// <summary>
-/// Answers reads: at once, or when the index has passed the one that the client has. A waiting query watches only the
-/// keys and prefixes that it read, and ends when its client disconnects.
+/// Serves reads, either at once or when the index exceeds the client's index. A blocking query watches only the keys
+/// and prefixes that it has read, and ends when its client disconnects.
 /// </summary>
 /// <remarks>
-/// 1. Consistency: the mode decides whether this server may answer, and what it must confirm first.
-/// 2. The query runs on one version of the state and notes what it reads.
-/// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the
-///    wait time is over, this server stops or the client disconnects. After a change, continue with 1.
-/// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state
-///    may be far lower, and the client would wait for a change that it has missed. One that arrives afterwards, with an
-///    index from before, waits only briefly.
+/// 1. The consistency mode decides whether this server may respond, and what it must confirm first.
+/// 2. The query runs on one version of the state, and records what it reads.
+/// 3. If the index does not exceed the client's, the query waits for a watched change, a restore, the timeout, a
+///    shutdown or a disconnect. After a change, it continues with step 1.
+/// 4. After a restore, a waiting query returns regardless of its index. The restored index may be far lower, and the
+///    client would miss the change. A later query with an index from before the restore waits only briefly.
 /// </remarks>
 internal sealed partial class BlockingQuery(
     StateStore store,
@@ -44,7 +43,7 @@ internal sealed partial class BlockingQuery(
     CancellationToken stopping
 )
 {
-    // Not zero: a client that ignores a lower index would ask again without a pause.
+    // This is not zero, because a client that ignores a lower index would retry in a tight loop.
     private static readonly TimeSpan OutdatedWaitMax = TimeSpan.FromSeconds(1);
 
     // Guards random: Random is not thread-safe.
@@ -52,7 +51,7 @@ internal sealed partial class BlockingQuery(
 
     /// <summary>Runs the query, and waits first if the options ask for a newer index.</summary>
     /// <param name="options">The consistency, the client's index and its wait time.</param>
-    /// <param name="caller">Whose rights apply.</param>
+    /// <param name="caller">The caller whose permissions apply.</param>
     /// <param name="query">Reads the state.</param>
     /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
     public ValueTask<RpcResult<TReply>> RunAsync<TReply>(
@@ -107,8 +106,7 @@ internal sealed partial class BlockingQuery(
                 if (!await watch.WaitAsync(ended.Token))
                 {
                     cancellationToken.ThrowIfCancellationRequested();
-                    // Read again, and not kept while waiting: ten thousand waiting queries would hold ten thousand
-                    // replies.
+                    // Read the reply again instead of keeping it, so that waiting queries hold no replies in memory.
                     var last = await ServeAsync(options, caller, query, null, cancellationToken);
                     return End(stopping.IsCancellationRequested ? QueryEnd.ServerStopping : QueryEnd.TimedOut, last);
                 }
@@ -145,8 +143,8 @@ internal sealed partial class BlockingQuery(
     }
 
     /// <summary>
-    /// Whether an index that is above the result's comes from a state that was replaced. A follower cannot take the
-    /// client's word for that, because it may only lag behind the server that gave the index.
+    /// Whether the client's higher index comes from a state that was replaced. A follower ignores
+    /// <c>ReturnIfIndexIsLower</c>, because it may just lag behind the server that returned the index.
     /// </summary>
     private bool IsFromEarlierState(QueryOptions options) =>
         options.MinQueryIndex < store.ReplacedAt || (options.ReturnIfIndexIsLower && raft.ServesNewest);

@@ -22,7 +22,7 @@ internal delegate RpcResult<TReply> FilteredStateQuery<TRecord, TReply>(
 /// <summary>Reads with a filter expression.</summary>
 internal static class FilteredQuery
 {
-    /// <summary>Reads the filter once, refuses the request if it is not valid, and runs the query with it.</summary>
+    /// <summary>Parses the filter once, and runs the query with it. Rejects an invalid filter.</summary>
     public static ValueTask<RpcResult<TReply>> RunFilteredAsync<TRecord, TReply>(
         this BlockingQuery queries,
         QueryOptions options,

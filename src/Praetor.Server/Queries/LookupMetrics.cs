@@ -10,7 +10,7 @@ internal sealed class LookupMetrics(Meter meter)
     private readonly Counts _services = new(meter, "service");
     private readonly Counts _proxies = new(meter, "connect");
 
-    /// <summary>Counts an answer. Errors are not counted.</summary>
+    /// <summary>Counts a response, unless it is an error.</summary>
     public RpcResult<IndexedServiceNodes> RecordResponse(
         ServiceSpecificRequest request,
         RpcResult<IndexedServiceNodes> result

@@ -9,8 +9,8 @@ internal sealed class StateMetrics
     private readonly StateStore _store;
     private readonly KeyValuePair<string, object?> _datacenter;
 
-    // Counting 100,000 instances takes a tenth of a second. The gauges are read in the order of their creation: the
-    // first counts for all.
+    // Counting 100,000 instances takes 100 ms. Gauges are read in creation order, so the first gauge counts and the
+    // others reuse its result.
     private volatile Counts? _counts;
 
     public StateMetrics(Meter meter, StateStore store, string datacenter)

@@ -32,7 +32,7 @@ internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, 
     }
 
     /// <summary>
-    /// The request as another datacenter receives it: a local token stays here, and the request is anonymous there.
+    /// Removes a local token from a request for another datacenter, so the request is anonymous there.
     /// </summary>
     public TRequest WithoutLocalToken<TRequest>(TRequest request)
     {

@@ -5,14 +5,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Where requests enter this server: refuses those above the limits, and measures the others if the configuration asks
-/// for it.
+/// The entry point for this server's requests. It rejects requests above the rate limits, and measures the others if
+/// that is configured.
 /// </summary>
-/// <param name="inner">Answers them.</param>
-/// <param name="limiter">The limits, which all ways into the server share.</param>
+/// <param name="inner">Serves the requests.</param>
+/// <param name="limiter">The rate limits, which all entry points share.</param>
 /// <param name="raft">Says whether this server leads.</param>
 /// <param name="metrics">Measures the calls.</param>
-/// <param name="origin">Consul's word for where the requests come from.</param>
+/// <param name="origin">The value of Consul's metric label <c>rpc_type</c>.</param>
 internal sealed class IncomingLink(
     IServerLink inner,
     RequestLimiter limiter,

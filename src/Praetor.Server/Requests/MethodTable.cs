@@ -13,7 +13,7 @@ internal delegate ValueTask<RpcResult<TReply>> ServerMethod<TRequest, TReply>(
 /// <summary>An RPC method with its handler.</summary>
 /// <param name="Method">The method.</param>
 /// <param name="ServedBy">Which server may run it.</param>
-/// <param name="Run">The code.</param>
+/// <param name="Run">The method's handler.</param>
 /// <param name="ResolvesToken">
 /// False for a method that needs no permission, or that checks the token itself. Its caller then has no permissions.
 /// </param>

@@ -8,11 +8,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>
-/// Sends requests that this server may not answer to one that may: the leader, or a server of another datacenter.
-/// </summary>
+/// <summary>Forwards requests to the leader, or to a server of another datacenter.</summary>
 /// <param name="directory">The servers that gossip knows.</param>
-/// <param name="remote">Calls them.</param>
+/// <param name="remote">Calls other servers.</param>
 /// <param name="raft">Knows the leader.</param>
 /// <param name="settings">This datacenter, and how long requests are held.</param>
 /// <param name="metrics">Counts what is sent to other datacenters.</param>
@@ -28,9 +26,9 @@ internal sealed class RequestForwarding(
     CancellationToken leaving
 )
 {
-    // Several round trips between continents. A connection that takes longer is still made, and serves the next
-    // request. Without the limit each request to a datacenter that drops all packets, and each failover of a prepared
-    // query, would wait ten seconds for each server.
+    // Allows several round trips between continents. A slower connection is still established, and serves the next
+    // request. Without this timeout, requests and prepared query failovers to a datacenter that drops all packets would
+    // wait ten seconds for each server.
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly RpcError NoPath = new(RpcErrorCode.UnknownDatacenter, WellKnownErrors.NoDatacenterPath);
@@ -38,7 +36,9 @@ internal sealed class RequestForwarding(
 
     private int _turn;
 
-    /// <summary>Has the leader answer. <see cref="RpcError.NoLeader"/> if the request can be repeated.</summary>
+    /// <summary>
+    /// Forwards a request to the leader. Returns <see cref="RpcError.NoLeader"/> if the request can be retried.
+    /// </summary>
     public async ValueTask<RpcResult<TReply>> ToLeaderAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -61,7 +61,8 @@ internal sealed class RequestForwarding(
             var error => method.IsGrpc ? error : error.ToForwarded(),
         };
 
-        // A follower that has lost only the server port learns of no new leader, and gossip finds no fault.
+        // Also check the last contact. If only the server port is cut off, the follower learns of no new leader and
+        // gossip detects no failure.
         string? FaultOfServer() =>
             raft.View switch
             {
@@ -74,9 +75,8 @@ internal sealed class RequestForwarding(
     }
 
     /// <summary>
-    /// Has a server of another datacenter answer; the next one if one cannot be reached. Servers that gossip takes for
-    /// failed are called last:
-    /// the fault may be in the WAN pool alone.
+    /// Forwards a request to another datacenter, and tries its servers until one is reachable. Servers that gossip
+    /// reports as failed are tried last, because the fault may affect only the WAN pool.
     /// </summary>
     public async ValueTask<RpcResult<TReply>> ToDatacenterAsync<TRequest, TReply>(
         string name,
@@ -144,7 +144,7 @@ internal sealed class RequestForwarding(
         return result.Error is null;
     }
 
-    /// <summary>The leader, where it is another server; otherwise <see cref="RpcError.NoLeader"/>.</summary>
+    /// <summary>Returns the leader if it is another server, and otherwise <see cref="RpcError.NoLeader"/>.</summary>
     public RpcResult<IReadOnlyList<SnapshotServer>> LeaderForSnapshot()
     {
         if (raft.View is not { IsLeader: false, Leader: { } leader })
@@ -154,13 +154,13 @@ internal sealed class RequestForwarding(
 
         return RpcResult.Of<IReadOnlyList<SnapshotServer>>([new(AddressOf(leader), IsLost)]);
 
-        // Not by the term: a leader that is elected again still works on the snapshot.
+        // Compare IDs instead of terms, because a re-elected leader continues to work on the snapshot.
         bool IsLost() => raft.View.Leader is { } current ? current.Id != leader.Id : HasFailed(leader);
     }
 
     /// <summary>
-    /// The servers of another datacenter that are alive. Nothing would end the wait for one that is known as failed and
-    /// hangs, and it might do a restore days later.
+    /// Returns the alive servers of another datacenter. A failed server is excluded, because nothing would end the wait
+    /// if it hangs, and it might perform a restore days later.
     /// </summary>
     public RpcResult<IReadOnlyList<SnapshotServer>> ServersForSnapshot(string name)
     {
@@ -183,8 +183,8 @@ internal sealed class RequestForwarding(
     private bool HasFailed(RaftServer server) => directory.Find(server) is not { IsAlive: true };
 
     /// <summary>
-    /// The address of a server of the group. Gossip learns first that a server came back at another one; it keeps the
-    /// old one of a server that it takes for failed.
+    /// Returns the address of a Raft peer. Gossip is the first to learn an alive server's new address, but its address
+    /// for a failed server may be outdated.
     /// </summary>
     private ServerAddress AddressOf(RaftServer server) =>
         directory.Find(server) switch
@@ -195,14 +195,13 @@ internal sealed class RequestForwarding(
         };
 
     /// <summary>
-    /// The server of another datacenter to subscribe at, and what says when it is lost; null if none is known.
+    /// Returns a server of another datacenter for a subscription, and a function that detects the server's failure.
+    /// Returns null if no server is known.
     /// </summary>
     public (ServerAddress Server, Func<string?> FaultOfServer)? ServerForSubscription(string name) =>
         InTurn(name) is [var first, ..] ? (first.Server.Address, WatchOf(name, first)) : null;
 
-    /// <summary>
-    /// Those that are alive first. Each request begins with the next of them, so that they share the requests.
-    /// </summary>
+    /// <summary>Lists a datacenter's servers in round-robin order, with alive servers first.</summary>
     private List<KnownServer> InTurn(string name)
     {
         var turn = (uint)Interlocked.Increment(ref _turn);
@@ -218,8 +217,8 @@ internal sealed class RequestForwarding(
     }
 
     /// <summary>
-    /// Calls another server. When this one is about to stop, a blocking query is sent again without its index: its
-    /// client gets the current result, as from the queries that this server answers itself.
+    /// Calls another server. At shutdown, a blocking query is sent again without its index, so that the client gets the
+    /// current result as it does from a local query.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         ServerAddress server,
@@ -241,7 +240,7 @@ internal sealed class RequestForwarding(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // The copy of a record has its type.
+            // The cast is safe, because a copy of a record keeps its runtime type.
             var again = (TRequest)(object)(query with { MinQueryIndex = 0 });
             return await remote.CallAsync(server, method, again, cancellationToken);
         }

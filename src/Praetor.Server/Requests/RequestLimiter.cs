@@ -6,10 +6,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>
-/// Counts the requests that arrive at this server, from wherever they come, and refuses those above the configured
-/// rates before anything is done.
-/// </summary>
+/// <summary>Applies the configured rate limits to all incoming requests before any work is done.</summary>
 internal sealed partial class RequestLimiter(
     RaftNode raft,
     RequestMetrics metrics,
@@ -17,7 +14,7 @@ internal sealed partial class RequestLimiter(
     ILogger<RequestLimiter> logger
 )
 {
-    // Consul's: after a pause so many seconds' worth of requests may come at once.
+    // As in Consul, a burst may contain this many seconds' worth of requests.
     private const int BurstSeconds = 10;
 
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(1);
@@ -52,7 +49,7 @@ internal sealed partial class RequestLimiter(
         var isEnforced = rates.Limits.Mode == RequestLimitMode.Enforcing;
         Report(method, isRead ? "global/read" : "global/write", isEnforced);
         return !isEnforced ? null
-            // No other server can do it.
+            // Only the leader can serve a write, so a retry at another server would not help.
             : !isRead && raft.View.IsLeader
                 ? new RpcError(RpcErrorCode.LeaderRateLimited, WellKnownErrors.LeaderRateLimited)
             : new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);

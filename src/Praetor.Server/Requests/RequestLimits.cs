@@ -1,6 +1,6 @@
 namespace Praetor.Server.Requests;
 
-/// <summary>How many requests a server takes: <c>limits.request_limits</c>.</summary>
+/// <summary>A server's rate limits from <c>limits.request_limits</c>.</summary>
 /// <param name="Mode">What happens to requests above the rates.</param>
 /// <param name="ReadRate">Reads in a second; less than 0 for no limit.</param>
 /// <param name="WriteRate">Writes in a second; less than 0 for no limit.</param>
@@ -13,12 +13,12 @@ public sealed record RequestLimits(RequestLimitMode Mode, double ReadRate, doubl
 /// <summary>What happens to requests above the rates.</summary>
 public enum RequestLimitMode
 {
-    /// <summary>Nothing: they are not counted.</summary>
+    /// <summary>Requests are neither counted nor limited.</summary>
     Disabled,
 
-    /// <summary>They are logged and answered.</summary>
+    /// <summary>Excess requests are logged and served.</summary>
     Permissive,
 
-    /// <summary>They are logged and refused.</summary>
+    /// <summary>Excess requests are logged and rejected.</summary>
     Enforcing,
 }

@@ -2,9 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>
-/// Measures requests: each call, and how many this server refuses or has other servers answer. From any thread.
-/// </summary>
+/// <summary>Measures RPCs, and counts rate-limited and cross-datacenter requests. Thread-safe.</summary>
 internal sealed class RequestMetrics(Meter meter, TimeProvider time)
 {
     private readonly Histogram<double> _calls = meter.CreateHistogram<double>(
@@ -44,7 +42,7 @@ internal sealed class RequestMetrics(Meter meter, TimeProvider time)
     /// <param name="origin">Where the request came from.</param>
     /// <param name="isRead">Whether it only reads.</param>
     /// <param name="isLeader">Whether this server leads.</param>
-    /// <param name="isError">Whether the answer is an error.</param>
+    /// <param name="isError">Whether the response is an error.</param>
     /// <param name="began">When it arrived.</param>
     public void RecordResponse(string method, string origin, bool isRead, bool isLeader, bool isError, long began) =>
         _calls.Record(
@@ -61,7 +59,7 @@ internal sealed class RequestMetrics(Meter meter, TimeProvider time)
 
     /// <param name="method">The method that was called.</param>
     /// <param name="limit">Which limit.</param>
-    /// <param name="isEnforced">Whether the request was refused.</param>
+    /// <param name="isEnforced">Whether the request was rejected.</param>
     /// <param name="isLogged">Whether a log line names it.</param>
     public void Exceeded(string method, string limit, bool isEnforced, bool isLogged)
     {

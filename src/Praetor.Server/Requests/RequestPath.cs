@@ -9,16 +9,17 @@ namespace Praetor.Server.Requests;
 /// <summary>The steps that every request to this server takes, wherever it comes from.</summary>
 /// <remarks>
 /// <list type="number">
-/// <item>The datacenter: a server of the requested one answers.</item>
-/// <item>The server: writes, and reads that do not allow stale answers, are answered by the leader. So are all reads
-/// until this server has caught up after its start. A follower answers a consistent read itself once it has applied the
-/// leader's read index.</item>
-/// <item>The caller: the token is resolved to its rights; an unknown token ends the request.</item>
-/// <item>The method runs with the caller's rights.</item>
+/// <item>A request for another datacenter is forwarded there.</item>
+/// <item>
+/// The leader serves writes and reads that are not stale. It serves stale reads too until this server has caught up
+/// after its start. A follower serves a consistent read itself once it has applied the leader's read index.
+/// </item>
+/// <item>The ACL token is resolved. An unknown token fails the request.</item>
+/// <item>The method runs with the token's permissions.</item>
 /// </list>
-/// While there is no leader, steps 2 to 4 are repeated for up to <see cref="ServerSettings.RpcHoldTimeout"/>: an
-/// election or a restart delays a client and does not fail its request. A request that found no leader had no effect,
-/// so nothing is done twice. A server that is about to stop does not wait for a leader.
+/// While there is no leader, steps 2 to 4 are retried for up to <see cref="ServerSettings.RpcHoldTimeout"/>, so an
+/// election or a restart only delays a request. The retry is safe, because a request that found no leader had no
+/// effect. A server that is shutting down does not wait for a leader.
 /// </remarks>
 internal sealed class RequestPath(
     MethodTable methods,
@@ -57,7 +58,7 @@ internal sealed class RequestPath(
             );
         }
 
-        // Most answers are there at once; they cost no state machine.
+        // Most requests complete synchronously, and need no async state machine.
         var response = ServeAsync(entry, request, cancellationToken);
         if (!response.IsCompletedSuccessfully)
         {
@@ -93,8 +94,8 @@ internal sealed class RequestPath(
                     : forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
             }
 
-            // A new leader that has not applied its whole log may still have a token that was deleted, and a stale read
-            // would get its snapshot.
+            // A new leader that has not applied its whole log may still have a deleted token, and would serve a stale
+            // read from its last snapshot.
             if (settings.Acl.Enabled || request is QueryOptions { AllowStale: true })
             {
                 return ValueTask.FromResult<RpcResult<TReply>>(RpcError.NoLeader);
@@ -106,9 +107,8 @@ internal sealed class RequestPath(
     }
 
     /// <summary>
-    /// The state is confirmed before the token is resolved, so that a revoked token reads nothing. A request that fails
-    /// here is forwarded too:
-    /// clients then get the error as from a follower of Consul, with the prefix of a forwarded call.
+    /// Confirms the state before resolving the token, so that a revoked token reads nothing. A read that fails here is
+    /// forwarded, so that its error has the same prefix as from a Consul follower.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> ReadAsFollowerAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
@@ -135,7 +135,7 @@ internal sealed class RequestPath(
         var result = await response;
         if (IsLeaderless(result) && raft.View is { Leader: not null } view && view.Term != began)
         {
-            // The leader hung, perhaps for longer than a request is held. Its successor is asked in any case.
+            // The old leader may have hung for longer than the hold timeout, so always try its successor once.
             result = await ServeAsync(method, hold.Again(request), cancellationToken);
         }
 
@@ -149,7 +149,7 @@ internal sealed class RequestPath(
             await Task.Delay(pause, time, cancellationToken);
             var term = raft.Term;
             result = await ServeAsync(method, hold.Again(request), cancellationToken);
-            // Once for each leader: a query must end if the same leader fails it slowly again and again.
+            // Restart the hold only once in each term, so that a query ends if the same leader keeps failing it slowly.
             if (term != restartedIn && hold.TryRestart())
             {
                 restartedIn = term;

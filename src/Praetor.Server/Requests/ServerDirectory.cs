@@ -19,7 +19,7 @@ namespace Praetor.Server.Requests;
 internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string datacenter, bool usesGateways = false)
     : IRaftPeers
 {
-    // Read from the members once for each list that the pool publishes: Raft asks with every message.
+    // Cached for each member list that the pool publishes, because Raft looks up a server for every message.
     private volatile OwnServers _own = new(default, []);
 
     /// <summary>
@@ -28,8 +28,8 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     public Func<ServerConfiguration> RaftPeers { get; init; } = static () => ServerConfiguration.Empty;
 
     /// <summary>
-    /// The servers of this datacenter, including failed servers that were not reaped yet: those after the ones that are
-    /// alive.
+    /// Returns the servers of this datacenter, with alive servers first. It includes failed servers until they are
+    /// reaped.
     /// </summary>
     public IReadOnlyList<KnownServer> Own()
     {
@@ -46,8 +46,8 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     }
 
     /// <summary>
-    /// Whether a server of this datacenter is too old for the <see cref="FeatureFlags"/>. It would ignore them and get
-    /// another state, or, before 1.9, stop at their log entries.
+    /// Whether a server of this datacenter is too old for the <see cref="FeatureFlags"/>. Such a server would ignore
+    /// them and diverge, or crash on their log entries if it is older than Consul 1.9.
     /// </summary>
     public bool HasServerWithoutFeatures() =>
         LogReaders().Any(static known => known.Server.Version is { } version && version < FeatureFlags.KnownSince);
@@ -60,7 +60,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             )
             : null;
 
-    /// <summary>The member that is this server of the Raft group; null if gossip does not know its ID.</summary>
+    /// <summary>Finds the gossip member for a Raft peer. Returns null if gossip does not know the ID.</summary>
     public KnownServer? Find(RaftServer server) => Find(server.Id, server.Address);
 
     RaftPeer? IRaftPeers.Find(ServerId server, string? address) =>
@@ -96,7 +96,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     }
 
     /// <summary>
-    /// Any agent can claim an ID in gossip, so a living member at the address that the group has agreed on comes first.
+    /// Prefers an alive member at the address in the Raft configuration, because any agent can claim an ID in gossip.
     /// </summary>
     private KnownServer? Find(ServerId id, string? address)
     {

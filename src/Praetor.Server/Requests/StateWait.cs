@@ -5,13 +5,13 @@ using Praetor.Links;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// For calls that any server answers from its own state, outside of <see cref="RequestPath"/>: one that has just
-/// started has none, or an old one.
+/// Holds calls that bypass <see cref="RequestPath"/> and read the local state, because the state is empty or outdated
+/// after a start.
 /// </summary>
 internal sealed class StateWait(RaftNode raft, ServerSettings settings, TimeProvider time, Jitter jitter)
 {
     /// <summary>
-    /// Waits until this server has a state to answer from. False if that takes longer than requests are held.
+    /// Waits until this server's state is recent enough to read. Returns false after the RPC hold timeout.
     /// </summary>
     public async ValueTask<bool> HasStateAsync(CancellationToken cancellationToken)
     {

@@ -4,8 +4,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Tells an operator why a session ended that its owner did not destroy, and so why its locks were lost. Called by the
-/// apply loop and by the leader's rounds.
+/// Logs why a session was invalidated, so that an operator can tell why its locks were lost. Called by the apply loop
+/// and by the leader's rounds.
 /// </summary>
 internal sealed partial class InvalidationLog(TimeProvider time, ILogger<InvalidationLog> logger)
 {
@@ -16,8 +16,8 @@ internal sealed partial class InvalidationLog(TimeProvider time, ILogger<Invalid
     private volatile bool _leads;
 
     /// <summary>
-    /// Whether this server leads and has applied its log. Only then does it log: a start applies old invalidations
-    /// again.
+    /// Whether this server is the leader and has applied its log. Only then does it log, because a restart replays old
+    /// invalidations.
     /// </summary>
     public bool Leads
     {

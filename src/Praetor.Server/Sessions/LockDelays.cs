@@ -31,7 +31,7 @@ internal sealed class LockDelays(TimeProvider time)
     private long _scannedAt = time.GetTimestamp();
 
     /// <summary>
-    /// About how much memory the delays take. Past ones count for at most <see cref="DelayMax"/> more.
+    /// The estimated memory of the delays. An expired delay counts for at most another <see cref="DelayMax"/>.
     /// </summary>
     public long Bytes
     {
@@ -47,8 +47,7 @@ internal sealed class LockDelays(TimeProvider time)
     }
 
     /// <summary>
-    /// Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log
-    /// again.
+    /// Starts the key's lock delay now. Ignores old invalidations, which a restart replays from the log.
     /// </summary>
     /// <param name="key">The key whose holder was invalidated.</param>
     /// <param name="delay">The session's lock delay.</param>
@@ -71,7 +70,8 @@ internal sealed class LockDelays(TimeProvider time)
     }
 
     /// <summary>
-    /// Ends the key's delay if it was over when the leader appended the lock: a start has armed it again.
+    /// Removes the key's delay if it had expired when the leader appended the lock. Replaying the log can start such a
+    /// delay again.
     /// </summary>
     /// <param name="key">The key that a session has acquired.</param>
     /// <param name="lockedAt">By the clock of the leader at that time; null if the entry does not say.</param>
@@ -103,8 +103,8 @@ internal sealed class LockDelays(TimeProvider time)
 
     private void RemovePastLocked(long now)
     {
-        // When the table has doubled, so that the scan costs no more than the additions that made it grow.
-        // And once a minute, because past delays would otherwise keep the state above its quota.
+        // Scan when the table has doubled, which amortizes the cost. Also scan once a minute, because expired delays
+        // could keep the state above its quota.
         if (_delays.Count < Math.Max(64, 2 * _countAfterScan) && time.GetElapsedTime(_scannedAt, now) < DelayMax)
         {
             return;
@@ -125,8 +125,8 @@ internal sealed class LockDelays(TimeProvider time)
     }
 
     /// <summary>
-    /// A delay outlasts its key, which can be long. The hash is cryptographic, so that no token can delay the key of
-    /// another.
+    /// Only a hash is stored, because a delay outlasts its key and keys can be long. The hash is cryptographic, so that
+    /// no client can delay another key through a collision.
     /// </summary>
     private static UInt128 HashOf(ByteString key) =>
         BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(key.Span));

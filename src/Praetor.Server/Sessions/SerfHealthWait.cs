@@ -8,13 +8,13 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Holds a new session until the leader has registered the <c>serfHealth</c> check of its node. An agent answers
-/// requests as soon as it knows a leader, which is some writes earlier; a lock that is taken in between would fail with
-/// "Missing check 'serfHealth' registration".
+/// Holds a new session until the leader has registered the <c>serfHealth</c> check of its node. An agent serves
+/// requests as soon as it knows a leader, which is a few writes earlier. A lock in that window would fail with "Missing
+/// check 'serfHealth' registration".
 /// </summary>
 internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvider time)
 {
-    // Several rounds of MemberReconciler. After that the session is proposed, and is refused with Consul's text.
+    // Covers several rounds of MemberReconciler. The session is then proposed, and fails with Consul's error text.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
 
     /// <summary>

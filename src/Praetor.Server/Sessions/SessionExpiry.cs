@@ -9,8 +9,8 @@ using Praetor.State;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Destroys sessions whose time to live is over. By level: a round compares the sessions in the state with the timers
-/// whenever the state's sessions changed, so that a session expires however it got there. A task of the leader.
+/// The leader task that destroys sessions whose TTL has expired. It reconciles its timers with the stored sessions
+/// after every change, so a session expires regardless of how it entered the state store.
 /// </summary>
 internal sealed partial class SessionExpiry(
     StateStore store,
@@ -22,8 +22,8 @@ internal sealed partial class SessionExpiry(
     ILogger<SessionExpiry> logger
 )
 {
-    // A round proposes this many destructions together, so that they share syncs of the log; an eighth of what Raft's
-    // inbox holds. Further sessions stay due, and the next round follows at once.
+    // Destructions are proposed together, so that they share log syncs. A batch fills an eighth of Raft's inbox.
+    // Further sessions stay due, and the next round follows at once.
     private const int BatchMax = 512;
 
     private readonly SessionTimers _timers = new();
@@ -57,7 +57,7 @@ internal sealed partial class SessionExpiry(
         metrics.SessionsTimed(_timers.Count);
     }
 
-    /// <summary>Another server leads: it starts timers of its own.</summary>
+    /// <summary>Called when the leadership ends. The next leader starts its own timers.</summary>
     public void Stop()
     {
         invalidations.Leads = false;
@@ -109,8 +109,8 @@ internal sealed partial class SessionExpiry(
         };
         var result = await proposals.ProposeAsync(MessageType.Session, request, CommandAuthor.None, cancellationToken);
 
-        // After a lost leadership, which has another error, the next leader may still commit the entry: renewals stay
-        // refused.
+        // After other errors, such as a lost leadership, the next leader may still commit the entry. Renewals must then
+        // stay blocked.
         if (result.Error is null or { Code: RpcErrorCode.NoLeader })
         {
             renewals.EndExpiry(id);

@@ -146,15 +146,15 @@ internal sealed class SessionHandlers(
         CancellationToken cancellationToken
     )
     {
-        // Not filtered: a client that gets "not found" would take its session for expired.
+        // Read without ACL filtering, because a client would take "not found" to mean that its session has expired.
         var reader = caller with
         {
             Permissions = Authorizer.ManageAll,
         };
         var read = request with { MinQueryIndex = 0, AllowStale = false };
 
-        // A leader that has stalled does not know yet that it is deposed. Its successor has other sessions, and never
-        // hears of this renewal. So a majority confirms the leadership before either answer, "renewed" or "not found".
+        // A stalled leader may not know that it was deposed. Its successor has other sessions, and would never see this
+        // renewal. A quorum therefore confirms the leadership before either response, "renewed" or "not found".
         var confirmedRead = read with
         {
             RequireConsistent = true,

@@ -50,8 +50,8 @@ internal sealed class SessionRenewals
     }
 
     /// <summary>
-    /// Refuses renewals of a session from now on; false if it was renewed since <see cref="TakeRenewed"/>, and must
-    /// stay.
+    /// Blocks further renewals of a session. Returns false if the session was renewed since <see cref="TakeRenewed"/>,
+    /// and must be kept.
     /// </summary>
     public bool TryBeginExpiry(string id)
     {

@@ -19,9 +19,9 @@ using Praetor.Server.Versions;
 namespace Praetor.Server.Snapshots;
 
 /// <summary>
-/// Saves this server's state as an archive, and restores archives into the whole group if this server leads it.
+/// Saves this server's state as a snapshot archive. On the leader, it also restores archives into the cluster.
 /// </summary>
-/// <param name="others">Has the leader, or a server of another datacenter, do what this server may not.</param>
+/// <param name="others">Forwards requests to the leader or to another datacenter.</param>
 /// <param name="restored">
 /// Called after a state was restored: members and their services may have to be registered again.
 /// </param>
@@ -40,7 +40,7 @@ internal sealed class SnapshotHandlers(
     Func<Task> restored
 ) : ISnapshotLink
 {
-    // A small archive can unpack to anything. Consul has no bound; states of a hundredth of this are large.
+    // A small archive can decompress to any size. Consul has no limit. Even a large state is a hundredth of this size.
     private const long StateBytesMax = 1L << 40;
 
     private static readonly TimeSpan LeaderRetryInterval = TimeSpan.FromMilliseconds(100);
@@ -50,8 +50,8 @@ internal sealed class SnapshotHandlers(
         CancellationToken cancellationToken
     )
     {
-        // A save whose leader did not reply is repeated, here if this server leads by then. The hold counts from the
-        // first failure: the leader may have worked or hung for minutes before.
+        // Retry if the leader did not reply, locally if this server has become the leader. The hold timeout starts at
+        // the first failure, because the leader may have worked or hung for minutes before that.
         long? failedAt = null;
         while (!await IsForThisServerAsync(request, cancellationToken))
         {
@@ -73,8 +73,7 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>
-    /// Saves this server's state as it is, without asking for rights: for a request that has them, and for the leader's
-    /// backups.
+    /// Saves this server's current state without an ACL check, for authorized requests and the leader's backups.
     /// </summary>
     public async ValueTask<RpcResult<SavedSnapshot>> SaveOwnStateAsync(CancellationToken cancellationToken)
     {
@@ -161,8 +160,9 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>
-    /// A server learns only from a leader how much of its log is committed. Without one it is empty after a start, and
-    /// an archive of that would pass for a backup. "Nothing new to snapshot" is how Consul's servers refuse it.
+    /// The error for a server that has applied nothing. A server learns the commit index only from a leader, so it can
+    /// be empty after a start, and its archive would be mistaken for a backup. "Nothing new to snapshot" is Consul's
+    /// error text.
     /// </summary>
     private RpcError NothingToSave() =>
         new(
@@ -187,7 +187,7 @@ internal sealed class SnapshotHandlers(
             return unknown;
         }
 
-        // The state holds the secrets of all tokens: who may read it may do everything.
+        // A snapshot contains all token secrets, so reading it amounts to full access.
         return permissions.Require(AclResource.Acl, AclAccess.Write) is { } denial ? denial : permissions;
     }
 
@@ -223,8 +223,7 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>
-    /// Reads the whole state into a store of its own: a record that cannot be read would end every server that restores
-    /// it.
+    /// Restores the snapshot into a trial store first, because an unreadable record would crash every server.
     /// </summary>
     private bool FitsQuota(StateUpload upload, out int versionNeeded)
     {

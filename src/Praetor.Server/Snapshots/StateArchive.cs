@@ -16,9 +16,9 @@ public static class StateArchive
     /// False if the records take more memory than <paramref name="bytesMax"/>. The store is then unchanged.
     /// </returns>
     /// <exception cref="InvalidDataException">
-    /// The bytes end inside a record, or a record is beyond all bounds.
+    /// The stream ends inside a record, or a record exceeds the size limit.
     /// </exception>
-    /// <exception cref="Foundation.Wire.WireFormatException">The bytes are no snapshot.</exception>
+    /// <exception cref="Foundation.Wire.WireFormatException">The stream is not a valid snapshot.</exception>
     public static bool Restore(StateStore store, Stream state, long bytesMax = long.MaxValue, StateStore? live = null)
     {
         live ??= store;

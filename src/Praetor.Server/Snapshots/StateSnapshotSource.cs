@@ -16,7 +16,7 @@ internal sealed class StateSnapshotSource(
 {
     public async ValueTask WriteAsync(Stream destination, CancellationToken stopping)
     {
-        // First: once the snapshot is complete, the entries that the journal came from are not applied again.
+        // Save the journal first, because its log entries are not replayed once the snapshot is complete.
         await (saveJournal?.Invoke() ?? ValueTask.CompletedTask);
         using var measured = metrics.Persistence();
         foreach (var record in snapshot.EncodeRecords(lastIndex))

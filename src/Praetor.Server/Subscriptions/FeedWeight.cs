@@ -4,9 +4,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>
-/// An estimate, in bytes, of the memory that feeds hold for one log entry beside what the state holds.
-/// </summary>
+/// <summary>Estimates the bytes that feeds keep for one log entry, in addition to the state store's memory.</summary>
 /// <remarks>
 /// It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is
 /// looked at once.
@@ -16,7 +14,7 @@ internal static class FeedWeight
     /// <summary>An entry with its task and its lists, and a change.</summary>
     public const int ChangeBytes = 512;
 
-    /// <param name="writes">Those of the log entry that some feed follows.</param>
+    /// <param name="writes">The log entry's writes that at least one feed follows.</param>
     public static long Of(IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
     {
         var before = SetOf(writes.SelectMany(static write => PartsOf(write.Before)));
@@ -30,8 +28,8 @@ internal static class FeedWeight
     }
 
     /// <summary>
-    /// An instance that leaves a feed counts with all its records, also if the state still has them: no feed may see
-    /// them being replaced.
+    /// An instance that leaves a feed counts with all its records, even if the state still has them, because they might
+    /// be replaced without any feed noticing.
     /// </summary>
     public static long OfGone(IEnumerable<List<InstanceChange>> ofFeeds)
     {

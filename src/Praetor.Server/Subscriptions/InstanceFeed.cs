@@ -5,7 +5,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>What a feed is about. Names of services and peers are the same in upper and lower case.</summary>
+/// <summary>Identifies a feed. The names of services and peers are case-insensitive.</summary>
 internal readonly record struct FeedSubject
 {
     public FeedSubject(bool isConnect, string service, string peer)
@@ -72,8 +72,8 @@ internal sealed class InstanceFeed(FeedSubject subject)
 }
 
 /// <summary>
-/// The place of one subscriber in a feed. It must be the subscriber's only reference to an entry, since each entry
-/// keeps all later ones in memory, and to a snapshot, which keeps records that the state has replaced. From any thread.
+/// One subscriber's position in a feed. It must be the subscriber's only reference to an entry or a snapshot. An entry
+/// keeps all later entries in memory, and a snapshot keeps records that the state has replaced. Thread-safe.
 /// </summary>
 internal sealed class FeedCursor(InstanceFeed feed)
 {
@@ -126,11 +126,11 @@ internal sealed class FeedCursor(InstanceFeed feed)
 }
 
 /// <summary>The instances of a subject at one version of the state, and where the changes after it begin.</summary>
-/// <param name="Index">The index that a blocking query would have answered with.</param>
+/// <param name="Index">The index that a blocking query would have returned.</param>
 /// <param name="Instances">The instances.</param>
 /// <param name="Version">The version of the state.</param>
 /// <param name="Position">An entry before all changes that the instances lack.</param>
-/// <param name="MadeAt">When, as a timestamp of the clock.</param>
+/// <param name="MadeAt">The monotonic timestamp of its creation.</param>
 internal sealed record FeedSnapshot(
     ulong Index,
     IReadOnlyList<CheckServiceNode> Instances,

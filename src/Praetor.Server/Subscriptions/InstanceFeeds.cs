@@ -6,8 +6,8 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Sorts the changes of instances by the service that is followed. A feed exists while it has subscribers; a change
-/// without subscribers costs the loop that applies the log one look at a table.
+/// Distributes instance changes to the feeds of their services. A feed exists while it has subscribers. A change
+/// without subscribers costs the apply loop only a table lookup.
 /// </summary>
 /// <remarks>
 /// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself,
@@ -15,17 +15,17 @@ namespace Praetor.Server.Subscriptions;
 /// </remarks>
 internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IRecordObserver<CheckServiceNode>
 {
-    // The cursors are looked at so often while the limit's weight is appended, and not for each entry: there may be a
-    // hundred thousand.
+    // How often the cursors are checked while _behindMax bytes are appended. There may be 100,000 cursors, so a check
+    // for each entry would be too slow.
     private const int Inspections = 16;
 
     // As in Consul. A client that subscribes again within this time may get an older snapshot and the events since
     // then.
     private static readonly TimeSpan SnapshotAgeMax = TimeSpan.FromSeconds(10);
 
-    // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So
-    // it also bounds the memory of all feeds together. With 1 GiB it is some 30,000 usual changes, or seconds at full
-    // speed. A slower subscriber must subscribe again.
+    // How far a subscriber may lag, as the weight that all feeds have received since its first unread entry. This also
+    // limits the total memory of the feeds. With 1 GiB, it allows about 30,000 typical changes, or a few seconds at
+    // full speed. A slower subscriber must subscribe again.
     private readonly long _behindMax = Math.Clamp(
         MemoryShares.OfCaches.InstanceFeeds.ToBytes(memoryBytes),
         1024 * 1024,
@@ -85,8 +85,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
                 return recent;
             }
 
-            // Before the state is read: no change can be missed, and one that the state has already is recognized by
-            // its version.
+            // Take the position before reading the state, so that no change is missed. Duplicates are recognized by
+            // their version.
             position = feed.Newest;
         }
 
@@ -170,7 +170,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     }
 
     /// <summary>
-    /// The feeds drop a subscriber, because one that reads nothing does not run. One large log entry alone drops none.
+    /// Adds weight and drops lagging subscribers, because a stalled subscriber cannot drop itself. One large log entry
+    /// alone drops no subscriber.
     /// </summary>
     private void AddWeightLocked(long weight)
     {
@@ -187,8 +188,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     }
 
     /// <summary>
-    /// Adds the change to the feeds of the subject that the instance belonged to and of the one it belongs to now;
-    /// false if there is none.
+    /// Adds the change to the feeds of the instance's old and new subjects. Returns false if neither has a feed.
     /// </summary>
     private bool Sort(
         RecordWrite<CheckServiceNode> write,

@@ -12,9 +12,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Serves the topics of configuration entries and of the names of services. Each subscription is a blocking query whose
-/// answers are compared, so rights, turns and restores are handled as for any read. Changes in quick succession can
-/// become one event.
+/// Serves the topics for config entries and service names. Each subscription runs a blocking query and compares its
+/// results, so permissions, limits and restores work as for any read. Rapid changes can merge into one event.
 /// </summary>
 internal sealed class ListSubscriptions(
     CallerPermissions callers,
@@ -23,7 +22,7 @@ internal sealed class ListSubscriptions(
     CancellationToken stopping
 )
 {
-    // Some 80 names. So a subscription to one entry is not refused.
+    // About 80 names are free, so a subscription to a single config entry is never rejected.
     private const int SeenBytesFree = 8 * 1024;
 
     private static readonly SubscriptionEnd NoRoom = new(
@@ -198,7 +197,8 @@ internal sealed class ListSubscriptions(
     }
 
     /// <summary>
-    /// What a subscriber has. Only names and versions: one that reads nothing must not keep replaced entries in memory.
+    /// The records that a subscriber has received. It holds only names and versions, so that a stalled subscriber keeps
+    /// no replaced config entries in memory.
     /// </summary>
     private sealed class Seen(BudgetClaim claim)
     {
@@ -207,11 +207,11 @@ internal sealed class ListSubscriptions(
 
         private Dictionary<string, (ulong, ulong)> _versions = [];
 
-        /// <summary>That of the last answer; 0 before the first.</summary>
+        /// <summary>The index of the last result, or 0 before the first.</summary>
         public ulong Index { get; private set; }
 
         /// <summary>
-        /// Takes the records of an answer, and returns those that are gone and then those that are new or have changed.
+        /// Records a new result. Returns the deleted records, followed by the new and changed records.
         /// </summary>
         /// <returns>Null if the budget has no room for their names.</returns>
         public List<(T, bool IsGone)>? Advance<T>(

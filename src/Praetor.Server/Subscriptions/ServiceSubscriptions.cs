@@ -11,8 +11,8 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Serves subscriptions to the health of a service, and passes those to other topics on. Any server answers from its
-/// own state, as for a stale read, so that client agents spread over the servers.
+/// Serves subscriptions to service health, and delegates the other topics. As with stale reads, every server uses its
+/// own state, so that client agents spread over the servers.
 /// </summary>
 internal sealed partial class ServiceSubscriptions(
     StateStore store,
@@ -151,8 +151,8 @@ internal sealed partial class ServiceSubscriptions(
     }
 
     /// <summary>
-    /// Puts the cursor where the subscriber's changes begin. It continues if it has the newest entry already, and needs
-    /// no snapshot.
+    /// Positions the cursor for a new subscription. A subscriber that already has the newest entry resumes without a
+    /// snapshot.
     /// </summary>
     private (ulong Index, StateVersion Version, bool Continues) Begin(FeedCursor cursor, SubscribeRequest request)
     {

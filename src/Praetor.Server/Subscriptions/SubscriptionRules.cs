@@ -6,7 +6,7 @@ namespace Praetor.Server.Subscriptions;
 /// <summary>Validates subscription requests; the error texts are Consul's.</summary>
 internal static class SubscriptionRules
 {
-    /// <summary>Why the request is refused; null if it is not.</summary>
+    /// <summary>Returns the validation error, or null.</summary>
     public static CallStatus? FaultOf(SubscribeRequest request)
     {
         var topic = request.Topic;

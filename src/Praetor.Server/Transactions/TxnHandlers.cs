@@ -24,7 +24,8 @@ internal sealed class TxnHandlers(
     ServerSettings settings
 )
 {
-    // Agents send at most 128. Reads need no right, and each may list a whole tree, so a longer transaction is refused.
+    // Agents send at most 128 operations. A limit is needed because reads require no permission, and each can list a
+    // whole tree.
     private const int OperationsMax = 1024;
 
     public void AddTo(MethodTable table)
@@ -39,7 +40,7 @@ internal sealed class TxnHandlers(
         CancellationToken cancellationToken
     )
     {
-        // Such a transaction may need no right at all, so it must not reach the log.
+        // A read-only transaction may need no permission, so it must not reach the Raft log.
         if (request.Ops?.Any(TxnOp.IsWrite) is not true)
         {
             var read = new TxnReadRequest { Ops = request.Ops, RequireConsistent = true };
@@ -124,7 +125,7 @@ internal sealed class TxnHandlers(
         var checks = new List<HealthCheck>();
         var nodes = new List<Node>();
 
-        // Of an operation with several members the state takes the first, and only its rights were checked.
+        // If an operation sets several members, only the first is authorized and applied.
         foreach (var operation in operations.Where(static it => it.KV is null))
         {
             if (operation.Node is { Verb: TxnVerb.Set or TxnVerb.Cas, Node: var node })
@@ -188,8 +189,8 @@ internal sealed class TxnHandlers(
     }
 
     /// <summary>
-    /// Completes the operations, and lists what can be refused before any is applied: records that are not valid,
-    /// missing rights, and locks that are delayed, which only the leader knows.
+    /// Completes the operations, and collects the errors that are known before the proposal: invalid records, missing
+    /// permissions and lock delays.
     /// </summary>
     private (IReadOnlyList<TxnOp> Operations, IReadOnlyList<TxnError> Errors) Prepare(
         IReadOnlyList<TxnOp> operations,

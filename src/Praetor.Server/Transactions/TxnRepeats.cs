@@ -10,14 +10,14 @@ using Praetor.State;
 namespace Praetor.Server.Transactions;
 
 /// <summary>
-/// Limits how often one transaction reads the same keys, nodes, services and checks, also those that it writes itself.
-/// Its answer is at most twice as long as one copy of each, and a constant. Only what is repeated is measured. The
-/// verdict depends only on the request and on what the caller may read.
+/// Limits how often one transaction reads the same keys, nodes, services and checks, including those that it writes.
+/// The response may hold two copies of each record, plus a fixed allowance. Only repeated reads are measured. The
+/// result depends only on the request and on what the caller may read.
 /// </summary>
 /// <param name="operations">The transaction.</param>
 /// <param name="view">The state before it.</param>
 /// <param name="keys">The keys that the caller may read.</param>
-/// <param name="permissions">The records of the catalog count only if these rights allow reading them.</param>
+/// <param name="permissions">A catalog record counts only if these permissions allow reading it.</param>
 internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view, TxnKeys keys, Authorizer permissions)
 {
     // The longest transaction of an agent may read a value of 8 KiB in each operation.
@@ -207,7 +207,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     /// <summary>An operation on a record of the catalog.</summary>
     /// <param name="Index">The operation's position.</param>
     /// <param name="Verb">What it does.</param>
-    /// <param name="Name">The same for all operations that name the record in the same way, but for the case.</param>
+    /// <param name="Name">Identifies the record as the operation names it. Compared case-insensitively.</param>
     /// <param name="Sent">The record in the request.</param>
     /// <param name="Stored">The record in the state; null if there is none.</param>
     private sealed record RecordUse(int Index, string Verb, string Name, TxnResult Sent, TxnResult? Stored);

@@ -7,12 +7,11 @@ using Praetor.Server.Versions;
 
 namespace Praetor.Server.Verification;
 
-/// <summary><c>Praetor.DowngradeReport</c>: lists what in the state bars the way back to Consul 1.16.</summary>
+/// <summary>Handles <c>Praetor.DowngradeReport</c>, which lists the obstacles to a downgrade to Consul 1.16.</summary>
 internal static class DowngradeHandler
 {
     /// <summary>
-    /// It needs the right of a snapshot: a list that left out what the caller may not read would say that nothing is in
-    /// the way.
+    /// Requires <c>acl:write</c>, like a snapshot, because a filtered list could wrongly report no obstacles.
     /// </summary>
     public static void AddTo(MethodTable table, BlockingQuery queries, ServerSettings settings) =>
         table.Add(

@@ -13,7 +13,7 @@ namespace Praetor.Server.Verification;
 /// </summary>
 internal static class LogChecksums
 {
-    /// <summary>The entries of one request: usually some hundred kilobytes. A longer range is refused.</summary>
+    /// <summary>The most entries in one request, usually a few hundred kilobytes. A longer range is rejected.</summary>
     public const ulong EntriesMax = 1024;
 
     public static void AddTo(MethodTable table, RaftNode raft) =>

@@ -11,9 +11,9 @@ using Praetor.State;
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Finds damaged and diverging logs (<c>raft_logstore.verification</c>): the leader has each server read the new
-/// entries back from its disk, and compares their checksums with its own. It only reports. It writes no entries, so
-/// Consul's servers can be in the group; they are skipped.
+/// Detects damaged and diverging logs (<c>raft_logstore.verification</c>). Each server reads the new entries from its
+/// disk, and the leader compares their checksums with its own. The verifier only reports, and writes no log entries.
+/// The cluster may therefore contain Consul servers, which are skipped.
 /// </summary>
 internal sealed partial class LogVerifier(
     RaftNode raft,
@@ -69,7 +69,7 @@ internal sealed partial class LogVerifier(
                 .Where(it => it.IsPraetor && it.Name != settings.NodeName),
         ];
 
-    /// <summary>Compares one range, and removes the followers that do not answer from the list.</summary>
+    /// <summary>Compares one range, and removes unresponsive followers from the list.</summary>
     private async ValueTask VerifyAsync(LogChecksumRequest range, List<ServerMember> followers, CancellationToken term)
     {
         term.ThrowIfCancellationRequested();

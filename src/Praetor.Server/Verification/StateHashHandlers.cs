@@ -25,7 +25,7 @@ internal sealed class StateHashHandlers(
     TimeProvider time
 )
 {
-    // A million keys take a second to hash. A server that lags more than this is reported as one that does not answer.
+    // A million keys take a second to hash. A server that exceeds this timeout is reported as unresponsive.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
     public void AddTo(MethodTable table)

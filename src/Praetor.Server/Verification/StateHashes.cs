@@ -11,7 +11,7 @@ namespace Praetor.Server.Verification;
 /// </summary>
 internal sealed class StateHashes
 {
-    // An operator asks for one after the other. The newest are kept for servers that ask late.
+    // Operators request one checkpoint at a time. The newest hashes are kept for late requests.
     private const int KeptMax = 8;
 
     // A view costs the memory of what has changed since, so only the newest waits to be hashed.

@@ -54,7 +54,7 @@ internal sealed class AuthMethodHandlers(
             cancellationToken
         );
 
-    /// <summary>The credentials with which servers call a provider are hidden like the secrets of tokens.</summary>
+    /// <summary>Hides the provider credentials from callers who may not see token secrets.</summary>
     internal static AclAuthMethod? AsSeen(AclAuthMethod? method, Authorizer permissions) =>
         method?.Config is not { } config || permissions.CanSeeTokens()
             ? method
@@ -65,7 +65,7 @@ internal sealed class AuthMethodHandlers(
                 ),
             };
 
-    // As the keys are matched when the configuration is read.
+    // Matches keys by the same rules as the decoder of the configuration.
     private static bool IsSecret(string key) =>
         (OidcConfig.Shape.Find(key) ?? KubernetesConfig.Shape.Find(key))?.Name
             is "OIDCClientSecret"

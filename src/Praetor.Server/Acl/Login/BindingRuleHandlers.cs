@@ -90,7 +90,7 @@ internal sealed class BindingRuleHandlers(
             ?? RpcResult.Of(store.View().AclBindingRule(rule.ID) ?? rule);
     }
 
-    /// <summary>The rule as it goes into the log.</summary>
+    /// <summary>Validates the rule, and completes it for the Raft log.</summary>
     private RpcResult<AclBindingRule> Decide(AclBindingRule rule, StateView view)
     {
         var present = view.AclBindingRule(rule.ID);

@@ -8,7 +8,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Login;
 
-/// <summary>What binding rules give to an identity.</summary>
+/// <summary>Validates binding rules, and computes the permissions that they grant to an identity.</summary>
 internal static class Bindings
 {
     private const string Service = "service";
@@ -18,7 +18,7 @@ internal static class Bindings
     private const string Template = "templated-policy";
     private const string Invalid = "Invalid Binding Rule";
 
-    /// <summary>Why a rule cannot be used with identities like this one; null if it can.</summary>
+    /// <summary>Validates a rule against an example identity. Returns the error text, or null.</summary>
     public static string? FaultOf(AclBindingRule rule, LoginIdentity example)
     {
         example.Matches(rule.Selector, out var fault);
@@ -36,8 +36,8 @@ internal static class Bindings
     }
 
     /// <summary>
-    /// A token with the rights of all rules that match; null if there are none. Roles and policies that do not exist
-    /// are skipped.
+    /// Returns a token with the permissions of all matching rules, or null if they grant nothing. Skips roles and
+    /// policies that do not exist.
     /// </summary>
     /// <exception cref="AuthMethodException">A rule gives an invalid name.</exception>
     public static AclToken? PermissionsOf(
@@ -84,7 +84,7 @@ internal static class Bindings
             WireMap<Func<long, string>>.Empty
         );
 
-    // Only ASCII: the lower case of the Kelvin sign is k, which would give a user the name of another.
+    // Converts only ASCII. The lower case of the Kelvin sign is k, so a user could otherwise get another user's name.
     private static string LowerCase(string value) =>
         string.Concat(value.Select(static letter => char.IsAscii(letter) ? char.ToLowerInvariant(letter) : letter));
 
@@ -94,7 +94,8 @@ internal static class Bindings
             : throw new AuthMethodException($"{context}: {fault.Text}");
 
     /// <summary>
-    /// The text with variables. The <c>BindName</c> of a templated policy has none: it names the template.
+    /// Returns the text to interpolate. For a templated policy, <c>BindName</c> names the template and has no
+    /// variables.
     /// </summary>
     private static string PatternOf(AclBindingRule rule) =>
         rule.BindType == Template ? rule.BindVars?.Name ?? "" : rule.BindName;

@@ -3,8 +3,8 @@ using Praetor.Acl.Jwt;
 namespace Praetor.Server.Acl.Login;
 
 /// <summary>
-/// Checks the credentials for one auth method. Creating one checks the configuration and uses no network. Calls may
-/// overlap.
+/// Validates the credentials for one auth method. The constructor validates the configuration without using the
+/// network. Calls may be concurrent.
 /// </summary>
 internal interface IValidator
 {
@@ -15,10 +15,10 @@ internal interface IValidator
     LoginIdentity EmptyIdentity { get; }
 
     /// <summary>
-    /// Fetches what the provider publishes, if anything, so that a wrong URL is refused when the auth method is
+    /// Fetches the provider's published data, if any, so that an auth method with a wrong URL is rejected when it is
     /// written.
     /// </summary>
-    /// <exception cref="AuthMethodException">It cannot be fetched.</exception>
+    /// <exception cref="AuthMethodException">The data cannot be fetched.</exception>
     Task CheckProviderAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <exception cref="AuthMethodException">The token proves no identity.</exception>

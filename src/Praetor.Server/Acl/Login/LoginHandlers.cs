@@ -13,8 +13,8 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Login;
 
 /// <summary>
-/// Logins: the validator of the auth method establishes an identity, the binding rules give it rights, and the leader
-/// writes a token.
+/// Handles logins. The auth method's validator establishes an identity, the binding rules grant permissions, and the
+/// leader writes a token.
 /// </summary>
 internal sealed partial class LoginHandlers(
     TokenWriter writer,
@@ -141,8 +141,8 @@ internal sealed partial class LoginHandlers(
             );
         }
 
-        // A provider may take seconds to answer. An identity from a provider that is no longer trusted must not get the
-        // rights of the current rules.
+        // A provider may take seconds to respond, and the auth method may change meanwhile. An identity from a provider
+        // that is no longer trusted must not get the permissions of the current rules.
         var view = store.View();
         if (view.AclAuthMethod(method.Name)?.ModifyIndex != method.ModifyIndex)
         {
@@ -164,7 +164,7 @@ internal sealed partial class LoginHandlers(
         return await writer.CreateAsync(token, isFromLogin: true, CommandAuthor.None, cancellationToken);
     }
 
-    // The subject is a user's value, but nothing else tells an auditor which person has the token.
+    // The subject is user data. It is logged because nothing else tells an auditor which person has the token.
     [LoggerMessage(
         EventId = 5956,
         Level = LogLevel.Information,

@@ -2,20 +2,20 @@ using Praetor.Foundation.Filters;
 
 namespace Praetor.Server.Acl.Login;
 
-/// <summary>What a validator has established about a caller, in the two forms that binding rules use.</summary>
+/// <summary>A client's validated identity. Binding rules use it for selectors and for variables.</summary>
 internal abstract record LoginIdentity
 {
-    /// <summary>What <c>${...}</c> may name in a rule.</summary>
+    /// <summary>The variables that a binding rule can use in <c>${...}</c>.</summary>
     public abstract IEnumerable<(string Name, string Value)> Variables { get; }
 
     /// <summary>
-    /// Whether a selector matches. The empty one does; an invalid one does not, and gives a fault; nor does one that
-    /// needs too much work.
+    /// Whether a selector matches. An empty selector always matches. A selector that is invalid or too expensive never
+    /// matches, and an invalid selector also sets <c>fault</c>.
     /// </summary>
     public abstract bool Matches(string selector, out string? fault);
 }
 
-/// <summary>An identity whose type says which fields selectors have.</summary>
+/// <summary>An identity whose type defines the fields that selectors can use.</summary>
 internal abstract record LoginIdentity<TSelf> : LoginIdentity
     where TSelf : LoginIdentity<TSelf>, IFilterRecord<TSelf>
 {

@@ -5,8 +5,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Acl.Login;
 
 /// <summary>
-/// Adds the methods that use auth methods. Each datacenter has its own, which are not replicated; one without local
-/// tokens has none. Here an <see cref="AuthMethodException"/> becomes the error of the call.
+/// Adds the RPC methods that use auth methods, and converts an <see cref="AuthMethodException"/> to an RPC error. Auth
+/// methods are not replicated between datacenters, and they require local tokens.
 /// </summary>
 internal sealed class LoginMethodTable(AclMethodTable table, ServerSettings settings)
 {

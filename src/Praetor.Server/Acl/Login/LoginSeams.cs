@@ -4,5 +4,5 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Server.Acl.Login;
 
-/// <summary>What validators need of the world.</summary>
+/// <summary>The external dependencies of the validators.</summary>
 internal sealed record LoginSeams(IWebClient Web, TimeProvider Time, IIdSource Ids, ILogger Logger);

@@ -7,14 +7,16 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Login;
 
-/// <summary><c>ACL.Logout</c>: the holder of a token from a login deletes it, and needs no right for that.</summary>
+/// <summary>
+/// Handles <c>ACL.Logout</c>, which lets the holder of a login token delete it without any permission.
+/// </summary>
 internal sealed class LogoutHandler(TokenWriter writer, StateStore store, RaftNode raft, TimeProvider time)
 {
     public void AddTo(AclMethodTable table) =>
         table.Add(AclMethods.Logout, ServedBy.Leader, LogoutAsync, resolvesToken: false, inPrimary: IsGlobal);
 
-    // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary
-    // datacenter.
+    // If a follower lacks the token, it may be a new local token. If the leader lacks the token, it can exist only in
+    // the primary datacenter.
     private bool IsGlobal(AclLogoutRequest request) =>
         store.View().AclTokenBySecret(request.Token) is { } token ? !token.Local : raft.ServesNewest;
 

@@ -11,8 +11,8 @@ namespace Praetor.Server.Acl.Login;
 /// <param name="caCertificates">As <see cref="WebCall.CACertificates"/>.</param>
 internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
 {
-    // For the wait for a connection and the answer together: otherwise the queue before a provider that hangs has no
-    // end.
+    // Covers both the wait for a connection and the response. Otherwise the queue for a hanging provider could grow
+    // without limit.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(15);
 
     // Anyone may attempt a login, and must not use up the server's file descriptors. Further requests wait. At 50 ms
@@ -42,7 +42,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
             ? url
             : throw new AuthMethodException($"{name} is not an HTTP or HTTPS URL");
 
-    /// <exception cref="AuthMethodException">There is no answer, or it is an error or not a JSON object.</exception>
+    /// <exception cref="AuthMethodException">The response is missing, is an error, or is not a JSON object.</exception>
     public async Task<ForeignJson> JsonAsync(WebCall request, CancellationToken cancellationToken)
     {
         var response = await SendAsync(request, cancellationToken);
@@ -54,7 +54,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
             };
     }
 
-    /// <exception cref="AuthMethodException">There is no answer.</exception>
+    /// <exception cref="AuthMethodException">The provider does not respond.</exception>
     public async Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(ResponseTimeMax, seams.Time);
@@ -89,6 +89,6 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
     }
 
-    // Without user and query, which may be secret.
+    // Omits the user name and the query, which may be secret.
     private static string PlaceOf(WebCall request) => request.Url.Authority + request.Url.AbsolutePath;
 }

@@ -16,8 +16,8 @@ internal sealed class Validators(LoginSeams seams)
 {
     public const string OidcType = "oidc";
 
-    // By the stored record, not by name: a change, a deletion and a restore each replace the record, and so drop its
-    // validator.
+    // The key is the stored record instead of its name. An update, a deletion or a restore therefore drops the
+    // validator together with the record.
     private readonly ConditionalWeakTable<AclAuthMethod, IValidator> _made = [];
 
     /// <exception cref="AuthMethodException">The type or the configuration is invalid.</exception>

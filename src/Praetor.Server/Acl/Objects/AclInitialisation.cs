@@ -11,11 +11,11 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary>Writes what access control starts with, where it is missing. A task of the leader.</summary>
+/// <summary>The leader task that creates the missing built-in ACL policies and tokens.</summary>
 /// <remarks>
-/// In the primary datacenter: the built-in policies, the token of <c>acl.tokens.initial_management</c>, and last the
-/// anonymous token. As in Consul it runs once for each leader and after each restore, so an initial management token
-/// that was deleted returns then, unless it was removed from the configuration.
+/// In the primary datacenter, the task writes the built-in policies, then the token of
+/// <c>acl.tokens.initial_management</c>, and then the anonymous token. As in Consul, it runs after each election and
+/// each restore. It therefore recreates a deleted initial management token that is still in the configuration.
 /// </remarks>
 internal sealed partial class AclInitialisation(
     Proposals proposals,
@@ -54,7 +54,7 @@ internal sealed partial class AclInitialisation(
     public static bool IsDone(StateView view) => view.AclTokenBySecret(AnonymousToken.Secret) is not null;
 
     /// <summary>
-    /// Whether the first copy of the policies is complete in a secondary datacenter. It writes the management policy
+    /// Whether a secondary datacenter has completed its first policy replication, which writes the management policy
     /// last.
     /// </summary>
     public static bool HasCopiedPolicies(StateView view) =>

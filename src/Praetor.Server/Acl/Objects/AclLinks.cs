@@ -6,12 +6,12 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Objects;
 
 /// <summary>
-/// Links to policies and roles. They are written with IDs, and read with the current names and without those whose
-/// target is deleted.
+/// Resolves links to policies and roles. A write stores only IDs. A read adds the current names, and omits links to
+/// deleted objects.
 /// </summary>
 internal static class AclLinks
 {
-    /// <summary>The links of a request as they go into the log: by ID, each once.</summary>
+    /// <summary>Converts the links of a request to distinct IDs for the Raft log.</summary>
     public static RpcResult<AclLink[]?> ToPolicies(StateView view, IReadOnlyList<AclLink>? links) =>
         Resolve(
             links,
@@ -43,7 +43,7 @@ internal static class AclLinks
     public static bool Has(IReadOnlyList<AclLink>? links, string id) =>
         (links ?? []).Any(link => NameCase.Same(link.ID, id));
 
-    /// <summary>The roles of a token that exist.</summary>
+    /// <summary>Returns the token's roles, without deleted roles.</summary>
     public static AclRole[] RolesOf(AclToken token, StateView view) =>
         AclSteps.Existing(token.Roles?.Select(link => link.ID), id => view.AclRoleById(id)?.WithCurrentLinks(view));
 

@@ -14,12 +14,10 @@ namespace Praetor.Server.Acl.Objects;
 internal static class AclSteps
 {
     /// <summary>Runs a query for a caller with <c>acl:read</c>.</summary>
-    /// <param name="queries">Runs it.</param>
-    /// <param name="request">Its options.</param>
-    /// <param name="caller">Whose rights apply.</param>
-    /// <param name="fault">
-    /// What is wrong with the request, or null; only a caller with the right gets this text.
-    /// </param>
+    /// <param name="queries">Runs the blocking query.</param>
+    /// <param name="request">The query options.</param>
+    /// <param name="caller">The caller to authorize.</param>
+    /// <param name="fault">The request's validation error, or null. Only an authorized caller sees it.</param>
     /// <param name="query">Reads the state.</param>
     /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
     public static async ValueTask<RpcResult<TReply>> ReadAclAsync<TReply>(
@@ -33,11 +31,13 @@ internal static class AclSteps
         where TReply : QueryMeta =>
         DenialOf(caller, AclAccess.Read, fault) ?? await queries.RunAsync(request, caller, query, cancellationToken);
 
-    /// <summary>The denial for a caller without <c>acl:write</c>, else the fault of the request, else null.</summary>
+    /// <summary>
+    /// Returns a denial if the caller lacks <c>acl:write</c>. Otherwise returns the validation error, if any.
+    /// </summary>
     public static RpcError? DenialOfAclWrite(this Caller caller, string? fault = null) =>
         DenialOf(caller, AclAccess.Write, fault);
 
-    /// <summary>Proposes an entry; null once it is applied.</summary>
+    /// <summary>Proposes a log entry. Returns the error, or null once the entry is applied.</summary>
     public static async ValueTask<RpcError?> WriteAsync<TEntry>(
         this Proposals proposals,
         MessageType type,
@@ -64,8 +64,8 @@ internal static class AclSteps
 
         if (await write(decided) is { } error)
         {
-            // Another request took the name first, or deleted what this one names: the text is the same as if it had
-            // come earlier.
+            // A concurrent request took the name or deleted a linked object. Validate again, so that the error text
+            // does not depend on the timing.
             return error.Kind == RpcErrorKind.Other ? decide().Error ?? error : error;
         }
 
@@ -106,7 +106,7 @@ internal static class AclSteps
     }
 
     /// <summary>
-    /// The objects with the IDs, as far as they exist. Each comes once, so that a reply is no larger than its table.
+    /// Returns the existing objects with these IDs. Removes duplicates, so that a reply is no larger than its table.
     /// </summary>
     public static T[] Existing<T>(IEnumerable<string>? ids, Func<string, T?> find)
         where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];

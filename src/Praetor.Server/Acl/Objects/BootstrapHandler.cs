@@ -98,7 +98,7 @@ internal sealed partial class BootstrapHandler(
         }
         catch (StorageException failure)
         {
-            // The bootstrap is refused, as it is without a file.
+            // The bootstrap is rejected, as if the file did not exist.
             if (!failure.IsMissing)
             {
                 LogResetFileFailed(logger, failure.Message);

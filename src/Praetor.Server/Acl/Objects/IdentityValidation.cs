@@ -13,7 +13,7 @@ internal static class IdentityValidation
     private const string InvalidName =
         "has an invalid name. Only lowercase alphanumeric characters, '-' and '_' are allowed";
 
-    /// <summary>Why they are refused; null if they are not.</summary>
+    /// <summary>Returns the first validation error, or null.</summary>
     public static string? FaultOf(IAclGrants grants)
     {
         var (owner, isLocal) = grants is AclToken token ? ("token", token.Local) : ("role", false);
@@ -35,7 +35,7 @@ internal static class IdentityValidation
     public static AclNodeIdentity[]? Merged(IReadOnlyList<AclNodeIdentity>? identities) =>
         identities is null or [] ? null : [.. identities.Distinct()];
 
-    /// <summary>Each once, with the ID of its template.</summary>
+    /// <summary>Removes duplicates, and adds the ID of each template.</summary>
     public static AclTemplatedPolicy[]? Merged(IReadOnlyList<AclTemplatedPolicy>? policies) =>
         policies
             ?.DistinctBy(it =>

@@ -110,7 +110,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
             policy => store.View().AclPolicyById(policy.ID)
         );
 
-    /// <summary>The policy as it goes into the log.</summary>
+    /// <summary>Validates the policy, and completes it for the Raft log.</summary>
     private RpcResult<AclPolicy> Decide(AclPolicy policy, StateView view)
     {
         if (policy.Name.Length == 0)

@@ -65,7 +65,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
             cancellationToken
         );
 
-    /// <summary>All roles by name, or those of a policy by ID, as Consul orders them.</summary>
+    /// <summary>Lists all roles sorted by name, or the roles of one policy sorted by ID, as Consul does.</summary>
     private ValueTask<RpcResult<AclRoleListReply>> ListAsync(
         AclRoleListRequest request,
         Caller caller,
@@ -112,7 +112,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
             role => store.View().AclRoleById(role.ID)
         );
 
-    /// <summary>The role as it goes into the log.</summary>
+    /// <summary>Validates the role, and completes it for the Raft log.</summary>
     private RpcResult<AclRole> Decide(AclRole role, StateView view)
     {
         if (role.Name.Length == 0)

@@ -8,9 +8,9 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Objects;
 
 /// <summary>
-/// Deletes expired tokens: local ones in every datacenter, global ones in the primary. It needs no timer, since an
-/// expired token is refused also before it is deleted: each round of this task of the leader looks at the token that
-/// expires first.
+/// The leader task that deletes expired local tokens, and in the primary datacenter also global tokens. Each round
+/// checks the tokens that expire first. No timer is needed, because an expired token is rejected even before its
+/// deletion.
 /// </summary>
 internal sealed partial class TokenExpiry(
     Proposals proposals,

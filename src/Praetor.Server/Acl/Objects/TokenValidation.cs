@@ -14,7 +14,7 @@ internal static class TokenValidation
 
     public static readonly GoDuration LifetimeMin = GoDuration.FromSeconds(60);
 
-    /// <summary>A new token, which has its two IDs already.</summary>
+    /// <summary>Validates and completes a new token, which must already have both IDs.</summary>
     public static RpcResult<AclToken> Created(AclToken token, StateView view, DateTimeOffset now)
     {
         if (
@@ -55,7 +55,9 @@ internal static class TokenValidation
         );
     }
 
-    /// <summary>The stored token with the description and the rights of the request; nothing else can change.</summary>
+    /// <summary>
+    /// Returns the stored token with the request's description and permissions. No other field can change.
+    /// </summary>
     public static RpcResult<AclToken> Updated(AclToken token, StateView view, DateTimeOffset now)
     {
         var accessor = token.AccessorID;
@@ -75,8 +77,8 @@ internal static class TokenValidation
     }
 
     /// <summary>
-    /// Why a new token cannot have the ID in a field. Accessors are not confidential, so none may be another token's
-    /// secret.
+    /// Returns why a new token cannot use the ID, or null. Accessor IDs are not confidential, so they must differ from
+    /// all secrets.
     /// </summary>
     public static string? FaultOfId(string field, StateView view, string id)
     {
@@ -127,7 +129,7 @@ internal static class TokenValidation
         return null;
     }
 
-    // Logs and errors name the accessor.
+    // The accessor ID appears in logs and errors, so it must not be the secret.
     private static string? FaultOfEqualIds(AclToken token) =>
         NameCase.Same(token.SecretID, token.AccessorID) ? "Invalid Token: SecretID must differ from AccessorID" : null;
 

@@ -25,8 +25,8 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         table.Add(AclMethods.TokenDelete, ServedBy.Leader, DeleteAsync, inPrimary: it => IsGlobal(it.TokenID));
     }
 
-    // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary
-    // datacenter.
+    // If a follower lacks the token, it may be a new local token. If the leader lacks the token, it can exist only in
+    // the primary datacenter.
     private bool IsGlobal(string accessor) =>
         store.View().AclTokenByAccessor(accessor) is { } token ? !token.Local : raft.ServesNewest;
 

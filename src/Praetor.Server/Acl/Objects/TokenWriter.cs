@@ -11,11 +11,12 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Objects;
 
 /// <summary>
-/// Creates, changes and deletes tokens on the leader, for the API and for login. Its callers have checked the rights.
+/// Creates, updates and deletes tokens on the leader, for the API and for logins. The caller must check the permissions
+/// first.
 /// </summary>
 /// <remarks>
-/// A token is written on the condition that it is as it was when the request was checked. Otherwise an update that
-/// meets a deletion would make a revoked token valid again, and two creations with one accessor would both succeed.
+/// Writes use check-and-set. Otherwise an update that races with a deletion would restore a revoked token, and two
+/// creations with the same accessor ID would both succeed.
 /// </remarks>
 internal sealed class TokenWriter(
     Proposals proposals,
@@ -68,9 +69,9 @@ internal sealed class TokenWriter(
         );
 
     /// <summary>
-    /// The local token that <c>auto_config</c> gives a node, with only its identity. Its accessor follows from the
-    /// name, so an agent that asks again gets the same token, and cannot fill the state with more. The caller has
-    /// checked the name.
+    /// Returns the local token that <c>auto_config</c> gives a node, which has only the node identity. The accessor ID
+    /// is derived from the node name, so repeated requests return the same token and cannot fill the state store. The
+    /// caller must validate the name.
     /// </summary>
     public async ValueTask<RpcResult<AclToken>> OfNodeAsync(string node, CancellationToken cancellationToken)
     {
@@ -88,7 +89,7 @@ internal sealed class TokenWriter(
             return stored;
         }
 
-        // Rights that an operator has added are not given to the bearer of a JWT.
+        // The bearer of a JWT must not get permissions that an operator has added to the stored token.
         wanted = wanted with
         {
             AccessorID = stored is null ? accessor : ids.NewUuid(),
@@ -110,7 +111,7 @@ internal sealed class TokenWriter(
             );
     }
 
-    /// <summary>Null once the token is deleted.</summary>
+    /// <summary>Returns the error, or null once the token is deleted.</summary>
     public async ValueTask<RpcError?> DeleteAsync(
         string accessor,
         CommandAuthor author,

@@ -9,9 +9,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Acl.Replication;
 
 /// <summary>
-/// Keeps the policies and roles of a secondary datacenter equal to those of the primary one, and with
-/// <c>acl.enable_token_replication</c> the global tokens. Only a leader that has a replication token does anything.
-/// Answers <c>ACL.ReplicationStatus</c>.
+/// Replicates policies and roles from the primary datacenter, and global tokens if <c>acl.enable_token_replication</c>
+/// is set. Replication runs only on a leader that has a replication token. This class also handles
+/// <c>ACL.ReplicationStatus</c>.
 /// </summary>
 internal sealed partial class AclReplication
 {
@@ -43,7 +43,7 @@ internal sealed partial class AclReplication
 
     private bool IsEnabled => _settings.Acl.Enabled && !_settings.IsPrimary;
 
-    /// <summary>Only the leader knows the status, so a request for a stale one goes there too.</summary>
+    /// <summary>Only the leader knows the status, so stale requests are forwarded too.</summary>
     public void AddTo(MethodTable table) =>
         table.Add(
             AclMethods.ReplicationStatus,

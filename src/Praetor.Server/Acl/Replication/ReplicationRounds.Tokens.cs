@@ -52,8 +52,8 @@ internal sealed partial class ReplicationRounds
     }
 
     /// <summary>
-    /// Waits for a change of the primary's tokens, or of the auth methods here: deleting one also deletes the copies of
-    /// the global tokens from the primary's method of the same name, and they must be copied again.
+    /// Waits until the primary's tokens or the local auth methods change. Deleting a local auth method also deletes the
+    /// replicated tokens of the primary's auth method with the same name, so those tokens must be replicated again.
     /// </summary>
     private async ValueTask<RpcResult<AclTokenListReply>> ListTokensAsync(
         ulong since,

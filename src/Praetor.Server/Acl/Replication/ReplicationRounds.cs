@@ -13,13 +13,13 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Replication;
 
 /// <summary>
-/// One round for each table: waits for a change in the primary datacenter, compares its whole list with the state,
-/// deletes, then writes. Each takes the primary's index of the round before (0 for none) and returns the new one, which
-/// is lower after a restore there.
+/// Runs one replication round for an ACL table. A round waits for a change in the primary datacenter, compares the full
+/// list with the local state, deletes, and then writes. It takes the primary's index from the previous round (0 at
+/// first) and returns the new index, which can be lower after a restore.
 /// </summary>
 /// <remarks>
-/// The primary's leader is asked. A follower that lags would bring back a token that was revoked, and delete one that
-/// is new.
+/// The rounds read from the primary's leader. Reading from a lagging follower would restore revoked tokens and delete
+/// new tokens.
 /// </remarks>
 internal sealed partial class ReplicationRounds(
     StateStore store,
@@ -137,14 +137,14 @@ internal sealed partial class ReplicationRounds(
                     cancellationToken
                 ),
         };
-        // The first copy is one entry: with the first role here, servers no longer ask the primary, and would skip a
-        // missing role's deny rules.
+        // The first replication uses a single log entry. Once any role exists locally, servers stop asking the primary,
+        // and would skip the deny rules of a missing role.
         return await ApplyAsync(changes, view.AclRolesIndex == 0 ? int.MaxValue : EntryBytes)
             ?? RpcResult.Of(list.Index);
     }
 
-    // A record that was copied while the target of a link was deleted has the same hash, and lacks the link when a
-    // restore brings the target back.
+    // A record that was replicated while a linked object was deleted lacks that link, but has the same hash. The link
+    // is needed again if a restore brings the object back.
     private static bool Lacks(IReadOnlyList<AclLink>? local, IReadOnlyList<AclLink>? remote) =>
         (local?.Count ?? 0) < (remote?.Count ?? 0);
 
@@ -154,8 +154,9 @@ internal sealed partial class ReplicationRounds(
     private static bool Differ(byte[]? remote, byte[]? local) => local is null || !local.AsSpan().SequenceEqual(remote);
 
     /// <summary>
-    /// Names are unique after each record of an entry, so two records that swapped theirs could never be written. Each
-    /// renamed record is first written with this name, which no client can choose, in the same entry.
+    /// Returns a temporary name that no client can choose. Names must be unique after each record of a log entry, so
+    /// two records could not swap names directly. The entry therefore first gives each renamed record its temporary
+    /// name.
     /// </summary>
     private static string InterimName(string id) => $"renaming {id}";
 
@@ -228,7 +229,7 @@ internal sealed partial class ReplicationRounds(
         );
 
     /// <summary>
-    /// What a round has found in the policies or roles, and how one log entry of that table is proposed.
+    /// The changes that a round has found in the policies or roles, and the functions that write them.
     /// </summary>
     private sealed class Changes<T>
     {

@@ -6,9 +6,8 @@ namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>Holds a request on a follower until it has applied a token that its leader already has.</summary>
 /// <remarks>
-/// A client receives its new token before followers learn that the entry is committed, and uses it at once. The
-/// leader's answer grants nothing: the rights still come from this server's state. An unknown token costs one call, as
-/// a forwarded request with it does.
+/// A client can use a new token before the followers learn that it is committed. The leader's reply grants nothing,
+/// because the permissions still come from the local state. An unknown token costs one RPC, like a forwarded request.
 /// </remarks>
 internal sealed class NewTokenWait(
     StateStore store,
@@ -21,7 +20,7 @@ internal sealed class NewTokenWait(
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(5);
 
     /// <summary>
-    /// Ends at once without a leader, and after <see cref="ServerSettings.RpcHoldTimeout"/> at the latest.
+    /// Returns at once if there is no leader, and waits at most <see cref="ServerSettings.RpcHoldTimeout"/>.
     /// </summary>
     public async ValueTask WaitAsync(string secret, CancellationToken cancellationToken)
     {
@@ -37,7 +36,7 @@ internal sealed class NewTokenWait(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // The state decides as it is.
+            // After the timeout, the token is resolved from the current state.
         }
     }
 

@@ -66,8 +66,8 @@ internal sealed class TokenReadHandlers(
         request.Token.Length > 0 ? request.Token : AnonymousToken.Secret;
 
     /// <summary>
-    /// Whether this secondary datacenter can answer for a secret. The first replication of tokens writes the anonymous
-    /// one last.
+    /// Whether this secondary datacenter can resolve a secret locally. The first token replication writes the anonymous
+    /// token last.
     /// </summary>
     private bool IsReplicated(string secret)
     {
@@ -197,7 +197,7 @@ internal sealed class TokenReadHandlers(
         );
 
     /// <summary>
-    /// Refuses IDs that the caller's token does not link to. An agent learns from it that its cached token is out of
+    /// Denies IDs that the caller's token does not link to. The denial tells an agent that its cached token is out of
     /// date.
     /// </summary>
     private RpcError? DenialOfUnlinked(

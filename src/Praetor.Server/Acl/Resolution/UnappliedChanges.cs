@@ -11,17 +11,18 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>
-/// The tokens, roles, policies and auth methods that the log changes after the snapshot from which this server started.
-/// Until a leader confirms the log, the state is that snapshot, in which a token that was revoked days ago is valid.
-/// The server answers no reads meanwhile, but it resolves tokens for what an operator needs in an outage: a stale
-/// snapshot, the Raft configuration, the agent's endpoints. From any thread after <see cref="Load"/>.
+/// Tracks the tokens, roles, policies and auth methods that the log changes after the snapshot from which this server
+/// started. Until a leader confirms the log, the state is that snapshot, which may contain tokens that were revoked
+/// days ago. The server serves no reads meanwhile, but it still resolves tokens for the requests that an operator needs
+/// in an outage: a stale snapshot, the Raft configuration and the agent's endpoints. Thread-safe after
+/// <see cref="Load"/>.
 /// </summary>
 internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
 {
     // Null once the log is applied.
     private volatile HashSet<string>? _changed;
 
-    /// <summary>After the node has started, and before it runs.</summary>
+    /// <summary>Call this after the Raft node has started, and before its loop runs.</summary>
     public void Load()
     {
         // Without a snapshot the state has no token.
@@ -43,7 +44,7 @@ internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
         _changed = changed.Count > 0 ? changed : null;
     }
 
-    /// <summary>Whether the rights that the state gives to a token may have been revoked.</summary>
+    /// <summary>Whether an unapplied log entry may have revoked the token's permissions.</summary>
     public bool Affect(AclToken token, StateView view)
     {
         if (_changed is not { } changed)

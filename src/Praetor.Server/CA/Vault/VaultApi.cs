@@ -22,13 +22,13 @@ internal sealed record VaultCall(string Method, string Path, string Namespace, (
 /// </summary>
 internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
 {
-    // Vault's errors go to callers and to the log.
+    // Vault's error texts are truncated, because they go to clients and to the log.
     private const int ErrorLengthMax = 600;
 
     // A Vault that hangs must not use up the server's file descriptors. At 50 ms for a request these are 600 a second.
     private readonly AsyncSlots _connections = new(32);
 
-    /// <summary>The members of the JSON object that an answer has; none for an empty body.</summary>
+    /// <summary>Parses the JSON object in a response. The result is empty if the body is empty or invalid.</summary>
     public static ForeignJson JsonOf(WebReply response)
     {
         try
@@ -42,8 +42,8 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         }
     }
 
-    /// <summary>The answer if it is a success.</summary>
-    /// <exception cref="CAException">It is not.</exception>
+    /// <summary>Returns the response if its status indicates success.</summary>
+    /// <exception cref="CAException">The response has an error status.</exception>
     public static WebReply SuccessOf(VaultCall call, WebReply response)
     {
         if (response.IsSuccess)
@@ -73,8 +73,8 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         return seams.Files?.Read(path, out reason)?.Trim() ?? throw new CAException($"open {path}: {reason}");
     }
 
-    /// <summary>The answer, whatever its status. One that is no success does not contain the token.</summary>
-    /// <exception cref="CAException">There is none.</exception>
+    /// <summary>Returns the response regardless of its status. Removes the token from an error response.</summary>
+    /// <exception cref="CAException">Vault does not respond.</exception>
     public async ValueTask<WebReply> SendAsync(VaultCall call, string token, CancellationToken cancellationToken)
     {
         await _connections.AcquireAsync(cancellationToken);
@@ -133,7 +133,8 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
             config.CAFile.Length > 0 ? [config.CAFile]
             : config.CAPath.Length == 0 ? []
             : seams.Files?.List(config.CAPath, out reason) ?? throw new CAException($"open {config.CAPath}: {reason}");
-        // Never empty if a file or folder is named: that would trust the authorities of the machine.
+        // If a file or directory is configured, the result must not be empty. An empty string would trust the host's
+        // CAs.
         return config is { CAFile: "", CAPath: "" } ? "" : string.Join('\n', files.Select(TextOf)) + "\n";
     }
 }

@@ -20,7 +20,7 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
     /// The certificate that signs, in PEM; empty if there is none yet, and null if there is no such mount.
     /// </summary>
     /// <param name="route"><c>ca/pem</c>, or <c>ca_chain</c> for the certificates above it too.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     public async ValueTask<string?> CertificateAsync(string route, CancellationToken cancellationToken)
     {
         var call = new VaultCall("GET", $"{path}/{route}", space);
@@ -28,7 +28,7 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
         return response.Status switch
         {
             NotFound => null,
-            // Some releases answer so while there is no default issuer.
+            // Some Vault versions return this while there is no default issuer.
             BadRequest
                 when Encoding.UTF8.GetString(response.Body).Contains("no default issuer", StringComparison.Ordinal) =>
                 "",
@@ -36,7 +36,7 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
         };
     }
 
-    /// <summary>Creates the mount, for certificates that live so long.</summary>
+    /// <summary>Creates the mount with the given default and maximum certificate lifetime.</summary>
     public async ValueTask CreateAsync(string kind, GoDuration lifetime, CancellationToken cancellationToken)
     {
         var leases = VaultApi.ObjectOf(
@@ -54,7 +54,9 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
         );
     }
 
-    /// <summary>A policy need not allow it, if an operator manages the mount.</summary>
+    /// <summary>
+    /// Sets the maximum certificate lifetime. The Vault policy may deny this if an operator manages the mount.
+    /// </summary>
     public async ValueTask TryTuneAsync(GoDuration lifetime, CancellationToken cancellationToken) =>
         await vault.SendAsync(
             new("POST", $"sys/mounts/{path}/tune", space, [("max_lease_ttl", lifetime.ToString())]),
@@ -64,7 +66,7 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
     public async ValueTask RemoveAsync(CancellationToken cancellationToken) =>
         await vault.DataAsync(new("DELETE", $"sys/mounts/{path}", space), cancellationToken);
 
-    /// <summary>Writes to a route of the mount, and gives the answer's <c>data</c>.</summary>
+    /// <summary>Writes to a route of the mount, and returns the response's <c>data</c>.</summary>
     public ValueTask<ForeignJson> WriteAsync(
         string route,
         (string, object?)[] body,
@@ -72,8 +74,8 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
     ) => vault.DataAsync(new("PUT", $"{path}/{route}", space, body), cancellationToken);
 
     /// <summary>
-    /// Sends a request that a policy need not allow, or an older Vault does not know. Gives the answer's <c>data</c>,
-    /// if any.
+    /// Sends an optional request, which a policy may deny or an older Vault may not support. Returns the response's
+    /// <c>data</c>, if any.
     /// </summary>
     public async ValueTask<ForeignJson> TryAsync(
         string method,

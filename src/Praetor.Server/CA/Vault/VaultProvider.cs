@@ -23,7 +23,8 @@ internal sealed class VaultProvider : ICAProvider
     private readonly VaultMount _root;
     private readonly VaultMount _intermediate;
 
-    // Guarded by the turn of CAChanges. The key that waits is kept so that retries do not leave one each in Vault.
+    // CAChanges serializes access to these fields. Retries reuse the pending key, so that they leave no unused keys in
+    // Vault.
     private bool _isSetUp;
     private ForeignJson? _pendingKey;
 
@@ -43,7 +44,7 @@ internal sealed class VaultProvider : ICAProvider
 
     public VaultSession Session { get; }
 
-    /// <summary>Also sets up the mount that signs leaves, the first time that it is asked.</summary>
+    /// <summary>If the provider is in use, also sets up the intermediate mount once.</summary>
     public async ValueTask<bool> IsInUseAsync(CAState state, CancellationToken cancellationToken)
     {
         var own = await _intermediate.CertificateAsync(Own, cancellationToken);
@@ -175,7 +176,8 @@ internal sealed class VaultProvider : ICAProvider
             : _intermediate.RemoveAsync(cancellationToken);
 
     /// <summary>
-    /// A leader of Consul, or an operator, may have changed the role to one that copies names from the request.
+    /// Checks the issued certificate, because a Consul leader or an operator may have changed the Vault role to copy
+    /// names from the request.
     /// </summary>
     private static bool IsAsRequested(CertificateDetails leaf, CheckedRequest request) =>
         leaf is { IsCA: false, Names.Emails: [] }
@@ -225,15 +227,15 @@ internal sealed class VaultProvider : ICAProvider
     }
 
     /// <summary>
-    /// Makes a certificate the one that signs. Since 1.11 a mount has several issuers, and a new one is not the
-    /// default.
+    /// Makes a certificate the mount's default issuer. Since Vault 1.11, a mount has several issuers, and a new issuer
+    /// does not become the default automatically.
     /// </summary>
     /// <param name="pem">The new intermediate.</param>
     /// <param name="keyId">Vault's ID of its key; empty before 1.11.</param>
     /// <param name="replaced">
-    /// The intermediate of the state. Only that is deleted: the mount may hold issuers that are not ours.
+    /// The stored intermediate certificate. No other issuer is deleted, because the mount may be shared.
     /// </param>
-    /// <param name="cancellationToken">Ends the requests.</param>
+    /// <param name="cancellationToken">Cancels the requests.</param>
     private async ValueTask InstallAsync(
         string pem,
         string keyId,

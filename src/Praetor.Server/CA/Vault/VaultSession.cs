@@ -25,7 +25,8 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
     private volatile Login? _login;
 
     /// <summary>
-    /// The answer, whatever its status. If Vault refuses a token from a login, the request is repeated with a new one.
+    /// Returns the response regardless of its status. If Vault rejects a token from a login, logs in again and repeats
+    /// the request.
     /// </summary>
     public async ValueTask<WebReply> SendAsync(VaultCall call, CancellationToken cancellationToken)
     {
@@ -36,12 +37,16 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
             : response;
     }
 
-    /// <summary>The member <c>data</c> of an answer that is a success.</summary>
+    /// <summary>Returns the member <c>data</c> of a successful response.</summary>
     public async ValueTask<ForeignJson> DataAsync(VaultCall call, CancellationToken cancellationToken) =>
         VaultApi.JsonOf(VaultApi.SuccessOf(call, await SendAsync(call, cancellationToken)))["data"];
 
-    /// <summary>Renews the token if half of its time is over, and logs in again if that gains too little.</summary>
-    /// <returns>How long the token has left; null if it does not expire, or nothing can be done about that.</returns>
+    /// <summary>
+    /// Renews the token once half of its TTL has passed. Logs in again if the renewal adds too little time.
+    /// </summary>
+    /// <returns>
+    /// The token's remaining TTL. Null if the token does not expire, or can be neither renewed nor replaced.
+    /// </returns>
     public async ValueTask<TimeSpan?> KeepAliveAsync(CancellationToken cancellationToken)
     {
         var token = await DataAsync(new("GET", "auth/token/lookup-self", config.Namespace), cancellationToken);
@@ -61,7 +66,7 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
 
         if (2 * left <= lease)
         {
-            // It has reached its longest life.
+            // The token has reached its maximum TTL.
             await TokenAsync(_login?.Token, cancellationToken);
         }
 
@@ -72,7 +77,7 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
         value.Value is double seconds ? (long)Math.Clamp(seconds, 0, int.MaxValue) : 0;
 
     /// <param name="spent">A token that is to be replaced, if that is possible now.</param>
-    /// <param name="cancellationToken">Ends the login.</param>
+    /// <param name="cancellationToken">Cancels the login.</param>
     private async ValueTask<string> TokenAsync(string? spent, CancellationToken cancellationToken)
     {
         if (config.AuthMethod is not { } method)

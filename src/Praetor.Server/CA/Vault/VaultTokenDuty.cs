@@ -23,7 +23,7 @@ internal sealed partial class VaultTokenDuty(
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5));
 
     /// <summary>
-    /// Looks at the token after a quarter of the time that it has left, and when the configuration changes, until the
+    /// Checks the token after a quarter of its remaining TTL, and whenever the configuration changes. Runs until the
     /// term ends.
     /// </summary>
     public async Task RunAsync(CancellationToken term)

@@ -7,14 +7,14 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 namespace Praetor.Server.Acl.Login.Aws;
 
 /// <summary>
-/// STS or IAM, to which the server forwards a request that a caller has signed. The auth method alone decides the URL,
-/// and the server the action: a caller who could choose either could choose the answer (CVE-2020-16250 of Vault).
+/// Forwards a client's signed request to STS or IAM. The auth method determines the URL, and the server determines the
+/// action. A client that could choose either could forge the response (Vault's CVE-2020-16250).
 /// </summary>
 /// <param name="name">The first label of the service's host names.</param>
 /// <param name="endpoint">Where every request is sent.</param>
 internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config, LoginSeams seams)
 {
-    // A larger MaxRetries counts as this one: the pauses then add up to six seconds.
+    // Caps MaxRetries. The delays of five retries add up to six seconds.
     private const int RetriesMax = 5;
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(4));
 
@@ -41,7 +41,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
     private readonly ProviderClient _client = new(seams, "");
 
     /// <summary>Forwards a request if it is for this action, and returns the element with the result.</summary>
-    /// <exception cref="AuthMethodException">The request is for something else, or AWS refuses it.</exception>
+    /// <exception cref="AuthMethodException">The request is for another action, or AWS rejects it.</exception>
     public async Task<AwsResponse> ForwardAsync(
         SignedRequest request,
         string action,
@@ -107,7 +107,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
             _ => false,
         };
 
-    // Not any label: sts.s3-us-west-2.amazonaws.com is the name of a bucket.
+    // The label must look like a region, because sts.s3-us-west-2.amazonaws.com is the name of a bucket.
     private static bool IsRegion(string label) => label is [>= 'a' and <= 'z', >= 'a' and <= 'z', '-', ..];
 
     private IEnumerable<(string Name, string Value)> HeadersOf(SignedRequest request)

@@ -17,7 +17,7 @@ internal sealed class SignedRequest
 
     public required string Url { get; init; }
 
-    /// <summary>Each name occurs once, whatever its case: AWS and this server cannot read different values.</summary>
+    /// <summary>Names are unique regardless of case, so AWS and this server cannot read different values.</summary>
     public required SortedList<string, string> Headers { get; init; }
 
     public required string Body { get; init; }
@@ -43,8 +43,8 @@ internal sealed class SignedRequest
         }
     }
 
-    /// <summary>The request to IAM in the headers of this one.</summary>
-    /// <exception cref="AuthMethodException">There is none, or it is malformed.</exception>
+    /// <summary>Extracts the IAM request that is embedded in this request's headers.</summary>
+    /// <exception cref="AuthMethodException">The IAM request is missing or malformed.</exception>
     public SignedRequest EntityRequest() =>
         new()
         {
@@ -54,7 +54,7 @@ internal sealed class SignedRequest
             Body = Header(AwsLoginFormat.EntityBodyHeader),
         };
 
-    /// <exception cref="AuthMethodException">There is none of this name.</exception>
+    /// <exception cref="AuthMethodException">The header is missing.</exception>
     public string Header(string name) =>
         Headers.TryGetValue(name, out var value) ? value : throw new AuthMethodException($"missing header \"{name}\"");
 

@@ -8,8 +8,9 @@ namespace Praetor.Server.Acl.Login.Jwt;
 
 /// <summary>The claims of a token that the auth method maps to names.</summary>
 /// <remarks>
-/// A missing claim is not in the maps, so a selector can ask whether the token has it. It is compared as empty: by the
-/// rule of other filters, <c>value.x != ""</c> and every <c>matches</c> would be true for it and give rights.
+/// The maps omit a missing claim, so a selector can test for its presence. Comparisons treat a missing claim as empty.
+/// With the usual filter rules, <c>value.x != ""</c> and every <c>matches</c> would be true for it, and would grant
+/// permissions.
 /// </remarks>
 internal sealed record ClaimsIdentity(
     WireMap<string> Values,
@@ -35,7 +36,7 @@ internal sealed record ClaimsIdentity(
             .Order(StringComparer.Ordinal)
             .Select(name => ($"value.{name}", Values.GetValueOrDefault(name, "")));
 
-    /// <exception cref="AuthMethodException">A mapped claim has no form as text.</exception>
+    /// <exception cref="AuthMethodException">A mapped claim cannot be converted to a string.</exception>
     public static ClaimsIdentity Of(ForeignJson claims, ClaimsConfig config) =>
         new(
             Map(claims, config.ClaimMappings, TextOf),

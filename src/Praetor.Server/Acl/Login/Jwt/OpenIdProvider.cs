@@ -13,7 +13,7 @@ internal sealed class OpenIdProvider
     private readonly string _issuer;
     private readonly Uri _metadataUrl;
 
-    /// <exception cref="AuthMethodException">The URL or the authority is malformed.</exception>
+    /// <exception cref="AuthMethodException">The URL or the CA certificate is malformed.</exception>
     public OpenIdProvider(ClaimsConfig config, LoginSeams seams)
     {
         AuthMethodException.ThrowIf(
@@ -49,9 +49,9 @@ internal sealed class OpenIdProvider
     }
 }
 
-/// <summary>What an OpenID provider says about itself.</summary>
+/// <summary>The discovery document of an OpenID provider.</summary>
 /// <param name="Document">The members of section 3.</param>
-/// <param name="RequiresTls">Whether the issuer uses HTTPS; its endpoints then have to.</param>
+/// <param name="RequiresTls">Whether the issuer uses HTTPS. If so, its endpoints must use HTTPS too.</param>
 internal sealed record ProviderMetadata(ForeignJson Document, bool RequiresTls)
 {
     /// <exception cref="AuthMethodException">The provider has no usable endpoint of this name.</exception>

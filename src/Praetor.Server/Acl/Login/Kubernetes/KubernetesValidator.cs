@@ -82,7 +82,7 @@ internal sealed class KubernetesValidator : IValidator
         return status["user"];
     }
 
-    /// <summary>Names become part of a path.</summary>
+    /// <summary>Whether the name is safe to use in a URL path.</summary>
     private static bool IsName(string name) =>
         name is [not '.', ..] && name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '.');
 

@@ -13,8 +13,8 @@ namespace Praetor.Server.Acl.Login.Oidc;
 /// </summary>
 internal sealed partial class OidcValidator : IValidator
 {
-    // What a caller without a token can have the server keep: with PendingLogins.CountMax, about 15 MB for an auth
-    // method.
+    // Limits the data that an unauthenticated client can make the server keep. With PendingLogins.CountMax, the total
+    // is about 15 MB for each auth method.
     private const int KeptLengthMax = 1024;
     private const int MetaPairsMax = 16;
 
@@ -50,7 +50,7 @@ internal sealed partial class OidcValidator : IValidator
         throw new AuthMethodException("an auth method of type \"oidc\" does not accept bearer tokens");
 
     /// <summary>The URL of the provider's page for a new login.</summary>
-    /// <exception cref="AuthMethodException">The request is refused, or the provider cannot be asked.</exception>
+    /// <exception cref="AuthMethodException">The request is invalid, or the call to the provider fails.</exception>
     public async Task<string> BeginAsync(OidcAuthUrlParameters request, CancellationToken cancellationToken)
     {
         var meta = request.Meta ?? WireMap<string>.Empty;

@@ -8,8 +8,8 @@ namespace Praetor.Server.Acl.Login.Oidc;
 internal sealed class PendingLogins(TimeProvider time)
 {
     /// <summary>
-    /// Anyone may begin a login. Beyond this number the oldest is dropped: refusing new ones would let one burst block
-    /// logins for minutes.
+    /// Anyone may begin a login. Above this limit, the oldest login is dropped. Rejecting new logins would let one
+    /// burst block all logins for minutes.
     /// </summary>
     public const int CountMax = 4096;
 
