@@ -9,12 +9,12 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Acl;
 
-/// <summary>The steps that the endpoints for the objects of access control share.</summary>
+/// <summary>The steps that the ACL endpoints share.</summary>
 internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
 {
-    /// <summary>The record in the body; null if there is none and the client has its answer.</summary>
+    /// <summary>Decodes the body. If that fails, responds with an error and returns null.</summary>
     /// <param name="exchange">The request.</param>
-    /// <param name="failure">What the text of an error begins with.</param>
+    /// <param name="failure">The prefix of the error text.</param>
     /// <param name="absent">The value of an empty body; null if that is an error.</param>
     public async ValueTask<T?> BodyAsync<T>(ApiExchange exchange, string failure, T? absent = null)
         where T : class, IJsonRecord<T>
@@ -55,7 +55,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
             (_, reply) => response(reply)
         );
 
-    /// <summary>Reads one object of a kind, and answers 404 if the reply has none.</summary>
+    /// <summary>Reads one ACL object, and responds with 404 if it does not exist.</summary>
     public ValueTask ReadOneAsync<TRequest, TReply, T>(
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,
@@ -110,7 +110,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    /// <summary>Deletes an object of a kind, and answers <c>true</c>, or 404 if there was none.</summary>
+    /// <summary>Deletes an ACL object. Responds with <c>true</c>, or with 404 if it does not exist.</summary>
     public async ValueTask DeleteAsync<TRequest, TReply>(
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,

@@ -8,7 +8,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Acl;
 
 /// <summary>
-/// Makes routes that answer 401 while access control is off. Clients ask one of them to find out whether it is.
+/// Creates routes that respond with 401 if ACLs are disabled. Clients use that status to detect whether ACLs are
+/// enabled.
 /// </summary>
 internal static class AclRoute
 {

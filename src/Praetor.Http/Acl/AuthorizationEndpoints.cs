@@ -36,8 +36,8 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
             AllowStale = true,
             Requests = queries,
         };
-        // The agent's own rights where it has them: they include its recovery token, and need no server while they are
-        // cached.
+        // Authorize locally where possible. That covers the agent recovery token, and cached permissions need no
+        // server.
         var result =
             request.Datacenter == agent.Datacenter
                 ? (await agent.Tokens.ResolveAsync(request.Token, exchange.Aborted)).Match(

@@ -13,7 +13,7 @@ namespace Praetor.Http.Acl;
 /// <summary>Login and logout, with a bearer token or by OIDC.</summary>
 internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    // These bodies are read before the caller is known. This is twice what a server accepts in them.
+    // These bodies come from unauthenticated clients. The limit is twice the size that a server accepts.
     private readonly AclRequests _requests = new(
         settings with
         {
@@ -81,7 +81,7 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask LogoutAsync(ApiExchange exchange)
     {
-        // Not the agent's default token: any client could delete it.
+        // Do not fall back to the agent's default token, because any client could then delete it.
         var request = new AclLogoutRequest { Datacenter = DatacenterOf(exchange), Token = exchange.PresentedToken };
         if (request.Token.Length == 0)
         {

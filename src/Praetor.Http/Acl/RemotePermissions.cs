@@ -14,7 +14,7 @@ namespace Praetor.Http.Acl;
 /// </summary>
 internal static class RemotePermissions
 {
-    /// <summary>The rights of the token with an accessor. The caller needs <c>acl:read</c>.</summary>
+    /// <summary>Resolves the permissions of a token by its accessor ID. The caller needs <c>acl:read</c>.</summary>
     public static ValueTask<RpcResult<Authorizer>> OfAccessorAsync(
         ApiExchange exchange,
         ApiAgent agent,
@@ -32,8 +32,7 @@ internal static class RemotePermissions
         );
 
     /// <summary>
-    /// The rights of the request's token in another datacenter, where a token that is local to this one counts as the
-    /// anonymous token.
+    /// Resolves the request's permissions in another datacenter, where a local token counts as the anonymous token.
     /// </summary>
     public static async ValueTask<RpcResult<Authorizer>> OfCallerAsync(ApiExchange exchange, ApiAgent agent)
     {

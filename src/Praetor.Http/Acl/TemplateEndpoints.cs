@@ -9,9 +9,7 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Http.Acl;
 
-/// <summary>
-/// The built-in templates of policies. Each agent answers by itself, to callers with <c>acl:read</c>.
-/// </summary>
+/// <summary>Serves the built-in policy templates from the local agent. The client needs <c>acl:read</c>.</summary>
 internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
 {
     private readonly AclRequests _requests = new(settings, agent);

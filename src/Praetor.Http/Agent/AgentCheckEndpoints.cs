@@ -42,8 +42,8 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
         var readable = Array.FindAll(all, check => _permissions.Reads(authorizer, check.ServiceName));
         MetaHeaders.SetFiltered(exchange.Headers, authorizer, readable.Length < all.Length);
 
-        // Consul learns from the checks which fields there are: without any it accepts every selector, and with some
-        // its error text lacks the usual beginning.
+        // Consul derives the valid fields from the checks themselves. Without checks, it accepts every selector. With
+        // checks, its error text lacks the usual prefix.
         var isValid = RecordFilter.TryRead<HealthCheck>(
             exchange.Query.Get("filter"),
             exchange.Aborted,

@@ -10,7 +10,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.Agent;
 
-/// <summary>What the agent measures of itself: <c>/v1/agent/metrics</c>.</summary>
+/// <summary>Serves the agent's metrics at <c>/v1/agent/metrics</c>.</summary>
 internal sealed class AgentMetricsEndpoints(ApiAgent agent)
 {
     public const string PrometheusType = "text/plain; version=0.0.4; charset=utf-8";
@@ -43,14 +43,14 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
         }
         else
         {
-            // Not an error, as in Consul: client libraries raise one for any other status.
+            // As in Consul, the status is 200, because client libraries raise an error for any other status.
             exchange.Headers["X-Consul-Reason"] = PrometheusDisabled;
             await exchange.RespondAsync(StatusCodes.Status200OK);
         }
     }
 
     /// <summary>
-    /// A client asks for the format of Prometheus by a parameter, or as Prometheus does by what it accepts.
+    /// Whether the <c>format</c> parameter or the <c>Accept</c> header requests the Prometheus format.
     /// </summary>
     private static bool WantsPrometheus(ApiExchange exchange)
     {
@@ -122,7 +122,7 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
         }
 
         json.WriteEndArray();
-        // Consul has these too, and never a value in them.
+        // Consul also has this array, and always leaves it empty.
         json.WriteStartArray("Points");
         json.WriteEndArray();
         WriteTallies(json, "Counters", report.Counters, report.Length);

@@ -62,7 +62,7 @@ internal sealed class AgentMonitorEndpoints(ApiAgent agent)
         }
     }
 
-    /// <summary>Stands where the lines are missing, in the form of the others.</summary>
+    /// <summary>Formats the warning that replaces dropped log lines.</summary>
     private static string LossNote(long dropped, bool asJson) =>
         asJson
             ? $$"""{"@level":"warn","@message":"{{LossText}}","@module":"agent","dropped":{{dropped}}}""" + "\n"

@@ -12,11 +12,13 @@ namespace Praetor.Http.Agent;
 /// </summary>
 internal sealed class AgentPermissions(ApiAgent agent)
 {
-    /// <summary>Whether the client may read or change the agent. Answers with an error if not.</summary>
+    /// <summary>
+    /// Whether the client has a permission for this agent's node name. If not, responds with an error.
+    /// </summary>
     public ValueTask<bool> MayAsync(ApiExchange exchange, AclResource resource, AclAccess access) =>
         MayAsync(exchange, resource, access, agent.NodeName);
 
-    /// <summary>Whether the client may access a resource. Answers with an error if not.</summary>
+    /// <summary>Whether the client may access a resource. If not, responds with an error.</summary>
     public async ValueTask<bool> MayAsync(ApiExchange exchange, AclResource resource, AclAccess access, string name)
     {
         if (await ResolveAsync(exchange) is not { } authorizer)
@@ -34,7 +36,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
     }
 
     /// <summary>
-    /// Whether the client may change the agent's services and checks in a way. Answers with an error if not.
+    /// Whether the client may make a change to the agent's services or checks. If not, responds with an error.
     /// </summary>
     public async ValueTask<bool> MayChangeAsync(
         ApiExchange exchange,
@@ -55,7 +57,10 @@ internal sealed class AgentPermissions(ApiAgent agent)
         return false;
     }
 
-    /// <summary>The same for the sidecar of a service, which has the rights of its own token if it has one.</summary>
+    /// <summary>
+    /// Authorizes a service's sidecar, with the sidecar's own token if it has one. Responds with an error if that
+    /// fails.
+    /// </summary>
     public async ValueTask<bool> MayRegisterSidecarAsync(ApiExchange exchange, ServiceDefinition owner)
     {
         if (owner.Connect?.SidecarService is not { } sidecar)
@@ -78,7 +83,9 @@ internal sealed class AgentPermissions(ApiAgent agent)
         return refusal is null;
     }
 
-    /// <summary>Runs a wait, and cancels it when the client's token gets other rights, expires or is deleted.</summary>
+    /// <summary>
+    /// Runs a wait, and cancels it when the client's token changes its permissions, expires or is deleted.
+    /// </summary>
     /// <returns>False if the token ended the wait.</returns>
     public async ValueTask<bool> WaitAsync(
         ApiExchange exchange,
@@ -116,7 +123,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
         }
     }
 
-    /// <summary>Resolves the client's token. Answers with an error and returns null if that fails.</summary>
+    /// <summary>Resolves the client's token. If that fails, responds with an error and returns null.</summary>
     public async ValueTask<Authorizer?> ResolveAsync(ApiExchange exchange)
     {
         if (

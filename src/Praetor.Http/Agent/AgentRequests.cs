@@ -10,10 +10,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Agent;
 
-/// <summary>Decodes bodies and parameters of the agent's endpoints, and answers with errors.</summary>
+/// <summary>Decodes the bodies and parameters of the agent endpoints, and sends their error responses.</summary>
 internal static class AgentRequests
 {
-    /// <summary>Decodes the body. If it is not valid, answers with the error and returns null.</summary>
+    /// <summary>Decodes the body. If it is invalid, responds with an error and returns null.</summary>
     public static async ValueTask<T?> DecodeBodyAsync<T>(ApiExchange exchange, ApiSettings settings)
         where T : class, IJsonRecord<T>
     {
@@ -35,7 +35,7 @@ internal static class AgentRequests
         }
     }
 
-    /// <summary>Answers 200, or with the error.</summary>
+    /// <summary>Responds with the error, or with 200 if there is none.</summary>
     public static ValueTask RespondAsync(ApiExchange exchange, RegistrationFault? fault)
     {
         if (fault is null)
@@ -74,7 +74,7 @@ internal static class AgentRequests
         }
     }
 
-    /// <summary>The request's filter; null if it is not valid, which has been answered then.</summary>
+    /// <summary>Parses the request's filter. If it is invalid, responds with an error and returns null.</summary>
     public static async ValueTask<RecordFilter<T>?> ReadFilterAsync<T>(ApiExchange exchange)
         where T : IFilterRecord<T>
     {
@@ -87,7 +87,9 @@ internal static class AgentRequests
         return filter;
     }
 
-    /// <summary>The records that match; null if the filter needs too much work, which has been answered then.</summary>
+    /// <summary>
+    /// Returns the matching records. If the filter is too expensive, responds with an error and returns null.
+    /// </summary>
     public static async ValueTask<IReadOnlyList<T>?> FilterAsync<T>(
         ApiExchange exchange,
         RecordFilter<T> filter,

@@ -118,8 +118,8 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
             return;
         }
 
-        // The answer is sent after the pools were left, because clients may switch the machine off when they get it. It
-        // is sent before the listener closes, because stopping waits for active requests.
+        // Respond only after leaving the gossip pools, because the client may then shut down the host. The listener is
+        // still open, because the agent's shutdown waits for active requests.
         await agent.Control.LeaveAsync();
         await exchange.RespondAsync(StatusCodes.Status200OK);
     }
@@ -149,7 +149,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
     }
 
     /// <summary>
-    /// Nomad runs the first version of Envoy in the list. Without a gRPC port the member is left out.
+    /// Writes the member <c>xDS</c> if the agent has a gRPC port. Nomad runs the first Envoy version in the list.
     /// </summary>
     private static void WriteXds(Utf8JsonWriter json, int plainPort, int tlsPort)
     {

@@ -24,7 +24,8 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
     private readonly AgentPermissions _permissions = new(agent);
 
-    // Each change of the local state wakes all that wait, and a hash takes as long as encoding the service.
+    // Caches the hashes. Each change of the local state wakes all blocking queries, and a hash requires encoding the
+    // service.
     private readonly ConditionalWeakTable<NodeService, Lazy<AgentService>> _hashed = [];
 
     public IEnumerable<Route> Routes =>
@@ -47,7 +48,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             return;
         }
 
-        // Of NodeService and not of what is answered: there a service without a proxy lacks the whole record.
+        // Filter on NodeService instead of the response type, in which a service without a proxy has no Proxy record.
         if (await AgentRequests.ReadFilterAsync<NodeService>(exchange) is not { } filter)
         {
             return;
@@ -116,7 +117,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         await exchange.RespondWithJsonAsync(service);
     }
 
-    /// <summary>Waits until the service's hash differs from the client's, or for the client's time.</summary>
+    /// <summary>Waits until the service's hash differs from the client's, or until the wait time expires.</summary>
     private async ValueTask WaitForOtherAsync(string id, string known, GoDuration wait, CancellationToken aborted)
     {
         var max = wait > GoDuration.Zero && wait < WaitMax ? wait : WaitMax;

@@ -37,8 +37,7 @@ internal static class AgentServices
     /// <summary>The service with a hash of its content, for blocking queries.</summary>
     public static AgentService WithHash(AgentService service)
     {
-        // FNV-1a is fast and stable between runs. It needs no protection against collisions on purpose: they harm only
-        // their author.
+        // FNV-1a is fast and stable between runs. A deliberate collision harms only the client that causes it.
         var hash = 14695981039346656037UL;
         foreach (var b in GoJson.Encode(service, GoJson.Compact))
         {

@@ -35,7 +35,7 @@ internal static class AgentStats
             ["runtime"] = Group(
                 ("arch", GoPlatform.Processor),
                 ("cpu_count", Number(Environment.ProcessorCount)),
-                // Graphs of Consul agents have this number. What runs our work are threads.
+                // Dashboards for Consul expect this value. The closest equivalent is the thread count.
                 ("goroutines", Number(ThreadPool.ThreadCount)),
                 ("max_procs", Number(Environment.ProcessorCount)),
                 ("os", GoPlatform.OS),

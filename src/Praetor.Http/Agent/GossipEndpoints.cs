@@ -7,7 +7,8 @@ using Praetor.Http.Routing;
 namespace Praetor.Http.Agent;
 
 /// <summary>
-/// Whom this agent suspects in the LAN pool: <c>/v1/praetor/gossip</c>. The list of members shows suspects as alive.
+/// Serves <c>/v1/praetor/gossip</c>, which lists the suspect members of the LAN pool. The ordinary member list shows
+/// them as alive.
 /// </summary>
 internal sealed class GossipEndpoints(ApiAgent agent)
 {

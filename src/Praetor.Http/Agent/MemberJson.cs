@@ -4,7 +4,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.Agent;
 
-/// <summary>How a member of a gossip pool stands in answers.</summary>
+/// <summary>Writes a gossip member as JSON.</summary>
 internal static class MemberJson
 {
     public static void Write(Utf8JsonWriter json, Member member)

@@ -6,8 +6,8 @@ using Praetor.Http.Routing;
 namespace Praetor.Http.Agent;
 
 /// <summary>
-/// The proxies of this agent, and how each stands with its configuration: <c>/v1/praetor/proxies</c>, which Consul does
-/// not have.
+/// Serves <c>/v1/praetor/proxies</c>, which lists this agent's proxies and the status of their configuration. Consul
+/// does not have this endpoint.
 /// </summary>
 internal sealed class ProxyEndpoints(ApiAgent agent)
 {

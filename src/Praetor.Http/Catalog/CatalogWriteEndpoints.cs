@@ -70,7 +70,7 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
             reply => exchange.RespondWithJsonAsync(reply)
         );
 
-    /// <summary>Without a function for the answer it is <c>true</c>.</summary>
+    /// <summary>Decodes the body and calls the method. By default, the response is <c>true</c>.</summary>
     private async ValueTask WriteAsync<TRequest, TReply>(
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,

@@ -16,15 +16,17 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     private const int AllInstances = 0;
     private const int OnlyPassing = 1;
 
-    /// <summary>Larger answers are sent in parts, and are never in memory as a whole.</summary>
+    /// <summary>Larger responses are streamed in parts instead of being shared.</summary>
     private const int SharedInstancesMax = 1_000;
 
-    /// <summary>On average. A few long instances must not displace the answers of many services.</summary>
+    /// <summary>
+    /// The maximum average size of an instance. A few large instances must not evict the responses of many services.
+    /// </summary>
     private const long SharedInstanceBytesMax = 16 * 1024;
 
     /// <summary>
-    /// In msgpack; JSON can be six times as long, and is made outside of the budgets. In a container of 1 GiB, 1,000
-    /// usual instances.
+    /// The maximum msgpack size of a shared response. Its JSON can be six times as large, and is encoded outside the
+    /// memory budgets. A container of 1 GiB allows 1,000 typical instances.
     /// </summary>
     private static readonly long SharedBytesMax = Math.Clamp(
         MemoryShares.Ceilings.SharedResponse.Bytes,
@@ -139,7 +141,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                 Ingress = ingress,
                 MergeCentralConfig = exchange.Query.Has("merge-central-config"),
             },
-            // Consul looks at ?passing when it has the instances, so the refusal has the headers of an answer.
+            // Consul validates ?passing after the read, so the error has the query headers of a normal response.
             (it, reply) =>
                 isValid
                     ? RespondWithInstancesAsync(it, Translated(it, InstanceFilter.ByHealth(reply.Nodes, health)))
@@ -173,7 +175,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             : NotShared;
     }
 
-    /// <summary>Present without a value means true, as a truth value otherwise.</summary>
+    /// <summary>Parses <c>?passing</c> as a boolean. A parameter without a value means true.</summary>
     private static bool TryReadPassing(QueryParameters query, out bool passing)
     {
         passing = query.Has("passing");

@@ -3,8 +3,8 @@ using Praetor.Model.Catalog;
 namespace Praetor.Http.Catalog;
 
 /// <summary>
-/// Records as the catalog's and health's clients see them: lists that are absent in the state are empty here, because
-/// Consul's answers say <c>[]</c> there and clients loop over it.
+/// Replaces null lists with empty lists in catalog and health records. Consul returns <c>[]</c> for them, and clients
+/// iterate without a null check.
 /// </summary>
 internal static class Normalized
 {

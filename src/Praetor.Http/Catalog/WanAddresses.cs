@@ -3,9 +3,8 @@ using Praetor.Model.Catalog;
 namespace Praetor.Http.Catalog;
 
 /// <summary>
-/// Replaces the addresses in answers about another datacenter by those that its nodes and services have for other
-/// datacenters, their tagged address <c>wan</c> (<c>translate_wan_addrs</c>). What has no such address is left as it
-/// is.
+/// Implements <c>translate_wan_addrs</c>. In responses about another datacenter, it replaces the addresses of nodes and
+/// services with their tagged address <c>wan</c>, if they have one.
 /// </summary>
 internal static class WanAddresses
 {

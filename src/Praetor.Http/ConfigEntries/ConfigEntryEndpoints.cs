@@ -19,8 +19,8 @@ namespace Praetor.Http.ConfigEntries;
 /// <summary>Configuration entries: <c>/v1/config</c>.</summary>
 internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any
-    // caller.
+    // Three bytes (`{}` and a comma) decode to a record of kilobytes. This many records take a millisecond, so they are
+    // decoded without a permission check.
     private const int RecordsWithoutPermissionsMax = 100;
 
     // The config entry is already written, so its response must not wait for an election.
@@ -144,8 +144,8 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             new ConfigEntryRequest(
                 entry.WithIndexes(0, index ?? 0),
                 index is null ? ConfigEntryOp.Upsert : ConfigEntryOp.UpsertCas,
-                // The primary datacenter takes all changes, whichever the client names. Exports are its own, so the
-                // client must mean it.
+                // Writes go to the primary datacenter regardless of the requested one. Exports are not replicated, so
+                // the client must actually target the primary.
                 kind == ConfigEntryKinds.ExportedServices
                     ? ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter)
                     : "",
@@ -245,7 +245,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    /// <summary>A name may have slashes in it. Null if there is none.</summary>
+    /// <summary>The name may contain slashes. It is null if the path has only a kind.</summary>
     private static (string Kind, string? Name) KindAndName(ApiExchange exchange)
     {
         var parts = exchange.PathRestText().Split('/', 2);

@@ -66,7 +66,7 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
             agent,
             CoordinateMethods.Node,
             datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
-            // The answer sets them: they depend on its status.
+            // The headers are set below, because they depend on the status.
             static (_, _) => { },
             static (it, reply) =>
             {
@@ -119,7 +119,7 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    /// <summary>Those of the segment that <c>?segment=</c> names; all without it.</summary>
+    /// <summary>Filters the coordinates by <c>?segment=</c>, if it is present.</summary>
     private static IReadOnlyList<Coordinate>? InSegment(QueryParameters query, IReadOnlyList<Coordinate>? places)
     {
         if (!query.Has("segment"))

@@ -17,7 +17,7 @@ internal sealed class ClusterStatusEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/status", ["GET"], ReadAsync)];
 
-    // The agent's recovery token has this right, and is the only token that works when no server answers.
+    // Requires agent:read, which the agent recovery token has. Only that token works when no server responds.
     private async ValueTask ReadAsync(ApiExchange exchange)
     {
         if (

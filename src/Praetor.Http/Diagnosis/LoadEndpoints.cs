@@ -8,7 +8,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Diagnosis;
 
-/// <summary>The last hour of this agent or of the leader: <c>/v1/praetor/load</c>.</summary>
+/// <summary>
+/// Serves <c>/v1/praetor/load</c>, which returns the last hour's load samples of this agent or the leader.
+/// </summary>
 internal sealed class LoadEndpoints(ApiAgent agent)
 {
     private readonly AgentPermissions _permissions = new(agent);

@@ -64,7 +64,9 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    /// <summary>As recorded: a denial does not name the permission here, and an unknown token is status 500.</summary>
+    /// <summary>
+    /// As recorded from Consul, a denial does not name the permission, and an unknown token gets status 500.
+    /// </summary>
     private static ValueTask RefuseAsync(ApiExchange exchange, RpcError error)
     {
         if (error.Kind != RpcErrorKind.PermissionDenied)

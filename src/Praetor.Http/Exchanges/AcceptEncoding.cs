@@ -4,7 +4,7 @@ using Microsoft.Extensions.Primitives;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Whether a client takes gzip (RFC 9110, section 12.5.3), as Consul's HTTP server reads it: gzip by name, with a
+/// Checks whether a client accepts gzip (RFC 9110, section 12.5.3). As in Consul, the header must name gzip with a
 /// weight above zero.
 /// </summary>
 internal static class AcceptEncoding

@@ -6,20 +6,20 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.Exchanges;
 
-// How an answer's bytes are sent. Whatever a client asks for and however slowly it reads, its connection holds at most
-// one part here and what is being sent: in SocketOutput, or with TLS in Kestrel's response buffer. A record that is
-// longer than a part is encoded whole, and counts for a budget until the request ends.
+// Sends the bytes of a response. However slowly a client reads, its connection holds at most one part here, plus the
+// bytes in flight in SocketOutput (with TLS, in Kestrel's response buffer). A record that is longer than a part is
+// encoded whole, and counts against the memory budget until the request ends.
 internal sealed partial class ApiExchange
 {
-    /// <summary>Shorter answers are not compressed, as in Consul.</summary>
+    /// <summary>As in Consul, shorter responses are not compressed.</summary>
     private const int GzipLengthMin = 1400;
 
-    /// <summary>A longer answer is sent in parts, without Content-Length.</summary>
+    /// <summary>A longer response is sent in parts, without Content-Length.</summary>
     private const int PartLength = 64 * 1024;
 
     /// <summary>
-    /// The connection's output copies what it is given: this is how much of a long answer it gets at a time. With the
-    /// headers it fits 64 KiB.
+    /// The most bytes for one write to the connection's output, which copies them. A slice and the headers fit in 64
+    /// KiB.
     /// </summary>
     private const int SliceLength = 60 * 1024;
 
@@ -30,9 +30,7 @@ internal sealed partial class ApiExchange
     private GzipEncoder? _gzip;
     private volatile Task? _latestWrite;
 
-    /// <summary>
-    /// Begins a JSON answer that the caller writes itself, for answers whose single values are large.
-    /// </summary>
+    /// <summary>Begins a JSON response that the caller writes itself, for responses with large single values.</summary>
     public Utf8JsonWriter BeginJson()
     {
         var json = IsIndented ? _pretty ??= new Utf8JsonWriter(_buffer, GoJson.Pretty) : _compact;
@@ -50,7 +48,7 @@ internal sealed partial class ApiExchange
         return SendPartAsync();
     }
 
-    /// <summary>Ends a JSON answer and sends the rest of it.</summary>
+    /// <summary>Ends a JSON response, and sends the remaining bytes.</summary>
     public ValueTask EndJsonAsync(Utf8JsonWriter json, int status = 200, string contentType = Json)
     {
         json.Flush();
@@ -64,8 +62,8 @@ internal sealed partial class ApiExchange
     }
 
     /// <summary>
-    /// Begins an answer of unknown length that the caller writes as a stream, such as a snapshot or a log. It is not
-    /// compressed, and each flush reaches the client at once.
+    /// Begins a streamed response of unknown length, such as a snapshot or a log. It is not compressed, and each flush
+    /// is sent at once.
     /// </summary>
     public Stream OpenResponse(int status, string? contentType)
     {
@@ -74,7 +72,7 @@ internal sealed partial class ApiExchange
         return _body.Stream;
     }
 
-    /// <summary>Answers with JSON that other clients get too.</summary>
+    /// <summary>Responds with encoded JSON that several clients share.</summary>
     public ValueTask RespondWithSharedAsync(SharedResponse response)
     {
         _response.StatusCode = 200;
@@ -89,7 +87,7 @@ internal sealed partial class ApiExchange
         return WriteAsync(response.Json);
     }
 
-    /// <summary>Answers a client that takes gzip with bytes that are compressed already.</summary>
+    /// <summary>Responds with compressed bytes. The client must accept gzip.</summary>
     public ValueTask RespondWithGzipAsync(ReadOnlyMemory<byte> compressed, string contentType)
     {
         _response.StatusCode = 200;
@@ -186,9 +184,9 @@ internal sealed partial class ApiExchange
         }
     }
 
-    /// <summary>Waits for a write, and disconnects a client that does not take it.</summary>
+    /// <summary>Waits for a write, and disconnects a client that has stalled.</summary>
     /// <remarks>
-    /// Kestrel's minimum rate does not do: it counts the megabytes that the kernel has taken at once.
+    /// Kestrel's minimum data rate is not enough, because it counts the megabytes that the kernel has buffered.
     /// </remarks>
     private ValueTask SentAsync(ValueTask<FlushResult> write) =>
         write.IsCompletedSuccessfully ? ValueTask.CompletedTask : WaitForClientAsync(write);

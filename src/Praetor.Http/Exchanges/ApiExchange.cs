@@ -16,8 +16,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// One request and its answer, over Kestrel's features. An exchange belongs to one connection and is reused for the
-/// connection's requests, one after another. How the answer's bytes are sent is in the other parts of this class.
+/// One HTTP request and its response, on top of Kestrel's features. A connection reuses one exchange for its successive
+/// requests. ApiExchange.Sending.cs sends the response's bytes.
 /// </summary>
 internal sealed partial class ApiExchange : IDisposable
 {
@@ -25,7 +25,7 @@ internal sealed partial class ApiExchange : IDisposable
     public const string PlainText = "text/plain; charset=utf-8";
     private const string Json = "application/json";
 
-    // Only an indented answer has the line feed.
+    // Only an indented response includes the line feed.
     private static readonly ReadOnlyMemory<byte> True = "true\n"u8.ToArray();
     private static readonly ReadOnlyMemory<byte> False = "false\n"u8.ToArray();
 
@@ -55,24 +55,22 @@ internal sealed partial class ApiExchange : IDisposable
 
     public QueryParameters Query { get; } = new();
 
-    /// <summary>
-    /// The part of the API that answers; null before it is known, and for paths that are none of the API.
-    /// </summary>
+    /// <summary>The matched route. Null before routing, and for paths outside the API.</summary>
     public Route? Route { get; set; }
 
     /// <summary>The part of the path behind its route's pattern.</summary>
     public ByteString PathRest { get; set; }
 
-    /// <summary>Why the request's token was refused, for the log of denials; null if it was not.</summary>
+    /// <summary>The ACL denial for the denial log, or null if the request was not denied.</summary>
     public RpcError? Denial { get; set; }
 
     /// <summary>Whether a denial is part of normal operation, so that only the audit log records it.</summary>
     public bool IsDenialExpected { get; set; }
 
-    /// <summary>The answer if it is a text, as errors are; otherwise null.</summary>
+    /// <summary>The body of a text response, such as an error. Null for other responses.</summary>
     public string? ResponseText { get; private set; }
 
-    /// <summary>Why the answer was aborted after its status was sent, for the log; null if it was not.</summary>
+    /// <summary>Why the response was aborted after its status was sent, for the log. Otherwise null.</summary>
     public string? AbortReason { get; set; }
 
     /// <summary>The request's first event in the audit log; null if there is none.</summary>
@@ -93,7 +91,7 @@ internal sealed partial class ApiExchange : IDisposable
 
     public int Status => _response.StatusCode;
 
-    /// <summary>Whether the answer has begun and its status can't change any more.</summary>
+    /// <summary>Whether the response has started, so that its status can no longer change.</summary>
     public bool HasStarted => _response.HasStarted;
 
     /// <summary>The token that the client presents; empty when it presents none.</summary>
@@ -102,7 +100,7 @@ internal sealed partial class ApiExchange : IDisposable
             ? RequestToken.InHeaders(RequestHeaders)
             : RequestToken.Find(Query, RequestHeaders);
 
-    /// <summary>The token whose rights the request has: the client's, or else the agent's default token.</summary>
+    /// <summary>The request's effective ACL token: the client's, or else the agent's default token.</summary>
     public string Token => TokenOr("");
 
     /// <summary>Has the agent's default token.</summary>
@@ -111,13 +109,11 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary><see cref="Abort"/> as a delegate that all requests of the connection share.</summary>
     public Action Close => field ??= Abort;
 
-    /// <summary>The declared length of the body; null if it comes in parts and may have any length.</summary>
+    /// <summary>The declared length of the body in bytes, or null if the length is unknown.</summary>
     public long? BodyLength =>
         _features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false } ? 0 : RequestHeaders.ContentLength;
 
-    /// <summary>
-    /// The client's address, one of IPv4 also at a listener for both families; null when it came through a unix socket.
-    /// </summary>
+    /// <summary>The client's address, or null for a Unix socket. An IPv4-mapped address is converted to IPv4.</summary>
     public IPAddress? ClientAddress { get; private set; }
 
     /// <summary>
@@ -157,7 +153,7 @@ internal sealed partial class ApiExchange : IDisposable
     private static IPAddress? Unmapped(IPAddress? address) =>
         address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
 
-    /// <summary>Ends the request, whether it was answered or not, and frees what the answer took.</summary>
+    /// <summary>Ends the request and frees its memory, even if no response was sent.</summary>
     public void End()
     {
         ResponseText = null;
@@ -166,7 +162,7 @@ internal sealed partial class ApiExchange : IDisposable
     }
 
     /// <summary>
-    /// The token of a request whose body can have one too, which counts after the presented one and before the default.
+    /// Returns the presented token, or else the token from the body, or else the agent's default token.
     /// </summary>
     public string TokenOr(string inBody) =>
         PresentedToken is { Length: > 0 } presented ? presented
@@ -224,7 +220,7 @@ internal sealed partial class ApiExchange : IDisposable
         }
     }
 
-    /// <summary>Answers with a status and nothing else.</summary>
+    /// <summary>Responds with a status and an empty body.</summary>
     public ValueTask RespondAsync(int status)
     {
         _response.StatusCode = status;
@@ -232,9 +228,7 @@ internal sealed partial class ApiExchange : IDisposable
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>
-    /// Sends the client to another path of this server, with the parameters it gave, as Go's ServeMux does.
-    /// </summary>
+    /// <summary>Redirects to another path and keeps the query, as Go's ServeMux does.</summary>
     public ValueTask RedirectAsync(string escapedPath)
     {
         var location = Target.Query.Length > 0 ? $"{escapedPath}?{Target.Query}" : escapedPath;
@@ -260,11 +254,11 @@ internal sealed partial class ApiExchange : IDisposable
         return SendBufferAsync(status, contentType);
     }
 
-    /// <summary>Answers with bytes, which must not change until they are sent.</summary>
+    /// <summary>Responds with bytes, which must not change until they are sent.</summary>
     public ValueTask RespondWithBytesAsync(int status, ReadOnlyMemory<byte> bytes, string contentType) =>
         SendAsync(status, contentType, bytes);
 
-    /// <summary>Answers with one JSON value.</summary>
+    /// <summary>Responds with one JSON value.</summary>
     public ValueTask RespondWithJsonAsync<T>(
         T value,
         Action<Utf8JsonWriter, T> write,
@@ -277,15 +271,14 @@ internal sealed partial class ApiExchange : IDisposable
         return EndJsonAsync(json, status, contentType);
     }
 
-    /// <summary>Answers with one record.</summary>
     public ValueTask RespondWithJsonAsync<T>(T record, int status = 200)
         where T : IJsonRecord<T> => RespondWithJsonAsync(record, static (json, it) => it.WriteJson(json), status);
 
-    /// <summary>Answers <c>true</c> or <c>false</c>.</summary>
+    /// <summary>Responds with <c>true</c> or <c>false</c>.</summary>
     public ValueTask RespondWithJsonAsync(bool value) =>
         SendAsync(StatusCodes.Status200OK, Json, (value ? True : False)[..^(IsIndented ? 0 : 1)]);
 
-    /// <summary>Answers with a JSON array, and sends it in parts when it is large.</summary>
+    /// <summary>Responds with a JSON array. A large array is sent in parts.</summary>
     /// <param name="items">The items; null is written as an empty array, since clients of Consul see one.</param>
     /// <param name="write">Writes one item.</param>
     public async ValueTask RespondWithJsonListAsync<T>(IReadOnlyList<T>? items, Action<Utf8JsonWriter, T> write)
@@ -305,11 +298,11 @@ internal sealed partial class ApiExchange : IDisposable
         await EndJsonAsync(json);
     }
 
-    /// <summary>Answers with a JSON array of records.</summary>
+    /// <summary>Responds with a JSON array of records.</summary>
     public ValueTask RespondWithJsonListAsync<T>(IReadOnlyList<T>? records)
         where T : IJsonRecord<T> => RespondWithJsonListAsync(records, static (json, it) => it.WriteJson(json));
 
-    /// <summary>Closes the connection without an answer, or in the middle of one.</summary>
+    /// <summary>Aborts the request before or during its response.</summary>
     public void Abort() => _lifetime.Abort();
 
     /// <summary>Closes an HTTP/1 connection after the response. An HTTP/2 connection carries other requests.</summary>

@@ -2,10 +2,10 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>Consul's words for a body that is too large.</summary>
+/// <summary>Formats Consul's error text for a body that is too large.</summary>
 internal static class BodyLimit
 {
-    /// <param name="body">What was read of it.</param>
+    /// <param name="body">The result of reading the body.</param>
     /// <param name="lengthMax">The limit, in bytes.</param>
     /// <param name="setting">The key of the configuration that raises the limit.</param>
     public static string Refusal(RequestBody body, long lengthMax, string setting) =>

@@ -6,8 +6,8 @@ using Praetor.Model.Json;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Keeps a short record's compact JSON beside it. The state gives out the same
-/// object for an instance until a part of it changes, so each change is encoded once and shared by every reader.
+/// Caches the compact JSON of small records. The state store returns the same object until a record changes, so each
+/// version is encoded once for all readers.
 /// </summary>
 /// <param name="normalize">The form in which clients see the record.</param>
 internal sealed class EncodedOnce<T>(Func<T, T> normalize)
@@ -28,7 +28,7 @@ internal sealed class EncodedOnce<T>(Func<T, T> normalize)
             return;
         }
 
-        // Into the answer first, whose buffer counts for a budget: only then the length is known.
+        // Write to the response first, because its buffer counts against the budget and the length is not known yet.
         var normalized = normalize(record);
         var start = json.BytesCommitted + json.BytesPending;
         normalized.WriteJson(json);

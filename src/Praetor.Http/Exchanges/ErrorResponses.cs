@@ -55,11 +55,11 @@ internal static class ErrorResponses
             _ => null,
         };
 
-    /// <summary>Answers 400 with a text.</summary>
+    /// <summary>Responds with status 400 and a text.</summary>
     public static ValueTask RespondBadRequestAsync(this ApiExchange exchange, string text) =>
         exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, text);
 
-    /// <summary>Answers 405, and says which methods the path takes.</summary>
+    /// <summary>Responds with status 405 and the <c>Allow</c> header.</summary>
     public static ValueTask RespondNotAllowedAsync(this ApiExchange exchange, string allow)
     {
         exchange.Headers.Allow = allow;
@@ -69,7 +69,7 @@ internal static class ErrorResponses
         );
     }
 
-    /// <summary>Answers 413: a body that no legitimate client sends.</summary>
+    /// <summary>Responds with status 413, for a body that is larger than any legitimate client sends.</summary>
     public static ValueTask RespondTooLargeAsync(this ApiExchange exchange, RequestBody body, long lengthMax) =>
         exchange.RespondWithTextAsync(
             StatusCodes.Status413PayloadTooLarge,
@@ -85,7 +85,7 @@ internal static class ErrorResponses
         {
             RpcErrorKind.PermissionDenied => StatusCodes.Status403Forbidden,
             RpcErrorKind.NotFound => StatusCodes.Status404NotFound,
-            // No other server can do it either.
+            // A retry at another server would not help.
             RpcErrorKind.RateLimited when error.Code == RpcErrorCode.LeaderRateLimited =>
                 StatusCodes.Status503ServiceUnavailable,
             RpcErrorKind.RateLimited => StatusCodes.Status429TooManyRequests,

@@ -3,9 +3,8 @@ using System.IO.Compression;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Compresses one answer. The number of answers that are compressed at the same time is limited, because each holds a
-/// quarter of a MiB outside the managed heap for as long as its client takes to read; beyond the limit answers are sent
-/// uncompressed, which every client accepts.
+/// Compresses one response. The number of concurrent encoders is limited, because each holds 256 KiB of native memory
+/// while its client reads. Above the limit, responses are sent uncompressed, which every client accepts.
 /// </summary>
 internal sealed class GzipEncoder : IDisposable
 {
@@ -32,7 +31,7 @@ internal sealed class GzipEncoder : IDisposable
     }
 
     /// <summary>
-    /// Compresses an answer that is kept. This holds memory only until it returns, so it is not limited.
+    /// Compresses a whole response for caching. This is not limited, because it holds memory only until it returns.
     /// </summary>
     public static byte[] EncodeWhole(ReadOnlySpan<byte> bytes)
     {
@@ -45,7 +44,7 @@ internal sealed class GzipEncoder : IDisposable
         return output.ToArray();
     }
 
-    /// <summary>Compresses more of the answer.</summary>
+    /// <summary>Compresses the next part of the response.</summary>
     /// <returns>What is ready to be sent, valid until the next call.</returns>
     public ReadOnlyMemory<byte> Encode(ReadOnlySpan<byte> bytes)
     {

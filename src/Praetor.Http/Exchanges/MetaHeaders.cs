@@ -6,10 +6,12 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>The headers that tell a client how fresh an answer is and what to wait for next.</summary>
+/// <summary>Sets the response headers for a query's index and freshness.</summary>
 internal static class MetaHeaders
 {
-    /// <summary>Sets them. The index is never 0 on the wire: a client that loops on it would spin.</summary>
+    /// <summary>
+    /// Sets the standard query headers. The index is at least 1, because 0 would make a client poll in a tight loop.
+    /// </summary>
     public static void Set(IHeaderDictionary headers, QueryMeta meta)
     {
         headers["X-Consul-Index"] = Math.Max(meta.Index, 1).ToString(CultureInfo.InvariantCulture);
@@ -18,13 +20,11 @@ internal static class MetaHeaders
         SetFiltered(headers, meta.ResultsFilteredByAcls);
     }
 
-    /// <summary>
-    /// Says that the agent left out what the token may not read. An anonymous client is not told that there is more.
-    /// </summary>
+    /// <summary>Reports that the agent has filtered the results by ACLs, unless the client is anonymous.</summary>
     public static void SetFiltered(IHeaderDictionary headers, Authorizer permissions, bool isFiltered) =>
         SetFiltered(headers, isFiltered && !permissions.IsAnonymous);
 
-    /// <summary>Says that a server left out what the token may not read.</summary>
+    /// <summary>Reports that a server has filtered the results by ACLs.</summary>
     public static void SetFiltered(IHeaderDictionary headers, bool isFiltered)
     {
         if (isFiltered)
@@ -34,8 +34,8 @@ internal static class MetaHeaders
     }
 
     /// <summary>
-    /// Sets them where Consul sets them after the status. Its HTTP server has sent the headers by then, unless the
-    /// client accepts gzip: then they wait for the body, and the client gets these too.
+    /// For endpoints where Consul sets the headers after the status. Only clients that accept gzip receive the headers
+    /// there, because compression delays them until the body is written.
     /// </summary>
     public static void SetAfterStatus(ApiExchange exchange, QueryMeta meta)
     {
@@ -45,7 +45,7 @@ internal static class MetaHeaders
         }
     }
 
-    /// <summary>Says whether the cache had the answer, and how old it is.</summary>
+    /// <summary>Reports a cache hit or miss, and the age of a cached response.</summary>
     public static void SetCache<T>(IHeaderDictionary headers, CachedReply<T> cached)
     {
         if (cached.Result.Error is not null)
@@ -60,7 +60,7 @@ internal static class MetaHeaders
         }
     }
 
-    /// <summary>Sets only those about the leader: on a transaction's answer.</summary>
+    /// <summary>Sets only the headers about the leader, as for a transaction.</summary>
     public static void SetLeaderContact(IHeaderDictionary headers, QueryMeta meta)
     {
         headers["X-Consul-Knownleader"] = meta.KnownLeader ? "true" : "false";
@@ -70,7 +70,7 @@ internal static class MetaHeaders
                 : (meta.LastContact.Nanoseconds / 1_000_000).ToString(CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Sets them beside an error: nothing is known of how fresh anything is.</summary>
+    /// <summary>Sets default values for an error response, whose freshness is unknown.</summary>
     public static void SetUnknown(IHeaderDictionary headers)
     {
         headers["X-Consul-Index"] = "1";
@@ -79,7 +79,9 @@ internal static class MetaHeaders
         headers["X-Consul-Query-Backend"] = "blocking-query";
     }
 
-    /// <summary>Sets them, and says which consistency was served: on the catalog's and health's answers.</summary>
+    /// <summary>
+    /// Sets the standard query headers and the effective consistency, as for catalog and health responses.
+    /// </summary>
     public static void SetWithConsistency(IHeaderDictionary headers, QueryMeta meta)
     {
         Set(headers, meta);

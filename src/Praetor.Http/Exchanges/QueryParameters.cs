@@ -17,7 +17,9 @@ internal sealed class QueryParameters
     // absent.
     private ulong _initials;
 
-    /// <summary>Reads a query string again into this object. False when it can't be decoded.</summary>
+    /// <summary>
+    /// Replaces the parameters with those of a query string. Returns false if the string is malformed.
+    /// </summary>
     public bool TryParse(string query)
     {
         _parameters.Clear();
@@ -46,7 +48,7 @@ internal sealed class QueryParameters
         }
     }
 
-    /// <summary>Whether the parameter stands there, with or without a value.</summary>
+    /// <summary>Whether the parameter is present, with or without a value.</summary>
     public bool Has(string name) => Find(name) >= 0;
 
     /// <summary>The parameter's first value; empty when it isn't there.</summary>
@@ -78,7 +80,7 @@ internal sealed class QueryParameters
 
     private bool TryAdd(ReadOnlySpan<char> pair)
     {
-        // Go refuses semicolons, which once separated pairs.
+        // Go rejects semicolons, which used to separate pairs.
         if (pair.Contains(';') || _parameters.Count == ParametersMax)
         {
             return false;

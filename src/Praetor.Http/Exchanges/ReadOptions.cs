@@ -5,7 +5,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>What every read may say in its parameters and headers: where, how fresh, and how long to wait.</summary>
+/// <summary>The options that all reads share, such as the datacenter, the consistency mode and the wait time.</summary>
 internal readonly record struct ReadOptions
 {
     public required string Datacenter { get; init; }
@@ -32,7 +32,7 @@ internal readonly record struct ReadOptions
 
     public string Filter { get; private init; }
 
-    /// <summary>Reads them, or says in Consul's words why they are refused.</summary>
+    /// <summary>Parses the options. If they are invalid, returns false with Consul's error text.</summary>
     public static bool TryRead(
         ApiExchange exchange,
         string localDatacenter,
@@ -72,9 +72,9 @@ internal readonly record struct ReadOptions
             && TryReadCacheControl(exchange.RequestHeaders.CacheControl.ToString(), ref options, out refusal);
     }
 
-    /// <summary>These options where the configuration decides about freshness too.</summary>
+    /// <summary>Applies the agent's settings for caching and <c>discovery_max_stale</c>.</summary>
     /// <param name="config">The configuration.</param>
-    /// <param name="exchange">The request, which may say that the leader is to answer.</param>
+    /// <param name="exchange">The request, in which <c>?leader</c> overrides the default staleness.</param>
     public ReadOptions With(HttpConfig config, ApiExchange exchange)
     {
         var usesDefault =
@@ -91,9 +91,7 @@ internal readonly record struct ReadOptions
         };
     }
 
-    /// <summary>
-    /// The datacenter a request is for: <c>datacenter</c> wins over <c>dc</c>, and neither means ours.
-    /// </summary>
+    /// <summary>Returns the parameter <c>datacenter</c>, or else <c>dc</c>, or else the local datacenter.</summary>
     public static string DatacenterOf(QueryParameters query, string localDatacenter) =>
         query.Get("datacenter") is { Length: > 0 } full ? full
         : query.Get("dc") is { Length: > 0 } named ? named

@@ -3,15 +3,12 @@ using System.IO.Pipelines;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>What came of reading a body that may not be larger than a limit.</summary>
+/// <summary>The result of reading a body with a size limit.</summary>
 /// <param name="Bytes">The body; null when it was too large.</param>
 /// <param name="DeclaredLength">The Content-Length, or null when the body came in chunks.</param>
 internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
 {
-    /// <summary>
-    /// Reads a body whole, and not one byte more than the limit: a client can't make us hold more than that, whatever
-    /// it declares or however long it goes on.
-    /// </summary>
+    /// <summary>Reads a whole body, but stops once it exceeds the limit, regardless of its declared length.</summary>
     public static async ValueTask<RequestBody> ReadAsync(
         ApiExchange exchange,
         PipeReader reader,

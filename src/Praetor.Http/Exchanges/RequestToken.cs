@@ -2,14 +2,16 @@ using Microsoft.AspNetCore.Http;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>Where a request says who it is: <c>?token=</c>, then X-Consul-Token, then Authorization: Bearer.</summary>
+/// <summary>
+/// Finds a request's ACL token in <c>?token=</c>, X-Consul-Token or Authorization: Bearer, in that order.
+/// </summary>
 internal static class RequestToken
 {
-    /// <summary>The token, or empty: then the agent's default token counts.</summary>
+    /// <summary>Returns the token, or an empty string if the agent's default token applies.</summary>
     public static string Find(QueryParameters query, IHeaderDictionary headers) =>
         query.Get("token") is { Length: > 0 } parameter ? parameter : InHeaders(headers);
 
-    /// <summary>The same without the parameter.</summary>
+    /// <summary>Finds the token in the headers only.</summary>
     public static string InHeaders(IHeaderDictionary headers)
     {
         if (headers.TryGetValue("X-Consul-Token", out var values) && values is [{ Length: > 0 } header, ..])

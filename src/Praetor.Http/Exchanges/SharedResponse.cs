@@ -10,6 +10,6 @@ internal sealed class SharedResponse(byte[] json)
 
     public ReadOnlyMemory<byte> Json => json;
 
-    /// <summary>The same, compressed. Two clients that ask first at the same time may both compress it.</summary>
+    /// <summary>The compressed JSON. Concurrent first requests may each compress it.</summary>
     public ReadOnlyMemory<byte> Gzip => _gzip ??= GzipEncoder.EncodeWhole(json);
 }

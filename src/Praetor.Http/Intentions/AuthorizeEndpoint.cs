@@ -13,8 +13,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Intentions;
 
 /// <summary>
-/// Decides a connection for a proxy or a native service: <c>/v1/agent/connect/authorize</c>. The intentions of the
-/// target are in the agent's cache, so that a connection needs no server.
+/// Serves <c>/v1/agent/connect/authorize</c>, which authorizes a connection for a proxy or a native service. The agent
+/// caches the target's intentions, so that a connection needs no RPC.
 /// </summary>
 internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
 {
@@ -48,7 +48,7 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
         {
             await exchange.RespondBadRequestAsync("ClientCertURI not a valid Service identifier");
         }
-        // Before the cache, so that a client without the right neither reads nor fills it.
+        // Authorize first, so that a client without the permission can neither read nor fill the cache.
         else if (await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Write, request.Target))
         {
             var result = await DecideAsync(exchange, caller, request.Target);
@@ -92,8 +92,8 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
             return error;
         }
 
-        // Only the answer for exactly one name says that there is no intention; the default must not decide on any
-        // other.
+        // Only a reply with exactly one list can show that no intention exists. Any other reply must not fall back to
+        // the default policy.
         if (reply.Matches is not [var intentions])
         {
             return new RpcError(RpcErrorCode.Internal, "Internal error loading matches");

@@ -223,7 +223,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask ApplyAsync(ApiExchange exchange, string op, Intention intention)
     {
-        // Without a datacenter, whatever the client names: the primary one takes all changes.
+        // Ignore the requested datacenter, because all writes go to the primary.
         var request = new IntentionRequest
         {
             Token = exchange.Token,

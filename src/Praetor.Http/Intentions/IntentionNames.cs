@@ -31,7 +31,7 @@ internal static class IntentionNames
             return error;
         }
 
-        // The peer stands where the first of the other parts would.
+        // The peer name is the first segment, in place of the partition or namespace.
         var peer =
             !hasPeer || !text.Contains('/', StringComparison.Ordinal) ? ""
             : source.Partition.Length > 0 ? source.Partition

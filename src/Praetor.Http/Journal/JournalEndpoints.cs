@@ -11,7 +11,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Journal;
 
-/// <summary>What the servers remember: <c>/v1/praetor/journal</c>.</summary>
+/// <summary>Serves the servers' journal at <c>/v1/praetor/journal</c>.</summary>
 internal sealed class JournalEndpoints(ApiAgent agent)
 {
     // Twice the longest list of prefixes.

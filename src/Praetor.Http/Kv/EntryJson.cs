@@ -5,8 +5,8 @@ using Praetor.Model.Kv;
 namespace Praetor.Http.Kv;
 
 /// <summary>
-/// Answers with entries of the key/value store. A large value is encoded and sent piece by piece: a client that asks
-/// for many of them and does not read would otherwise make the agent hold each value once more for every such client.
+/// Writes KV entries to a response. A large value is encoded and sent in pieces. Otherwise the agent would hold a copy
+/// of the value for every client that does not read its response.
 /// </summary>
 internal static class EntryJson
 {
@@ -30,7 +30,7 @@ internal static class EntryJson
         await exchange.EndJsonAsync(json);
     }
 
-    /// <summary>Writes one entry of an answer, and sends the parts that a large value fills.</summary>
+    /// <summary>Writes one KV entry, and sends the parts that a large value fills.</summary>
     public static ValueTask WriteAsync(ApiExchange exchange, Utf8JsonWriter json, DirEntry entry)
     {
         if (entry.Value is { Length: > PieceLength } value)

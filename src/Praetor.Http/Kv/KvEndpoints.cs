@@ -15,7 +15,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes => [new Route("/v1/kv/", ["GET", "PUT", "DELETE"], HandleAsync)];
 
-    /// <summary>As in Consul, a write with contradictory options for reads is refused too.</summary>
+    /// <summary>As in Consul, conflicting read options also fail a write.</summary>
     private ValueTask HandleAsync(ApiExchange exchange) =>
         !ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal)
             ? exchange.RespondBadRequestAsync(refusal)
@@ -280,7 +280,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 
     private static ValueTask RespondWithRawAsync(ApiExchange exchange, DirEntry entry)
     {
-        // A browser must not run a stored page with the rights of this origin.
+        // A browser must not run a stored page with the privileges of this origin.
         exchange.Headers.XContentTypeOptions = "nosniff";
         exchange.Headers.ContentSecurityPolicy = "sandbox";
         return exchange.RespondWithBytesAsync(StatusCodes.Status200OK, entry.Value, "text/plain");

@@ -16,8 +16,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
     public IEnumerable<Route> Routes => [new Route("/v1/exported-services", ["GET"], ReadAsync)];
 
     /// <summary>
-    /// A waiting request is answered when the entry changes, and not when a service is registered that its wildcard
-    /// matches.
+    /// A blocking query returns when the config entry changes, but not when a new service matches its wildcard.
     /// </summary>
     private ValueTask ReadAsync(ApiExchange exchange) =>
         Reads.ReadAsync(
@@ -63,7 +62,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             {
                 Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
                 Token = exchange.Token,
-                // Neither proxies nor gateways, which are no services of their own.
+                // Excludes proxies and gateways.
                 Filter = "ServiceKind == \"\"",
             };
             var services = await agent.Server.CallAsync(CatalogMethods.ListServices, request, exchange.Aborted);

@@ -38,7 +38,7 @@ internal sealed class FederationEndpoints(ApiAgent agent)
             static (it, reply) => it.RespondWithJsonAsync(reply, Write)
         );
 
-    /// <summary>As in Consul, the answer that there is no state has no index.</summary>
+    /// <summary>As in Consul, the response for a missing federation state has no index.</summary>
     private ValueTask ReadAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
             ? exchange.RespondBadRequestAsync("Missing datacenter name")

@@ -7,7 +7,7 @@ using Praetor.Http.Routing;
 namespace Praetor.Http.Mesh;
 
 /// <summary>
-/// The leaf of a service with its key: <c>/v1/agent/connect/ca/leaf/</c>. It is always one of the agent's own
+/// Serves <c>/v1/agent/connect/ca/leaf/</c>, which returns a service's leaf certificate and key for the local
 /// datacenter.
 /// </summary>
 internal sealed class LeafEndpoints(ApiAgent agent)

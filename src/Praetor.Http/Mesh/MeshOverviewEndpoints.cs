@@ -167,7 +167,8 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
         );
 
     /// <summary>
-    /// Empty if there is no leader, or one of Consul: the rest of the topology is needed all the same.
+    /// Returns an empty list if there is no leader or the leader runs Consul, so that the rest of the topology is still
+    /// served.
     /// </summary>
     private async ValueTask<IReadOnlyList<EdgeTraffic>> ReadTrafficAsync(ApiExchange exchange, string datacenter)
     {

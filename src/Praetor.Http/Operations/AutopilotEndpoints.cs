@@ -16,7 +16,7 @@ namespace Praetor.Http.Operations;
 /// <summary>The configuration of autopilot and the health of the servers: <c>/v1/operator/autopilot/</c>.</summary>
 internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    /// <summary>What the members of a new configuration are that the client leaves out.</summary>
+    /// <summary>The defaults for fields that a client omits from a new configuration.</summary>
     private static readonly AutopilotConfig Defaults = new()
     {
         CleanupDeadServers = true,
@@ -138,7 +138,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
     private static ValueTask RespondWithHealthAsync(ApiExchange exchange, ServerHealthReply health) =>
         health.Healthy
             ? exchange.RespondWithJsonAsync(health, WriteHealth)
-            // Consul answers with this status as with an error, whose text is the JSON.
+            // Consul sends this status as an error response, with the JSON as its text.
             : exchange.RespondWithJsonAsync(
                 health,
                 WriteHealth,

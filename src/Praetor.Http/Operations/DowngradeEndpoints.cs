@@ -7,7 +7,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Operations;
 
 /// <summary>
-/// What bars the way back to Consul 1.16: <c>/v1/praetor/downgrade-check</c>, which Consul does not have.
+/// Serves <c>/v1/praetor/downgrade-check</c>, which lists the obstacles to a downgrade to Consul 1.16. Consul does not
+/// have this endpoint.
 /// </summary>
 internal sealed class DowngradeEndpoints(ApiAgent agent)
 {

@@ -11,7 +11,8 @@ using Praetor.Model.Keyrings;
 namespace Praetor.Http.Operations;
 
 /// <summary>
-/// The keys of encrypted gossip: <c>/v1/operator/keyring</c>. Keys stand in bodies and answers, and in no log.
+/// Manages gossip encryption keys at <c>/v1/operator/keyring</c>. Keys appear in request and response bodies, but never
+/// in logs.
 /// </summary>
 internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
 {
@@ -82,7 +83,7 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         }
     }
 
-    /// <summary>What one pool said is wrong; what members of a pool say that did it all is no fault.</summary>
+    /// <summary>Returns one pool's errors. The members' messages count only if the pool reports an error.</summary>
     private static IEnumerable<string> FaultsOf(KeyringResponse response) =>
         response.Error.Length == 0
             ? []

@@ -7,7 +7,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Operations;
 
-/// <summary>The servers of the Raft group: <c>/v1/operator/raft/</c>.</summary>
+/// <summary>Manages the Raft peers at <c>/v1/operator/raft/</c>.</summary>
 internal sealed class RaftEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
@@ -40,8 +40,7 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(OperatorMethods.TransferLeader, request, exchange.Aborted);
         await (
             result.Error is { } error
-                // Consul's servers have this as a method of gRPC, which does not mark errors that another server
-                // answered.
+                // Consul uses gRPC for this call, so forwarded errors have no prefix.
                 ? exchange.RespondWithErrorAsync(error with { Text = error.OriginalText })
                 : exchange.RespondWithJsonAsync(
                     true,

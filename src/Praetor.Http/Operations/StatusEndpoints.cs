@@ -6,7 +6,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Operations;
 
-/// <summary>Who leads, and who is in the group: <c>/v1/status/</c>. Needs no rights.</summary>
+/// <summary>Serves the leader and the Raft peers at <c>/v1/status/</c>. It needs no permissions.</summary>
 internal sealed class StatusEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>

@@ -34,7 +34,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             new Route("/v1/query/", [], LargeBodies.Guard(agent, OneAsync, AclAccess.Write, AclResource.Query)),
         ];
 
-    /// <summary>Names and IDs are followed by what is to be done, so that a name may have slashes in it.</summary>
+    /// <summary>The action is matched as a suffix, because a query's name may contain slashes.</summary>
     private ValueTask OneAsync(ApiExchange exchange)
     {
         var rest = exchange.PathRestText();
@@ -56,7 +56,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
     private static ValueTask RespondWithOptionsAsync(ApiExchange exchange, string allow)
     {
         exchange.Headers.Allow = allow;
-        // Unlike other endpoints, these answer with a body.
+        // Unlike other endpoints, these respond to OPTIONS with a body.
         return exchange.RespondWithJsonAsync(
             allow,
             static (json, _) =>
@@ -136,7 +136,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             exchange.Aborted
         );
 
-    /// <summary>The definition in the body; null if there is none and the client has its answer.</summary>
+    /// <summary>Decodes the query definition. If that fails, responds with an error and returns null.</summary>
     private async ValueTask<PreparedQuery?> ReadQueryAsync(ApiExchange exchange)
     {
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);

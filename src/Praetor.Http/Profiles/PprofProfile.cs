@@ -9,11 +9,11 @@ namespace Praetor.Http.Profiles;
 /// of time.
 /// </summary>
 /// <param name="Type">What is measured: <c>cpu</c>.</param>
-/// <param name="Unit">In what: <c>nanoseconds</c>.</param>
+/// <param name="Unit">The unit, such as <c>nanoseconds</c>.</param>
 /// <param name="Samples">The values by name. Those that are 0 are left out.</param>
 internal sealed record PprofProfile(string Type, string Unit, IReadOnlyList<(string Name, long Value)> Samples)
 {
-    /// <summary>How long was measured.</summary>
+    /// <summary>The duration of the measurement.</summary>
     public TimeSpan Duration { get; init; }
 
     /// <summary>Encodes the profile in pprof's format, without the samples that are zero.</summary>
@@ -31,7 +31,7 @@ internal sealed record PprofProfile(string Type, string Unit, IReadOnlyList<(str
         };
         foreach (var (name, value) in Samples.Where(static sample => sample.Value != 0))
         {
-            // Functions and locations have the numbers of their names.
+            // The index of the name also serves as the ID of its function and location.
             var id = (uint)profile.StringTable.Count;
             profile.StringTable.Add(name);
             profile.Sample.Add(new Pprof.Sample { LocationId = { id }, Value = { value } });

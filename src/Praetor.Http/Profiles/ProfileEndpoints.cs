@@ -11,15 +11,14 @@ using Praetor.Http.Routing;
 namespace Praetor.Http.Profiles;
 
 /// <summary>
-/// Profiles of the agent's process, where tools for Go programs look for them: <c>/debug/pprof/</c>. What Go says of
-/// goroutines is said of threads here. With access control they are for operators, and without it they need
-/// <c>enable_debug</c>.
+/// Serves process profiles at <c>/debug/pprof/</c>, where Go's tools expect them. Threads take the place of goroutines.
+/// With ACLs, the client needs <c>operator:read</c>. Without ACLs, <c>enable_debug</c> must be set.
 /// </summary>
 internal sealed class ProfileEndpoints(ApiAgent agent)
 {
     private const int SecondsDefault = 30;
 
-    // A day: longer than anyone waits, and within the range of a timer. A longer profile is refused.
+    // One day is longer than anyone waits, and within the range of a timer. A longer profile is rejected.
     private const int SecondsMax = 24 * 60 * 60;
 
     private static readonly string[] Names =
@@ -176,7 +175,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
         return new PprofProfile("inuse_space", "bytes", samples);
     }
 
-    /// <summary>Answers with a profile: for <c>go tool pprof</c>, or for people with <c>?debug=1</c>.</summary>
+    /// <summary>Responds with a profile for <c>go tool pprof</c>, or as text with <c>?debug=1</c>.</summary>
     private static ValueTask RespondAsync(ApiExchange exchange, PprofProfile profile)
     {
         if (exchange.Query.Get("debug") is not ("" or "0"))

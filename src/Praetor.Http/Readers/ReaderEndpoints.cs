@@ -18,9 +18,7 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/readers", ["GET"], ListAsync)];
 
-    /// <summary>
-    /// The same route, which records its requests if they are for keys or for the instances of a service.
-    /// </summary>
+    /// <summary>Wraps a route to record its readers, if it serves KV entries or service instances.</summary>
     public Route Recording(Route route) =>
         route.Pattern switch
         {

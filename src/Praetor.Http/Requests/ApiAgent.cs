@@ -16,13 +16,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Requests;
 
 /// <summary>The agent that the endpoints belong to.</summary>
-/// <param name="Agent">The agent they belong to.</param>
-/// <param name="Control">What they may have done to the whole process.</param>
-/// <param name="Process">What they may see of the process.</param>
+/// <param name="Agent">The local agent.</param>
+/// <param name="Control">Operations on the whole process.</param>
+/// <param name="Process">Information about the process.</param>
 /// <param name="Snapshots">Saves and restores the state of the servers.</param>
 public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessView Process, ISnapshotLink Snapshots)
 {
-    /// <summary>The proxies that the agent serves or should serve, whatever the caller may read.</summary>
+    /// <summary>Lists the proxies that the agent serves or should serve, without ACL filtering.</summary>
     public Func<IReadOnlyList<ProxyStatus>> Proxies { get; init; } = static () => [];
 
     /// <summary>Finds what the bearer of a token may do.</summary>
@@ -39,31 +39,34 @@ public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessV
     /// <summary>Whether the agent is a server.</summary>
     public bool IsServer => Agent.Config.Node.Server;
 
-    /// <summary>Whether the answer to a request has the <c>wan</c> addresses: it is about another datacenter.</summary>
+    /// <summary>
+    /// Whether the response uses <c>wan</c> addresses, because translation is enabled and the request is for another
+    /// datacenter.
+    /// </summary>
     internal bool TranslatesFor(ApiExchange exchange) =>
         TranslatesFrom(ReadOptions.DatacenterOf(exchange.Query, Datacenter));
 
-    /// <summary>Whether answers have the <c>wan</c> addresses of what is in a datacenter.</summary>
+    /// <summary>Whether responses about a datacenter use <c>wan</c> addresses.</summary>
     internal bool TranslatesFrom(string datacenter) => Agent.Config.Addresses.TranslateWan && datacenter != Datacenter;
 }
 
-/// <summary>What an endpoint may have done to the whole process, or ask of its other parts.</summary>
-/// <param name="ReloadAsync">Loads the configuration again; why not, or null when it is in effect.</param>
-/// <param name="LeaveAsync">Leaves the pools, and then has the agent end, soon.</param>
-/// <param name="ServerStats">What the server says of itself, by group and name.</param>
+/// <summary>The operations on the whole process that endpoints can call.</summary>
+/// <param name="ReloadAsync">Reloads the configuration. Returns the error text, or null on success.</param>
+/// <param name="LeaveAsync">Leaves the gossip pools, and then triggers the agent's shutdown.</param>
+/// <param name="ServerStats">Returns the server's statistics by group and name.</param>
 public sealed record ProcessControl(
     Func<CancellationToken, ValueTask<string?>> ReloadAsync,
     Func<ValueTask> LeaveAsync,
     Func<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>> ServerStats
 );
 
-/// <summary>What an endpoint may see of the process and of its machine.</summary>
-/// <param name="SurveyAsync">Examines the agent and its servers, with a token and its rights.</param>
+/// <summary>The information about the process and its host that endpoints can read.</summary>
+/// <param name="SurveyAsync">Examines the agent and its servers, with a token and its permissions.</param>
 /// <param name="Reads">Where the reads of clients are recorded.</param>
 /// <param name="ReadersAsync">Collects those records from the agent and its servers.</param>
 /// <param name="WriteMachine">Writes a report about the machine: one JSON object.</param>
 /// <param name="Threads">The threads of the process.</param>
-/// <param name="SubscribeToLog">Begins to read the log, from a level on; as JSON or as lines.</param>
+/// <param name="SubscribeToLog">Subscribes to the log with a minimum level, as JSON or as text.</param>
 public sealed record ProcessView(
     Func<string, Authorizer, CancellationToken, ValueTask<RpcResult<ClusterStatus>>> SurveyAsync,
     RecentReads Reads,

@@ -4,8 +4,8 @@ using Praetor.Http.Routing;
 namespace Praetor.Http.Requests;
 
 /// <summary>
-/// Refuses a request whose <c>praetor-agent=datacenter/node</c> names another agent. Behind a load balancer, the agent
-/// that gets a request of the console need not be the one that served its page.
+/// Rejects a request whose <c>praetor-agent=datacenter/node</c> names another agent. Behind a load balancer, a web UI
+/// request can reach a different agent than the one that served the page.
 /// </summary>
 internal static class IntendedAgent
 {

@@ -9,15 +9,15 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Requests;
 
 /// <summary>
-/// Denies a request before its large body is read, so that a client without rights cannot have the agent hold it or
-/// send it to a server. A request that passes is still decided where it has its effect.
+/// Denies a request before its large body is read, so that an unauthorized client cannot make the agent hold or forward
+/// the body. A request that passes still gets the usual ACL check later.
 /// </summary>
 internal static class LargeBodies
 {
-    // A smaller body is in the buffers of its connection anyway, and is not worth a second decision.
+    // A smaller body is already in the connection's buffers, so an early check would gain nothing.
     public const int SmallMax = 64 * 1024;
 
-    /// <summary>For a request whose path says which right it needs: why it is denied, or null.</summary>
+    /// <summary>Checks a request whose path determines the required permission. Returns the denial, or null.</summary>
     public static ValueTask<RpcError?> DenialOfWriteAsync(
         ApiExchange exchange,
         ApiAgent agent,
@@ -26,7 +26,8 @@ internal static class LargeBodies
     ) => IsLarge(exchange, agent) ? DecideAsync(exchange, agent, resource, name.ToString()) : default;
 
     /// <summary>
-    /// For a request whose body says it: a large one needs the access to at least one name of one of the resources.
+    /// Guards a handler whose body determines the required permission. A large body needs the access for at least one
+    /// name of one of the resources.
     /// </summary>
     public static ApiHandler Guard(
         ApiAgent agent,
@@ -98,7 +99,8 @@ internal static class LargeBodies
             return null;
         }
 
-        // The agent's rights may be older than the leader's, and other policies apply in another datacenter.
+        // Confirm the denial with a server. The agent's cached permissions may be outdated, and other policies apply in
+        // another datacenter.
         var request = new AclAuthorizeRequest
         {
             Datacenter = DatacenterOf(exchange, agent),

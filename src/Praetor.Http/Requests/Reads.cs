@@ -8,22 +8,22 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Requests;
 
 /// <summary>
-/// The steps of every endpoint that reads: parse the options, call the server, set the headers, write the answer.
+/// The steps of every read endpoint: parse the options, call the server, set the headers and write the response.
 /// </summary>
 internal static class Reads
 {
-    /// <summary>Calls a method of a server and answers with its reply.</summary>
+    /// <summary>Calls an RPC method, and responds with its reply.</summary>
     /// <param name="exchange">The request.</param>
-    /// <param name="agent">The agent, whose server answers.</param>
+    /// <param name="agent">The agent that makes the call.</param>
     /// <param name="method">The server's method.</param>
     /// <param name="request">The request without its options, given the datacenter it is for.</param>
-    /// <param name="headers">Sets the headers for the answer's index and freshness.</param>
-    /// <param name="response">Writes the answer.</param>
+    /// <param name="headers">Sets the headers for the response's index and freshness.</param>
+    /// <param name="response">Writes the response.</param>
     /// <param name="marksErrors">
-    /// Whether errors have these headers too; Consul's health queries of services do without.
+    /// Whether error responses get these headers too. For example, Consul omits them for service health.
     /// </param>
-    /// <param name="fallsBackToStale">Whether any server may answer when there is no leader.</param>
-    /// <param name="isAlwaysCached">Whether the agent's cache answers also without <c>?cached</c>.</param>
+    /// <param name="fallsBackToStale">Whether to retry as a stale read when there is no leader.</param>
+    /// <param name="isAlwaysCached">Whether to use the agent's cache even without <c>?cached</c>.</param>
     public static async ValueTask ReadAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent agent,
@@ -104,7 +104,7 @@ internal static class Reads
             : result;
     }
 
-    /// <summary>The same for the catalog and health, whose answers name their consistency.</summary>
+    /// <summary>Runs a catalog or health read, whose response also reports the effective consistency.</summary>
     public static ValueTask ReadCatalogAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent agent,
@@ -132,7 +132,7 @@ internal static class Reads
     }
 
     /// <summary>
-    /// The node by whose distance an answer is sorted: <c>?near=</c>, where <c>_agent</c> is this agent's node.
+    /// Parses <c>?near=</c>, the node for sorting by distance. <c>_agent</c> means this agent's node.
     /// </summary>
     public static QuerySource Near(QueryParameters query, ApiAgent agent) =>
         query.Get("near") is { Length: > 0 } near

@@ -10,7 +10,7 @@ namespace Praetor.Http.Requests;
 /// </summary>
 internal static class TreeBody
 {
-    /// <summary>Null if the body is too large or malformed; the request is answered then.</summary>
+    /// <summary>If the body is too large or malformed, responds with an error and returns null.</summary>
     public static async ValueTask<ValueNode?> ReadAsync(ApiExchange exchange, ApiSettings settings)
     {
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);

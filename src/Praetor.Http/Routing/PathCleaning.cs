@@ -4,12 +4,12 @@ using Praetor.Foundation.Bytes;
 namespace Praetor.Http.Routing;
 
 /// <summary>
-/// The shortest equal path, as Go's ServeMux redirects to it: no empty, <c>.</c> or <c>..</c> segments, a trailing
-/// slash kept.
+/// Normalizes paths as Go's ServeMux does. It removes empty, <c>.</c> and <c>..</c> segments, and keeps a trailing
+/// slash.
 /// </summary>
 internal static class PathCleaning
 {
-    /// <summary>Whether the path is clean already, which nearly all are: found out without copying.</summary>
+    /// <summary>Checks without copying whether a path is clean, as nearly all paths are.</summary>
     public static bool IsClean(ReadOnlySpan<byte> path)
     {
         var rest = path[1..];
@@ -64,7 +64,7 @@ internal static class PathCleaning
         return ByteString.Adopt(clean.ToArray());
     }
 
-    /// <summary>The path as it stands in a Location header.</summary>
+    /// <summary>Escapes a path for a URL, such as a Location header.</summary>
     public static string Escape(ReadOnlySpan<byte> path)
     {
         var escaped = new StringBuilder(path.Length + 16);

@@ -22,9 +22,7 @@ internal readonly struct RequestTarget
     /// <summary>What follows the question mark, as sent.</summary>
     public string Query { get; }
 
-    /// <summary>
-    /// Reads a request line's target. False when it is no path, or a percent sign stands without two hex digits.
-    /// </summary>
+    /// <summary>Parses a request target. Returns false if it is not a path, or has an invalid percent escape.</summary>
     public static bool TryParse(string rawTarget, out RequestTarget target)
     {
         target = default;
@@ -51,7 +49,7 @@ internal readonly struct RequestTarget
         var rest = Path.Span;
         while (rest.IndexOfAnyExceptInRange((byte)' ', (byte)'~') is >= 0 and var at)
         {
-            // Bytes that are no UTF-8 read as U+FFFD, which prints.
+            // Invalid UTF-8 decodes to U+FFFD, which is printable.
             Rune.DecodeFromUtf8(rest[at..], out var rune, out var consumed);
             if (!GoUnicode.IsPrintable(rune))
             {

@@ -2,20 +2,19 @@ using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Routing;
 
-/// <summary>Answers one request. The exchange knows what was asked and writes the answer.</summary>
+/// <summary>Handles one request, and writes the response through the exchange.</summary>
 internal delegate ValueTask ApiHandler(ApiExchange exchange);
 
 /// <summary>
 /// A path of the API with the methods it takes, in the order in which Consul's <c>Allow</c> header names them.
 /// </summary>
 /// <param name="Pattern">
-/// The path. One that ends in a slash matches all that begins with it; the longest pattern wins, as in Go's ServeMux.
+/// The path. A pattern that ends in a slash matches by prefix. The longest pattern wins, as in Go's ServeMux.
 /// </param>
 /// <param name="Methods">
-/// The methods it takes, besides OPTIONS. None if the handler gets every request, since what it takes depends on the
-/// rest of the path.
+/// The allowed methods, besides OPTIONS. Empty if the handler decides, based on the rest of the path.
 /// </param>
-/// <param name="Handler">What answers them.</param>
+/// <param name="Handler">Handles the matching requests.</param>
 internal sealed partial record Route(string Pattern, IReadOnlyList<string> Methods, ApiHandler Handler)
 {
     /// <summary>The value of the <c>Allow</c> header.</summary>
@@ -31,8 +30,7 @@ internal sealed partial record Route(string Pattern, IReadOnlyList<string> Metho
     public bool TakesAll => Methods.Count == 0;
 
     /// <summary>
-    /// Whether it is none of the API, but for debuggers of Go programs: the rules and headers of the API don't apply to
-    /// it.
+    /// Whether the route is for Go's debugging tools, so that the API's rules and headers do not apply.
     /// </summary>
     public bool IsForDebuggers { get; init; }
 

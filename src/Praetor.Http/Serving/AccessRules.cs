@@ -4,10 +4,10 @@ using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Serving;
 
-/// <summary>What the operator closed: endpoints for everybody, and writing for clients from elsewhere.</summary>
+/// <summary>Enforces blocked endpoints, and the restrictions on where write requests may come from.</summary>
 internal static class AccessRules
 {
-    /// <summary>Why the request is refused, in Consul's words where it has the rule; null if it is not.</summary>
+    /// <summary>Returns why the request is rejected, or null. Rules that Consul also has use Consul's text.</summary>
     public static string? FaultOf(ApiExchange exchange, ApiSettings settings)
     {
         foreach (var prefix in settings.BlockedPrefixes)

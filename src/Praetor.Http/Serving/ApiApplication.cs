@@ -14,8 +14,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// What Kestrel calls for each request: finds the route, refuses what Consul refuses before any route sees it, and is
-/// the boundary at which an unexpected exception ends one request and not the process.
+/// Kestrel's entry point for each request. It finds the route, and applies Consul's checks before the handler runs. It
+/// also catches unexpected exceptions, so that they fail only one request.
 /// </summary>
 internal sealed partial class ApiApplication(
     RouteTable routes,
@@ -37,7 +37,7 @@ internal sealed partial class ApiApplication(
 
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
-        // Kestrel keeps one container a connection: the exchange and its buffers are made once for all its requests.
+        // Kestrel keeps one container for each connection, so its requests reuse the exchange and its buffers.
         if (contextFeatures is IHostContextContainer<ApiExchange> container)
         {
             container.HostContext ??= NewExchange();
@@ -71,13 +71,13 @@ internal sealed partial class ApiApplication(
                         or { InnerException: ConnectionAbortedException }
             )
         {
-            // The client disconnected while it sent its body or does not read its answer, or the agent has stopped
-            // waiting for it. Kestrel must not go on to read the rest of the body.
+            // The client disconnected during its upload, does not read the response, or has timed out. Abort, so that
+            // Kestrel does not read the rest of the body.
             context.Abort();
         }
         catch (OperationCanceledException) when (context.Aborted.IsCancellationRequested)
         {
-            // The client disconnected: there is no one to answer.
+            // The client has disconnected, so no response is needed.
         }
         catch (BadHttpRequestException bad)
         {
@@ -146,7 +146,7 @@ internal sealed partial class ApiApplication(
     {
         if (exchange.HasStarted)
         {
-            // Half an answer is out; the client must not take it for a whole one.
+            // Part of the response has been sent. Abort, so that the client does not take it as complete.
             exchange.Abort();
             return ValueTask.CompletedTask;
         }
@@ -305,7 +305,7 @@ internal sealed partial class ApiApplication(
         );
     }
 
-    /// <summary>Answers for a path that is not one of the API.</summary>
+    /// <summary>Responds to a request for a path outside the API.</summary>
     private async ValueTask RespondWithoutRouteAsync(ApiExchange exchange)
     {
         if (settings.WebUi is { } webUi && await webUi.TryRespondAsync(exchange))

@@ -17,19 +17,19 @@ public sealed record ApiSettings
     /// <summary>Whether JSON is always indented: in -dev mode.</summary>
     public bool IndentJson { get; init; }
 
-    /// <summary>Whether a path with characters that don't print is refused.</summary>
+    /// <summary>Whether a path with unprintable characters is rejected.</summary>
     public bool RefuseUnprintablePaths { get; init; } = true;
 
-    /// <summary><c>allow</c> or <c>deny</c>: what access control does where no rule decides.</summary>
+    /// <summary>The default ACL policy: <c>allow</c> or <c>deny</c>.</summary>
     public string DefaultAclPolicy { get; init; } = "allow";
 
-    /// <summary>Has the token of requests that present none; null if those are anonymous.</summary>
+    /// <summary>Provides the default token. If it is null, requests without a token are anonymous.</summary>
     public AgentTokens? AgentTokens { get; init; }
 
-    /// <summary>Whether answers about other datacenters have the addresses that are used from there.</summary>
+    /// <summary>Whether responses about other datacenters use WAN addresses.</summary>
     public bool TranslateWanAddresses { get; init; }
 
-    /// <summary>Headers of every answer.</summary>
+    /// <summary>Headers that are added to every response.</summary>
     public IReadOnlyDictionary<string, string> ResponseHeaders { get; init; } =
         new SortedList<string, string>(StringComparer.OrdinalIgnoreCase);
 
@@ -49,27 +49,27 @@ public sealed record ApiSettings
     /// <summary>How long clients and requests may take.</summary>
     public HttpTimeouts Timeouts { get; init; } = new();
 
-    /// <summary>What paths must not begin with: those endpoints are closed.</summary>
+    /// <summary>The path prefixes of blocked endpoints.</summary>
     public IReadOnlyList<string> BlockedPrefixes { get; init; } = [];
 
-    /// <summary>Where clients that change something must come from; empty for anywhere.</summary>
+    /// <summary>The networks from which write requests are allowed. Empty allows all networks.</summary>
     public IReadOnlyList<IPNetwork> WritersFrom { get; init; } = [];
 
     /// <summary>The names that the <c>Host</c> of a request may have, without a port; empty for any.</summary>
     public IReadOnlyList<string> AllowedHosts { get; init; } = [];
 
     /// <summary>
-    /// How many connections one client address may have; further ones are answered with status 429. 0 is no limit.
+    /// The most connections from one client address, or 0 for no limit. Further connections get status 429.
     /// </summary>
     public int ConnectionsPerClientMax { get; init; } = 200;
 
-    /// <summary>Where the API is served with TLS too; null for nowhere.</summary>
+    /// <summary>The HTTPS listeners, or null if there are none.</summary>
     public HttpsListeners? Https { get; init; }
 
-    /// <summary>The console for browsers; null if it is disabled.</summary>
+    /// <summary>The web UI, or null if it is disabled.</summary>
     public WebUiFiles? WebUi { get; init; }
 
-    /// <summary>Which connections are closed because the process has too many; null for none.</summary>
+    /// <summary>Decides which connections to close when file descriptors run low. Null means no limit.</summary>
     public DescriptorLimit? Descriptors { get; init; }
 
     /// <summary>The agent's name, for labels of metrics.</summary>

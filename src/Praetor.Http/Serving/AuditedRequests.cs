@@ -6,8 +6,8 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Writes requests to the log of denials and to the audit log. Bodies and other headers than the two named here are
-/// never logged.
+/// Writes requests to the denial log and the audit log. It logs no bodies, and no headers except <c>User-Agent</c> and
+/// <c>Host</c>.
 /// </summary>
 /// <param name="tokens">Finds the accessor of a request's token.</param>
 /// <param name="denials">The log of denials.</param>

@@ -6,15 +6,14 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Keeps the pages of other sites from using an agent through a visitor's browser. Without access control, or with a
-/// default token, the browser's place in the network is all that a request needs.
+/// Prevents other sites from using an agent through a visitor's browser. Without ACLs, or with a default token, the
+/// browser's network access would be enough for such an attack.
 /// </summary>
 internal static class BrowserRules
 {
     /// <summary>
-    /// Whether the operator allows the <c>Host</c>. A site that points its own name at the agent (DNS rebinding) is the
-    /// same origin to the browser, and only that name gives it away. It cannot do so with an address or
-    /// <c>localhost</c>, nor reach a unix socket.
+    /// Whether the <c>Host</c> header is allowed. With DNS rebinding, a site points its own name at the agent, and only
+    /// this header reveals the attack. IP addresses, <c>localhost</c> and Unix sockets are not affected.
     /// </summary>
     public static bool HasAllowedHost(ApiExchange exchange, ApiSettings settings)
     {
@@ -51,7 +50,7 @@ internal static class BrowserRules
             );
     }
 
-    // A proxy in front of the console may replace the Host, or pass it on without its port.
+    // A proxy in front of the web UI may replace the Host header, or remove its port.
     private static bool IsOwn(string origin, IHeaderDictionary headers, ApiSettings settings)
     {
         if (origin.Split("://") is not [_, var hostAndPort])

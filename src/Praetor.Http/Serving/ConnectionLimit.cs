@@ -7,8 +7,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// How many connections one client address may have at once. One above the limit gets an answer that says so, and is
-/// closed before anything is read from it, so that a client which leaks connections harms itself and not the agent.
+/// Limits the concurrent connections of each client address, so that a client that leaks connections harms only itself.
+/// An excess connection gets an error response, and is closed without being read.
 /// </summary>
 internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider time, ILogger<ConnectionLimit> logger)
 {
@@ -26,11 +26,9 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
     /// <summary>The limit; 0 is none. May change at any time: connections that are open stay.</summary>
     public int PerClientMax { get; set; } = perClientMax;
 
-    /// <summary>Wraps what serves a connection.</summary>
-    /// <param name="serve">Serves it.</param>
-    /// <param name="responses">
-    /// Whether a client above the limit gets an answer. One that expects TLS could not read it.
-    /// </param>
+    /// <summary>Wraps a connection handler with the limit.</summary>
+    /// <param name="serve">The inner connection handler.</param>
+    /// <param name="responses">Whether a rejected client gets an HTTP response. A TLS client could not read it.</param>
     public ConnectionDelegate Wrap(ConnectionDelegate serve, bool responses) =>
         async connection =>
         {
@@ -67,7 +65,9 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
             }
         };
 
-    /// <summary>The last one out takes the entry with it: the table is no larger than there are clients.</summary>
+    /// <summary>
+    /// Decrements a client's count. The entry is removed at zero, so the table holds only connected clients.
+    /// </summary>
     private void Leave(IPAddress client)
     {
         while (_open.TryGetValue(client, out var count))

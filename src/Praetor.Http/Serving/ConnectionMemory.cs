@@ -5,10 +5,8 @@ using Microsoft.AspNetCore.Connections;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The memory in which connections hold what they received and what they have not sent yet. It keeps only a few free
-/// blocks:
-/// Kestrel's own pool keeps what the largest burst took, a block or more for each of ten thousand waiting clients, and
-/// returns it over minutes.
+/// The pool for the receive and send buffers of connections. It keeps only a few free blocks. Kestrel's own pool takes
+/// minutes to release the memory of a burst, such as ten thousand waiting clients with a block each.
 /// </summary>
 internal sealed class ConnectionMemory : MemoryPool<byte>, IMemoryPoolFactory<byte>
 {
@@ -56,8 +54,8 @@ internal sealed class ConnectionMemory : MemoryPool<byte>, IMemoryPoolFactory<by
     /// <summary>A block; disposed once by the code that rented it.</summary>
     private sealed class Block(ConnectionMemory pool) : IMemoryOwner<byte>
     {
-        // Not pinned for good: after a burst the few blocks that stay would keep the memory around them from being
-        // returned.
+        // Not permanently pinned, because the blocks that remain after a burst would prevent the release of the
+        // surrounding memory.
         public Memory<byte> Memory { get; } = GC.AllocateUninitializedArray<byte>(BlockLength);
 
         public void Dispose() => pool.Return(this);

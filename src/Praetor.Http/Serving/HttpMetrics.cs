@@ -8,7 +8,7 @@ namespace Praetor.Http.Serving;
 /// <summary>Measurements of the HTTP API. From any thread.</summary>
 internal sealed class HttpMetrics : IDisposable
 {
-    // Consul counts the requests of these alone.
+    // Consul counts requests only for these paths.
     private static readonly string[] Counted =
     [
         "/v1/catalog/datacenters",
@@ -45,7 +45,7 @@ internal sealed class HttpMetrics : IDisposable
         }
     }
 
-    /// <summary>Measures a request that was answered.</summary>
+    /// <summary>Records the duration and outcome of a request.</summary>
     public void RecordResponse(ApiExchange exchange, Route route, TimeSpan took)
     {
         _responseTime.Record(
@@ -68,7 +68,9 @@ internal sealed class HttpMetrics : IDisposable
         }
     }
 
-    /// <summary>Clients may send any word as a method; each would be a series, or a name of spans.</summary>
+    /// <summary>
+    /// Maps unknown methods to <c>OTHER</c>, so that clients cannot create arbitrary metric series or span names.
+    /// </summary>
     public static string Known(string method) =>
         method is "GET" or "PUT" or "POST" or "DELETE" or "HEAD" or "OPTIONS" or "PATCH" ? method : "OTHER";
 

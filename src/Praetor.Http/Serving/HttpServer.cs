@@ -21,7 +21,7 @@ public sealed class HttpServer : IAsyncDisposable
     // Go's server accepts headers that are this many bytes longer than its limit.
     private const int HeaderSlack = 4096;
 
-    /// <summary>A request whose body arrives more slowly is refused with status 408.</summary>
+    /// <summary>A request whose body arrives more slowly gets status 408.</summary>
     internal static readonly MinDataRate BodyRateMin = new(bytesPerSecond: 240, gracePeriod: TimeSpan.FromSeconds(10));
 
     private readonly FairQueue _queue;
@@ -68,13 +68,13 @@ public sealed class HttpServer : IAsyncDisposable
         _application = new ApiApplication(routes, settings, _metrics, loggers.CreateLogger<ApiApplication>());
     }
 
-    /// <summary>Binds the addresses and begins to answer.</summary>
-    /// <exception cref="IOException">An address is taken or not ours.</exception>
+    /// <summary>Binds the addresses, and starts serving.</summary>
+    /// <exception cref="IOException">An address is in use, or does not belong to this host.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         foreach (var address in _addresses.OfType<UnixDomainSocketEndPoint>())
         {
-            // An agent that was killed left it behind; while it exists, listening there fails.
+            // A killed agent leaves its socket file behind, which would make the bind fail.
             File.Delete(address.ToString());
         }
 
@@ -108,14 +108,14 @@ public sealed class HttpServer : IAsyncDisposable
     {
         options.AddServerHeader = false;
         options.AllowSynchronousIO = false;
-        // As Go's server: headers need not be ASCII, the host of a whole URL counts and not the header, and an HTTP/2
-        // connection carries 250 requests at a time.
+        // As in Go's server, headers need not be ASCII, the host of an absolute URL overrides the Host header, and an
+        // HTTP/2 connection carries 250 concurrent requests.
         options.RequestHeaderEncodingSelector = static _ => Encoding.UTF8;
         options.ResponseHeaderEncodingSelector =
             settings.ResponseHeaders.Count > 0 ? static _ => Encoding.UTF8 : EncodingOfOwnHeader;
         options.AllowHostHeaderOverride = true;
         options.Limits.Http2.MaxStreamsPerConnection = 250;
-        // Each route limits its own body, since the limits differ and the refusals are Consul's.
+        // Each route limits its own body, because the limits differ and the errors must match Consul's.
         options.Limits.MaxRequestBodySize = null;
         // Go limits the size of all headers and not their number.
         var headersMax = settings.HeaderBytesMax + HeaderSlack;
@@ -123,9 +123,8 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.MaxRequestLineSize = headersMax;
         options.Limits.MaxRequestHeadersTotalSize = headersMax;
         options.Limits.MaxRequestHeaderCount = 10_000;
-        // A client that does not read its answer, or does not finish its request, is disconnected. A blocking query is
-        // neither:
-        // nothing is sent while it waits.
+        // Disconnect a client that does not finish its request or read its response. A blocking query is not affected,
+        // because nothing is sent while it waits.
         options.Limits.MinRequestBodyDataRate = BodyRateMin;
         options.Limits.MinResponseDataRate = new MinDataRate(2048, TimeSpan.FromSeconds(10));
         options.Limits.MaxResponseBufferSize = 16 * 1024;

@@ -12,17 +12,16 @@ using Praetor.Foundation.Network;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Surrounds Kestrel's handshake of one connection, so that the client and the operator learn why it fails: Kestrel
-/// only closes the connection. It is the connection's output, because the first write is the only sign that the
-/// client's first message has been read.
+/// Wraps Kestrel's TLS handshake to report why it fails, because Kestrel only closes the connection. This class is also
+/// the connection's output, because the first write is the only sign that the client's first message has been read.
 /// </summary>
 internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, HandshakeLimit limit) : PipeWriter
 {
-    // Go's answer.
+    // The same response as from Go's server.
     private static readonly byte[] PlainRefusal =
         "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"u8.ToArray();
 
-    // Until the first write, if the client must show a certificate.
+    // Set until the first write, if a client certificate is required.
     private SslStream? _requesting;
 
     // What to report if the connection ends now; null for nothing.
@@ -91,7 +90,7 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
             return;
         }
 
-        // A method of HTTP. No record of TLS begins with a letter.
+        // A letter indicates a plain HTTP method. No TLS record begins with a letter.
         if (char.IsAsciiLetterUpper((char)first))
         {
             await transport.Output.WriteAsync(PlainRefusal);
@@ -125,7 +124,7 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
         }
         catch (Exception ended) when (ended is OperationCanceledException or IOException)
         {
-            // Such a client has asked for nothing: load balancers test ports like this.
+            // This is not worth reporting, because load balancers probe ports this way.
             return null;
         }
     }

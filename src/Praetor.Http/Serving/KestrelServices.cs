@@ -37,8 +37,8 @@ internal static class KestrelServices
         ));
         services.Configure<SocketTransportOptions>(static sockets =>
         {
-            // The thread that writes an answer also sends it. Otherwise the answers to a thousand woken clients are all
-            // copied into buffers before the first is sent. Requests still run on the thread pool, and never on the
+            // The thread that writes a response also sends it. Otherwise the responses to a thousand woken clients
+            // would all be buffered before the first is sent. Requests still run on the thread pool, and never on the
             // thread that polls the sockets.
             sockets.UnsafePreferInlineScheduling = true;
             sockets.MaxWriteBufferSize = 16 * 1024;

@@ -11,7 +11,7 @@ internal static class ListeningSocket
     // Linux's TCP_NOTSENT_LOWAT.
     private const int UnsentLimitOption = 25;
 
-    // Most answers fit, so that they are still sent with one call.
+    // Most responses fit, so they are still sent with one call.
     private const int UnsentBytesMax = 256 * 1024;
 
     public static Socket Bind(EndPoint address)
@@ -25,9 +25,8 @@ internal static class ListeningSocket
         KeepAlive.Default.Enable(socket);
         if (OperatingSystem.IsLinux())
         {
-            // Otherwise the kernel takes megabytes of an answer, and no more until a third of them is sent. A client
-            // that reads slowly but steadily would look as if it had stalled, and one that has stalled would hold that
-            // memory.
+            // Without this limit, the kernel buffers megabytes of a response, and accepts no more until a third is
+            // sent. A slow but steady client would then look stalled, and a stalled client would hold that memory.
             socket.SetRawSocketOption(
                 (int)SocketOptionLevel.Tcp,
                 UnsentLimitOption,

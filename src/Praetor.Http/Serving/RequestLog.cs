@@ -8,8 +8,7 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Writes Consul's two lines about a request of the API to the agent's log: its error, and at debug level its end. From
-/// any thread.
+/// Logs failed API requests, and at debug level all finished requests, with Consul's messages. Thread-safe.
 /// </summary>
 internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
 {
@@ -41,7 +40,7 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
         }
     }
 
-    // Denials have a log of their own. 404 answers a lookup, and 429 and 503 tell of a service's health or of a rate
+    // Denials have their own log. 404 is a normal result of a lookup, and 429 and 503 report service health or a rate
     // limit.
     private static bool IsError(ApiExchange exchange) =>
         exchange
@@ -54,7 +53,7 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
 
     private static (string Method, string Url, string Source) Describe(ApiExchange exchange)
     {
-        // After an early refusal the exchange still has the parameters of the connection's previous request.
+        // After an early rejection, the exchange still has the parameters of the connection's previous request.
         _ = exchange.Query.TryParse(exchange.Target.Query);
         var path = Redaction.PathOf(exchange, hasResponse: exchange.HasStarted);
         var query = string.Join(

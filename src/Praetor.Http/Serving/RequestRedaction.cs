@@ -5,15 +5,15 @@ using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Serving;
 
-/// <summary>The parts of a request as a log may have them: without secrets, and of a bounded length.</summary>
+/// <summary>Prepares the parts of a request for logging, by removing secrets and limiting their length.</summary>
 /// <param name="hidesAnyToken">
-/// False hides the request's token only if it is a UUID. Without access control a request succeeds with any token, so a
-/// caller could hide a key from the audit log by presenting its name as one.
+/// If false, the request's token is hidden only if it is a UUID. Without ACLs, any token is accepted, so a client could
+/// hide a key from the audit log by sending the key's name as its token.
 /// </param>
 internal sealed class RequestRedaction(bool hidesAnyToken)
 {
-    // A search costs the product of both lengths, which a stranger chooses. Of a longer token the beginning is
-    // searched, and all behind it is hidden.
+    // A search costs the product of two lengths that an attacker controls. For a longer token, only its start is
+    // searched for, and everything after a match is hidden.
     private const int SearchedLengthMax = 128;
 
     // The parameters that say what a request does. The others are left out: a filter or a mistyped "token" may hold a
@@ -39,8 +39,8 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
     ];
 
     /// <summary>
-    /// An ID in a path of access control may be a secret that a person took for an accessor, unless the request has
-    /// succeeded.
+    /// Hides the UUIDs in an ACL path unless the request has succeeded, because a user may have mistaken a secret for
+    /// an accessor ID.
     /// </summary>
     public string PathOf(ApiExchange exchange, bool hasResponse)
     {

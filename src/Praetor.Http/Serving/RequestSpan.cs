@@ -6,13 +6,13 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The span of a request to the HTTP API, with OpenTelemetry's names for HTTP servers. It has no path beside the
-/// route's: paths hold the names of keys, and in old clients tokens.
+/// Creates the trace span of an HTTP request, with OpenTelemetry's attribute names. It records only the route, because
+/// full paths contain KV keys, and tokens from old clients.
 /// </summary>
 internal static class RequestSpan
 {
     /// <summary>
-    /// Begins it, as part of the client's trace if the request names one; null if the request is not traced.
+    /// Starts the span, within the client's trace if there is one. Returns null if the request is not traced.
     /// </summary>
     public static Activity? Begin(ApiExchange exchange) =>
         Spans.AreWanted
@@ -23,7 +23,7 @@ internal static class RequestSpan
             )
             : null;
 
-    /// <summary>Adds what is known when the request was answered.</summary>
+    /// <summary>Adds the route and the status after the response.</summary>
     public static void Describe(Activity span, ApiExchange exchange)
     {
         var method = HttpMetrics.Known(exchange.Method);

@@ -8,13 +8,12 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The output of an HTTP/1 connection without TLS: each flush is one send of one buffer. Kestrel's own output passes
-/// the bytes through a pipe to a loop that sends them, which takes several locks and a list of pinned buffers for each
-/// answer.
+/// The output of an HTTP/1 connection without TLS. Each flush sends one buffer directly. Kestrel's own output uses a
+/// pipe and a send loop, which cost several locks and a list of pinned buffers for each response.
 /// </summary>
 /// <remarks>
-/// Kestrel flushes the end of each answer, and neither writes nor completes while a flush is under way.
-/// It ends a flush that takes too long by closing the socket.
+/// Kestrel flushes at the end of each response, and neither writes nor completes during a flush. It aborts a slow flush
+/// by closing the socket.
 /// </remarks>
 /// <param name="socket">Belongs to Kestrel.</param>
 /// <param name="original">Kestrel's output, which stays empty. Completing it closes the connection.</param>
@@ -22,7 +21,7 @@ internal sealed class SocketOutput(Socket socket, PipeWriter original) : PipeWri
 {
     private readonly ResponseBuffer _buffer = new();
 
-    /// <summary>Wraps what serves a connection.</summary>
+    /// <summary>Wraps a connection handler, and replaces its output.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate serve) =>
         connection =>
         {
@@ -62,7 +61,7 @@ internal sealed class SocketOutput(Socket socket, PipeWriter original) : PipeWri
         }
     }
 
-    /// <summary>Kestrel calls it only for a handler that does, and ours cancel by token.</summary>
+    /// <summary>Kestrel calls this only if a handler does. Our handlers use cancellation tokens instead.</summary>
     public override void CancelPendingFlush() => throw new NotSupportedException();
 
     public override void Complete(Exception? exception = null) => original.Complete(exception);

@@ -178,7 +178,8 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         var session = body.Length == 0 ? defaults : GoJson.Decode(body, defaults);
         return session with
         {
-            // Checks is the old name of NodeChecks: a client that empties it wants none, and its default says nothing.
+            // Checks is the old name of NodeChecks. An empty Checks disables all node checks, and the default value of
+            // Checks is dropped.
             NodeChecks = session.Checks is { Count: > 0 } ? session.NodeChecks : [],
             Checks = session.Checks is [SerfHealth] or [] ? null : session.Checks,
         };

@@ -144,7 +144,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         return errors is { Count: > 0 } ? StatusCodes.Status409Conflict : StatusCodes.Status200OK;
     }
 
-    /// <summary>The operation as servers know it; null for one that says nothing.</summary>
+    /// <summary>Converts an operation to its RPC form. Returns null for an empty operation.</summary>
     private static TxnOp? OperationOf(ApiTxnOp sent) =>
         sent switch
         {

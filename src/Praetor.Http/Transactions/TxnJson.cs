@@ -6,7 +6,7 @@ using Praetor.Model.Transactions;
 
 namespace Praetor.Http.Transactions;
 
-/// <summary>Answers with the results of a transaction, in parts: they may be all keys of the store.</summary>
+/// <summary>Sends the results of a transaction in parts, because they may include the whole KV store.</summary>
 internal static class TxnJson
 {
     /// <summary>
@@ -14,8 +14,8 @@ internal static class TxnJson
     /// compares them.
     /// </summary>
     /// <param name="exchange">The request.</param>
-    /// <param name="results">Of a transaction without errors.</param>
-    /// <param name="meta">Of a transaction that only reads; null for one that writes.</param>
+    /// <param name="results">The results of a successful transaction.</param>
+    /// <param name="meta">The query metadata of a read-only transaction, and otherwise null.</param>
     public static async ValueTask RespondAsync(ApiExchange exchange, IReadOnlyList<TxnResult> results, QueryMeta? meta)
     {
         var json = exchange.BeginJson();

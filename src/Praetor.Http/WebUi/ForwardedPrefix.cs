@@ -9,7 +9,8 @@ namespace Praetor.Http.WebUi;
 internal static partial class ForwardedPrefix
 {
     /// <summary>
-    /// Without a last slash. Empty if the content path begins with it: the proxy has then left it in the request.
+    /// Returns the prefix without a trailing slash. Returns an empty string if the content path starts with the prefix,
+    /// because the proxy has then not removed it.
     /// </summary>
     public static string Of(IHeaderDictionary request, string contentPath)
     {

@@ -123,7 +123,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
 
     private static async ValueTask RespondAsync(ApiExchange exchange, HttpResponseMessage response)
     {
-        // A page of the backend must not run scripts in the origin of the console, where a token may be stored.
+        // A backend page must not run scripts in the web UI's origin, where a token may be stored.
         exchange.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         exchange.Headers.XContentTypeOptions = "nosniff";
         var body = await response.Content.ReadAsByteArrayAsync(exchange.Aborted);

@@ -22,7 +22,7 @@ internal static class PageTemplate
     );
 
     /// <summary>
-    /// Null if the text is no such template: pages of other consoles use double braces for their own purposes.
+    /// Returns null if the text is not a Go template. Other web UIs use double braces for their own purposes.
     /// </summary>
     public static string? Render(string text, JsonNode values)
     {

@@ -7,7 +7,7 @@ namespace Praetor.Http.WebUi;
 /// <summary>Accumulates the instances and proxies of a service into one row of the web UI's list of services.</summary>
 internal sealed class ServiceSummary
 {
-    // The set stays in memory until the client has read the answer. Further tags are left out.
+    // The set stays in memory until the client has read the response. Further tags are omitted.
     private const int TagsMax = 10_000;
 
     private readonly SortedSet<string> _tags = new(StringComparer.Ordinal);

@@ -51,7 +51,7 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
         await (isConsul ? SummarizeHereAsync(exchange, request) : exchange.RespondWithErrorAsync(error));
     }
 
-    /// <summary>Negative for a text that is no count.</summary>
+    /// <summary>Returns -1 if the text is not a valid count.</summary>
     private static int CountOf(string text) =>
         text.Length == 0 ? 0
         : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count

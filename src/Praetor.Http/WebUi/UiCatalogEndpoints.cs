@@ -192,9 +192,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         );
     }
 
-    /// <summary>
-    /// People open a console when there is no leader, too: these reads are then answered by any server.
-    /// </summary>
+    /// <summary>Falls back to a stale read, so that the web UI also works without a leader.</summary>
     private ValueTask ReadAsync<TRequest, TReply>(
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,

@@ -15,7 +15,7 @@ namespace Praetor.Http.WebUi;
 /// <param name="sources">The files and settings of the web UI.</param>
 public sealed partial class WebUiFiles(string path, WebUiSources sources)
 {
-    /// <summary>Where Consul's console loads the scripts of metrics providers from.</summary>
+    /// <summary>The path from which Consul's web UI loads the scripts of metrics providers.</summary>
     internal const string ProviderScripts = Assets + "compiled-metrics-providers.js";
 
     private const string Assets = "assets/";
@@ -28,10 +28,10 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
 
     internal WebUiSources Sources => sources;
 
-    /// <summary>Whether a path is the console's without the last slash.</summary>
+    /// <summary>Whether a path is the web UI's path without its trailing slash.</summary>
     internal bool LacksSlash(string requestPath) => requestPath + "/" == path;
 
-    /// <summary>Answers a request that no route of the API takes; false if it is not for the console either.</summary>
+    /// <summary>Serves a request that matches no API route. Returns false if it is not for the web UI either.</summary>
     internal async ValueTask<bool> TryRespondAsync(ApiExchange exchange)
     {
         var requestPath = exchange.Target.Path.ToString();
@@ -48,7 +48,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
             return true;
         }
 
-        // With the console at the root, a misspelt request to the API must not get a page and status 200.
+        // If the web UI is at the root, a misspelled API request must not get the page with status 200.
         if (
             !requestPath.StartsWith(path, StringComparison.Ordinal)
             || (path == "/" && requestPath.StartsWith("/v1/", StringComparison.Ordinal))
@@ -102,8 +102,8 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
         var isAsset = name.StartsWith(Assets, StringComparison.Ordinal);
         if (await sources.ReadFile(name, exchange.Aborted) is not { } bytes)
         {
-            // The paths within a console are no files, and get its page. A browser must not take that for a missing
-            // asset.
+            // The web UI's own routes are not files, and get the index page. A browser must not get that page in place
+            // of a missing asset.
             await (
                 isAsset && IsBrowser(exchange.RequestHeaders)
                     ? RespondNotFoundAsync(exchange)

@@ -13,7 +13,8 @@ namespace Praetor.Http.WebUi;
 internal static class WebUiPage
 {
     /// <summary>
-    /// The page and its Content-Security-Policy. Only our own page has one: it would break other consoles.
+    /// Returns the page and its Content-Security-Policy. Only Praetor's page has a policy, because it would break other
+    /// web UIs.
     /// </summary>
     public static (byte[] Page, string? Policy) Render(
         byte[] template,

@@ -11,8 +11,7 @@ public sealed record WebUiSources
     public required Func<AgentConfig> Config { get; init; }
 
     /// <summary>
-    /// Reads a file of the console by a path from a request; null if there is none. It must not leave the console's
-    /// folder.
+    /// Reads a web UI file by a path from a request, or returns null. It must not read outside the web UI's directory.
     /// </summary>
     public required Func<string, CancellationToken, ValueTask<byte[]?>> ReadFile { get; init; }
 
@@ -23,7 +22,7 @@ public sealed record WebUiSources
     public required Func<string, CancellationToken, Task<string>> ReadScript { get; init; }
 
     /// <summary>
-    /// Sends a GET with headers and reads the whole answer, or throws <see cref="HttpRequestException"/>.
+    /// Sends a GET with headers and reads the whole response, or throws <see cref="HttpRequestException"/>.
     /// </summary>
     public required Func<
         Uri,
