@@ -25,7 +25,7 @@ internal sealed class AgentCommand : ICommand
             $ praetor agent -config-dir /etc/consul.d
         """;
 
-    // Only while the agent stops. Together they are below the 30 s after which Kubernetes kills a process.
+    // These apply only during shutdown. Their sum is below the 30 s after which Kubernetes kills a process.
     private static readonly TimeSpan LogCheckInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LogHangMax = TimeSpan.FromSeconds(10);
 
@@ -91,7 +91,7 @@ internal sealed class AgentCommand : ICommand
         using var output = new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = false };
         try
         {
-            // Whatever happens, it is written out before an error text.
+            // Disposing the log flushes it, so it is always written before an error message.
             using var log = new AgentLog(output, config.Logging, TimeProvider.System);
             var source = new ConfigSource(
                 flags.Input.Paths,
@@ -122,7 +122,8 @@ internal sealed class AgentCommand : ICommand
     }
 
     /// <summary>
-    /// Stopping writes to the log, and would wait forever for a full pipe. All that was acknowledged is on disk.
+    /// Exits if the log is blocked, because the shutdown would wait forever on a full pipe. All acknowledged writes are
+    /// already on disk.
     /// </summary>
     private static void ExitIfHanging(AgentLog log)
     {

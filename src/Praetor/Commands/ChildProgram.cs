@@ -7,7 +7,7 @@ using Praetor.RestClient;
 namespace Praetor.Commands;
 
 /// <summary>
-/// This executable with another command, as a child process that is killed when it is disposed. Its output is shown
+/// Runs another command of this executable as a child process, and kills it on disposal. The child's output is shown
 /// only if it fails.
 /// </summary>
 internal sealed class ChildProgram : IDisposable
@@ -40,7 +40,7 @@ internal sealed class ChildProgram : IDisposable
             .Keys.Where(static name => name.StartsWith("CONSUL_", StringComparison.Ordinal))
             .ToList()
             .ForEach(name => variables.Remove(name));
-        // A runtime that is killed would leave the sockets for debuggers in the temporary folder.
+        // A killed runtime would leave its debugger sockets in the temporary directory.
         variables["DOTNET_EnableDiagnostics"] = "0";
         variables[ChildVariable] = "1";
         _process.OutputDataReceived += Keep;
@@ -51,7 +51,7 @@ internal sealed class ChildProgram : IDisposable
     }
 
     /// <summary>
-    /// If this process is such a child, ends it when its parent has been killed, which closes the child's standard
+    /// Makes a child process exit when its parent is killed. The child detects this by the closing of its standard
     /// input.
     /// </summary>
     public static void EndWithParent()
@@ -73,8 +73,8 @@ internal sealed class ChildProgram : IDisposable
     }
 
     /// <summary>
-    /// For a parent that must clean up when its terminal is closed: SIGHUP cancels the source, until the result is
-    /// disposed.
+    /// Cancels the source on SIGHUP until the result is disposed, so that a parent can clean up when its terminal is
+    /// closed.
     /// </summary>
     public static IDisposable CancelAtHangUp(CancellationTokenSource stopping) =>
         PosixSignalRegistration.Create(
@@ -86,14 +86,14 @@ internal sealed class ChildProgram : IDisposable
             }
         );
 
-    /// <summary>The program and its arguments, also if this process is <c>dotnet praetor.dll</c>.</summary>
+    /// <summary>Builds the command line for a child, even if this process runs as <c>dotnet praetor.dll</c>.</summary>
     public static string[] LineOf(params string[] arguments) =>
         (Environment.ProcessPath ?? "praetor") is var path && Path.GetFileNameWithoutExtension(path) == "dotnet"
             ? [path, Environment.GetCommandLineArgs()[0], .. arguments]
             : [path, .. arguments];
 
-    /// <summary>Repeats a request to agents that are starting, until it is answered.</summary>
-    /// <exception cref="CommandException">One of them has ended, or the time is over.</exception>
+    /// <summary>Retries a request to starting agents until it succeeds.</summary>
+    /// <exception cref="CommandException">An agent has exited, or the timeout has expired.</exception>
     public static async Task RetryAsync(
         IReadOnlyList<ChildProgram> agents,
         Func<Task> request,
@@ -120,7 +120,7 @@ internal sealed class ChildProgram : IDisposable
         }
     }
 
-    /// <summary>The end of its output if it has ended; null while it runs.</summary>
+    /// <summary>Returns the last output lines if the process has exited, or null while it runs.</summary>
     public string? Fault()
     {
         if (!_process.HasExited)
@@ -128,7 +128,7 @@ internal sealed class ChildProgram : IDisposable
             return null;
         }
 
-        // For the rest of the output.
+        // Wait for the remaining output.
         _process.WaitForExit();
         return $"`{string.Join(' ', _process.StartInfo.ArgumentList)}` has ended:\n{string.Join('\n', _lines)}";
     }

@@ -14,8 +14,8 @@ using Praetor.Platform.Storage;
 namespace Praetor.Commands;
 
 /// <summary>
-/// The program's commands, and the process's streams for them. A command that only asks an agent must start fast:
-/// nothing here touches the server, the agent or Kestrel before its own command runs.
+/// Lists the executable's commands, and connects them to the standard streams. Client commands must start fast, so this
+/// class must not load the server, the agent or Kestrel unless the command needs them.
 /// </summary>
 internal static class CommandLine
 {
@@ -75,13 +75,13 @@ internal static class CommandLine
                     ? expanded
                     : throw new FormatException(fault),
         };
-        // Ctrl-C ends the process, as it does a client of Consul; the agent has its own way with signals.
+        // Ctrl-C terminates the process, as with Consul's CLI. The agent installs its own signal handlers.
         return await new CommandRunner(CreateTable()).RunAsync(context, LineOf(args), CancellationToken.None);
     }
 
     /// <summary>
-    /// Under the name of a program that it replaces, the executable runs the command that replaces it.
-    /// <c>join -</c> and <c>join TOKEN</c> are <c>machine join</c>.
+    /// Selects the command if the executable is named <c>registrator</c> or <c>consul-template</c>. Also maps <c>join
+    /// -</c> and <c>join TOKEN</c> to <c>machine join</c>.
     /// </summary>
     private static string[] LineOf(string[] args) =>
         ProgramName.Read() switch

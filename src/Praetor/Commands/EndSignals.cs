@@ -3,7 +3,9 @@ using Praetor.Platform.Processes;
 
 namespace Praetor.Commands;
 
-/// <summary>Calls a command at SIGINT and SIGTERM, instead of ending the process, until it is disposed.</summary>
+/// <summary>
+/// Until it is disposed, handles SIGINT and SIGTERM with a callback instead of terminating the process.
+/// </summary>
 internal sealed class EndSignals : IDisposable
 {
     private readonly PosixSignalRegistration _interrupt;

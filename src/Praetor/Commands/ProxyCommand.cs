@@ -81,7 +81,7 @@ internal sealed class ProxyCommand : ApiCommand
                 $ praetor connect proxy -service web -upstream db:5432
             """;
 
-    /// <summary>What Consul prints first, also before an error. A log in JSON has no other lines.</summary>
+    /// <summary>The banner that Consul prints first, even before an error. It is omitted if the log is JSON.</summary>
     private string Banner =>
         _logsJson.Value
             ? ""
@@ -138,7 +138,7 @@ internal sealed class ProxyCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        // Before a gateway is registered, so that a wrong flag leaves nothing behind.
+        // Validate the flags before registering a gateway, so that a wrong flag leaves nothing behind.
         var plan = await PlanWithoutSourcesAsync(context, cancellationToken);
         if (_profiler.Value.Length > 0)
         {
@@ -376,7 +376,7 @@ internal sealed class ProxyCommand : ApiCommand
     {
         context.Error.Flush();
 
-        // Not the command's own output, whose buffer is flushed at the end and would wait for a full pipe.
+        // Bypass the command's buffered output, because its final flush would block on a full pipe.
         await using var standardOutput = Console.OpenStandardOutput();
         await using var output = new QueuedOutput(standardOutput, context.Clock);
         using var log = new AgentLog(output, LoggingOf(), context.Clock);
@@ -388,8 +388,8 @@ internal sealed class ProxyCommand : ApiCommand
             (draining.IsCancellationRequested ? stopping : draining).Cancel()
         );
 
-        // Envoy ignores it too, and scripts that rotate logs send it. On Windows it is the end of the console, which
-        // ends the process anyway.
+        // Ignore SIGHUP as Envoy does, because log rotation scripts send it. On Windows, it means that the console was
+        // closed, which terminates the process anyway.
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, static signal => signal.Cancel = true);
         var handover = new ProxyHandover(draining.Cancel, context.Clock, loggers.CreateLogger<ProxyHandover>());
         plan = plan with { Handover = handover.RunAsync };

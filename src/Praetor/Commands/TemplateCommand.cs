@@ -19,7 +19,8 @@ internal sealed class TemplateCommand : ICommand
         CancellationToken cancellationToken
     )
     {
-        // Without the context's buffers: commands write to the same descriptors, and the order must be kept.
+        // Bypass the context's buffers to keep the output in order, because child commands write to the same
+        // descriptors.
         using var output = Terminal.TryOpen(1, Console.IsOutputRedirected) ?? Console.OpenStandardOutput();
         using var error = Terminal.TryOpen(2, Console.IsErrorRedirected) ?? Console.OpenStandardError();
         using var ended = new CancellationTokenSource();

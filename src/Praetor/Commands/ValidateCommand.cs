@@ -6,7 +6,9 @@ using Praetor.Platform.Network;
 
 namespace Praetor.Commands;
 
-/// <summary>Checks configuration files and folders without starting an agent: <c>validate</c>.</summary>
+/// <summary>
+/// The command <c>validate</c>, which checks configuration files and directories without starting an agent.
+/// </summary>
 internal sealed class ValidateCommand : Command
 {
     private readonly GoFlag<string> _format;

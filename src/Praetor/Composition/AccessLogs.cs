@@ -34,7 +34,7 @@ internal sealed class AccessLogs : IDisposable
         Denials = new DenialLog(TimeProvider.System, loggers.CreateLogger<DenialLog>());
     }
 
-    /// <summary>Null while it is off.</summary>
+    /// <summary>Null if the audit log is disabled.</summary>
     public AuditLog? Audit { get; }
 
     public DenialLog Denials { get; }

@@ -4,7 +4,7 @@ namespace Praetor.Composition;
 
 internal sealed partial class AgentNode
 {
-    // The texts of these two are Consul's: scripts wait for them, and people search for them.
+    // These two messages use Consul's text, because scripts wait for them and people search for them.
     [LoggerMessage(EventId = 12512, Level = LogLevel.Information, Message = "Consul agent running!")]
     private static partial void LogRunning(ILogger logger);
 

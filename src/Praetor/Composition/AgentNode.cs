@@ -30,8 +30,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
     // A transfer of the leadership takes milliseconds, unless the other servers are behind or cannot be reached.
     private static readonly TimeSpan HandOverMax = TimeSpan.FromSeconds(2);
 
-    // Consul's limit for a graceful leave. It takes up to 13 s: 5 s for the broadcast in each pool, 3 s to answer late
-    // probes.
+    // Consul's timeout for a graceful leave. A leave takes up to 13 s: 5 s for the broadcast in each pool, and 3 s to
+    // respond to late probes.
     private static readonly TimeSpan LeaveMax = TimeSpan.FromSeconds(15);
 
     private readonly ConfigSource _source;
@@ -93,7 +93,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
         // 1. The data directory, the certificates and the node's ID.
         var data = OpenDataDirectory();
 
-        // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
+        // Load the certificates before anything listens, so that unusable files cannot leave the agent running without
+        // TLS.
         var machine = new NodeMachine(_config, data.Disk, _loggers);
         await machine.StartAsync();
         var certificates = LoadCertificates();
@@ -142,14 +143,12 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _background.Run("watches", watches.RunAsync, _parts.Stopping);
         _telemetry.Metrics.DeclareUnmeasured();
 
-        // 7. Other members, now that this agent can answer them.
+        // 7. Join other members, now that this agent can respond to them.
         pools.RunJoins(_pools, role, _systemd.ReportReady, OnJoinFailed, _background, _parts.Stopping);
         LogRunning(_logger);
     }
 
-    /// <summary>
-    /// Waits until the agent must end: by a signal, by a request to leave, or because one of its loops failed.
-    /// </summary>
+    /// <summary>Waits until a signal, a leave request or a failed loop requires the agent to stop.</summary>
     public async ValueTask EndedAsync()
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(
@@ -164,7 +163,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
     }
 
     /// <summary>Stops the agent's parts in the reverse order of their start.</summary>
-    /// <returns>The exit code, as Consul's: outside systemd, 0 only after the agent has left its pools.</returns>
+    /// <returns>
+    /// The exit code. Outside systemd, it is 0 only if the agent has left its gossip pools, as in Consul.
+    /// </returns>
     public async ValueTask<int> StopAsync()
     {
         // The agent leaves while it still responds to the other members.
@@ -387,7 +388,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     private async ValueTask LeaveAndEndAsync()
     {
-        // First: Consul's servers forward no request to a leader that has left the pool.
+        // Transfer the leadership first, because Consul servers do not forward requests to a leader that has left the
+        // pool.
         await HandOverLeadershipAsync();
         await LeaveAsync();
         _left.Cancel();
@@ -402,11 +404,12 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // No other server can lead in time: the others elect one when they notice that this one has ended.
+            // The transfer timed out. The other servers will elect a leader when they notice that this server has
+            // stopped.
         }
     }
 
-    /// <summary>Leaves the pools; false if other members may not have received it.</summary>
+    /// <summary>Leaves the gossip pools. Returns false if other members may have missed the leave message.</summary>
     private async ValueTask<bool> LeaveAsync()
     {
         LogLeaving(_logger);
@@ -437,10 +440,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    /// <summary>
-    /// Answers for a while, so that clients which have not heard of the departure find this server and not a closed
-    /// port.
-    /// </summary>
+    /// <summary>Keeps serving for a while, for clients that do not yet know that this server has left.</summary>
     private async ValueTask DrainAsync(CancellationToken ended)
     {
         try

@@ -10,9 +10,9 @@ namespace Praetor.Composition;
 /// signal during the start has its effect as soon as the start allows it. Read from any thread.
 /// </summary>
 /// <remarks>
-/// SIGHUP reloads the configuration. SIGINT and SIGTERM end the agent; whether it leaves its gossip pools first is
-/// configured (<c>skip_leave_on_interrupt</c>, <c>leave_on_terminate</c>). A second one ends a departure that is under
-/// way. On Linux, SIGUSR1 prints the metrics.
+/// SIGHUP reloads the configuration. SIGINT and SIGTERM stop the agent. The settings <c>skip_leave_on_interrupt</c> and
+/// <c>leave_on_terminate</c> decide whether it first leaves its gossip pools. A second signal aborts a leave in
+/// progress. On Linux, SIGUSR1 prints the metrics.
 /// </remarks>
 internal sealed class AgentSignals : IDisposable
 {
@@ -56,10 +56,10 @@ internal sealed class AgentSignals : IDisposable
     /// <summary>False for an <see cref="EmbeddedAgent"/>: the signals and the heap belong to another program.</summary>
     public bool OwnsProcess { get; }
 
-    /// <summary>Cancelled when the agent must leave its pools and then end.</summary>
+    /// <summary>Cancelled when the agent must leave its gossip pools and then exit.</summary>
     public CancellationToken Leave => _leave.Token;
 
-    /// <summary>Cancelled when the agent must end without waiting for other members.</summary>
+    /// <summary>Cancelled when the agent must exit without waiting for other members.</summary>
     public CancellationToken Stop => _stop.Token;
 
     /// <summary>Has an item when the configuration must be loaded again. One reader.</summary>

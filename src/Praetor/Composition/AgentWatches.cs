@@ -9,9 +9,9 @@ using Praetor.RestClient.Watches;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Runs the <c>watches</c> of the configuration: each reads from the agent's own HTTP API, and hands changes to its
-/// handler, one after another. A reload ends all of them and starts those of the new configuration, so that every
-/// handler gets the present state again, as in Consul.
+/// Runs the configured <c>watches</c>. Each watch reads from the agent's own HTTP API, and passes changes to its
+/// handler one at a time. As in Consul, a reload restarts all watches, so every handler receives the current state
+/// again.
 /// </summary>
 internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisposable
 {
@@ -19,7 +19,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
 
-    // Handlers decide by themselves whom they trust, so there are two.
+    // There are two clients, because each HTTP handler can disable certificate verification.
     private readonly HttpMessageInvoker _network = new(TlsClient.Default.Handler());
     private readonly HttpMessageInvoker _trustingNetwork = new(new TlsClient { Trust = null }.Handler());
 
@@ -91,7 +91,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
-            // A handler that runs goes on, as with Consul.
+            // As in Consul, a running handler is left to finish.
         }
         catch (ApiException unusable)
         {

@@ -6,7 +6,7 @@ using Praetor.Model;
 namespace Praetor.Composition;
 
 /// <summary>
-/// What the agent says on standard output before its log begins: Consul's lines, for people and their scripts.
+/// Prints Consul's startup banner to standard output before the log begins, for operators and their scripts.
 /// </summary>
 internal static class Banner
 {

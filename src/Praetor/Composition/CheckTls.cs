@@ -7,7 +7,9 @@ namespace Praetor.Composition;
 /// <summary>Lets checks over TLS use the agent's certificates, if the configuration says so.</summary>
 internal static class CheckTls
 {
-    /// <summary>What checks use now; null for nothing of the agent.</summary>
+    /// <summary>
+    /// Returns the current TLS settings for checks, or null if checks do not use the agent's certificates.
+    /// </summary>
     public static AgentTls? Of(AgentConfig config, AgentCertificates certificates)
     {
         if (!config.Encryption.EnableTlsForChecks)

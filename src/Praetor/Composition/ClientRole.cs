@@ -79,7 +79,7 @@ internal sealed class ClientRole : IAgentRole
 
     public IRemoteServers Remote => _outgoing.Connections;
 
-    // For the programs of one machine.
+    // Enough for the programs on one host.
     public RecentReads Reads { get; } = new(countMax: 2048, TimeProvider.System);
 
     public TokenResolver Tokens { get; }

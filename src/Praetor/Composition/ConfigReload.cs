@@ -10,17 +10,17 @@ using Praetor.Platform.Tls;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Loads the configuration again and puts it into effect, as far as that is possible without a restart: on SIGHUP, and
-/// when a client asks for it over HTTP. A configuration with an error changes nothing.
+/// Reloads the configuration on SIGHUP or an HTTP request, and applies the settings that need no restart. An invalid
+/// configuration changes nothing.
 /// </summary>
 /// <param name="source">Reads the files and flags.</param>
 /// <param name="enrollment">Has the values of <c>auto_config</c>; null without them.</param>
 /// <param name="agent">Takes services, checks and its own settings.</param>
 /// <param name="certificates">Takes new certificates and rules for TLS.</param>
 /// <param name="apply">
-/// Gives a new configuration to the other parts; called when nothing can refuse it any more.
+/// Passes the new configuration to the other components, after all validation has succeeded.
 /// </param>
-/// <param name="logger">Where errors are logged that have no client.</param>
+/// <param name="logger">Logs the errors of reloads that no HTTP client has requested.</param>
 internal sealed partial class ConfigReload(
     ConfigSource source,
     Enrollment? enrollment,
@@ -30,10 +30,10 @@ internal sealed partial class ConfigReload(
     ILogger<ConfigReload> logger
 ) : IDisposable
 {
-    // A change is loaded when two looks find the same, so within two seconds.
+    // A change is loaded once two polls see the same files, which takes at most two seconds.
     private static readonly TimeSpan ChangesInterval = TimeSpan.FromSeconds(1);
 
-    // One reload after another: the files that were read last are in effect at the end.
+    // Serializes reloads, so that the files that were read last take effect last.
     private readonly SemaphoreSlim _turn = new(1);
 
     /// <summary>Reloads each time an item arrives, until stopping.</summary>
@@ -63,7 +63,7 @@ internal sealed partial class ConfigReload(
     }
 
     /// <summary>Reads the configuration again, and applies the keys that can be reloaded.</summary>
-    /// <returns>Why the old configuration stays in effect; null if the new one is.</returns>
+    /// <returns>The error text, or null if the new configuration is in effect.</returns>
     public async ValueTask<string?> ReloadAsync(CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken);

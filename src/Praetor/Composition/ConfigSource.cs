@@ -3,10 +3,10 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Composition;
 
-/// <summary>Where a running agent gets its configuration from again.</summary>
-/// <param name="Paths">Its files and folders.</param>
+/// <summary>The source from which a running agent reloads its configuration.</summary>
+/// <param name="Paths">The configuration files and directories.</param>
 /// <param name="Load">
-/// Reads it again, from the same files and flags as at the start, and with what the servers have given.
+/// Loads the configuration from the original files and flags, and the values from <c>auto_config</c>.
 /// </param>
 /// <param name="Applied">Called with the new configuration after it has taken effect.</param>
 internal sealed record ConfigSource(

@@ -5,8 +5,8 @@ using Praetor.Platform.Storage;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The agent's data directory. It is locked before anything in it is read or written, and until the agent has ended: a
-/// second agent started on it by mistake changes nothing. In <c>-dev</c> mode it is memory.
+/// The agent's data directory. It is locked from before the first access until the agent exits, so that a second agent
+/// cannot change it. With <c>-dev</c>, it exists only in memory.
 /// </summary>
 internal sealed class DataDirectory : IDisposable
 {

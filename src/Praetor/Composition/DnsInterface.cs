@@ -10,7 +10,7 @@ using Praetor.Platform.Loops;
 
 namespace Praetor.Composition;
 
-/// <summary>The agent's DNS interface, made of its configuration.</summary>
+/// <summary>Creates the DNS server from the agent's configuration.</summary>
 internal static class DnsInterface
 {
     private const int DnsPort = 53;
@@ -91,7 +91,7 @@ internal static class DnsInterface
     private static uint Seconds(GoDuration duration) =>
         (uint)Math.Clamp(duration.ToTimeSpan().TotalSeconds, 0, int.MaxValue);
 
-    // The configuration refuses texts that are no durations.
+    // The configuration loader has already rejected invalid durations.
     private static uint Seconds(string duration) =>
         GoDuration.TryParse(duration, out var parsed, out _) ? Seconds(parsed) : 0;
 }

@@ -11,9 +11,7 @@ namespace Praetor.Composition;
 /// </summary>
 internal static class EmbeddedAgent
 {
-    /// <summary>
-    /// Completes when the agent has ended: by the token, by a request to leave, or because one of its loops failed.
-    /// </summary>
+    /// <summary>Runs the agent until the token is cancelled, a leave is requested or a loop fails.</summary>
     public static async Task RunAsync(string[] arguments, TextWriter output, Action started, CancellationToken stopping)
     {
         var flags = new AgentFlags();

@@ -11,7 +11,7 @@ using Praetor.Server.Federation;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Leads a server's calls and gossip for other datacenters through mesh gateways. Members of the WAN pool are named
+/// Routes a server's RPCs and gossip for other datacenters through mesh gateways. Members of the WAN pool are named
 /// <c>node.datacenter</c>.
 /// </summary>
 internal sealed class GatewayFederation : IPoolTunnels
@@ -27,8 +27,8 @@ internal sealed class GatewayFederation : IPoolTunnels
     public GatewayJoinLoop Joins { get; }
 
     /// <summary>
-    /// Changes the dialer and the pool, before either is used. Null, and no change, unless the configuration asks for
-    /// it.
+    /// Configures the dialer and the pool, which must not be in use yet. Returns null and changes nothing unless
+    /// federation through gateways is enabled.
     /// </summary>
     public static GatewayFederation? Install(
         AgentConfig config,

@@ -80,7 +80,7 @@ internal sealed class GrpcPorts : IDisposable
             var path in _addresses.Grpc.Concat(_addresses.GrpcTls).Select(static it => it.SocketPath).OfType<string>()
         )
         {
-            // An agent that was killed left it behind; while it exists, listening there fails.
+            // A killed agent leaves its socket file behind, which would make the bind fail.
             File.Delete(path);
         }
 
@@ -109,7 +109,7 @@ internal sealed class GrpcPorts : IDisposable
     private GrpcServer ServerOf(IEnumerable<IGrpcService> services, ILoggerFactory loggers, IMeterFactory? meters) =>
         new(services, _queue, TimeProvider.System, loggers, meters) { IdleTimeout = HandshakeTimeout };
 
-    /// <summary>One line for each service. Enumerated for the first connection.</summary>
+    /// <summary>Lists the gRPC services. The list is enumerated at the first connection.</summary>
     private IEnumerable<IGrpcService> Services(ServerRole? server, DnsRelay dns)
     {
         yield return Xds.Service;
@@ -125,8 +125,8 @@ internal sealed class GrpcPorts : IDisposable
         var profile = _certificates.Current.Grpc;
         await using var secured = await AcceptAsync(profile, connection.Socket, client, stopping);
 
-        // Anyone can ask for the name of peers, so it must not open xDS or DNS to a client without the certificate that
-        // the rules demand.
+        // Any client can send the peering server name, which needs no client certificate. Such a connection must not
+        // reach xDS or DNS if verify_incoming is set.
         var isUnverified = profile.Settings.VerifiesIncoming && IsForPeers(secured.TargetHostName);
         await (isUnverified ? _peerServer : _server).ServeAsync(secured, client, stopping);
     }
@@ -154,7 +154,7 @@ internal sealed class GrpcPorts : IDisposable
         );
     }
 
-    /// <summary>The trust domain at the end of the name is the client's to check.</summary>
+    /// <summary>Matches only the prefix of the server name. The client verifies the trust domain.</summary>
     private bool IsForPeers(string name) =>
         _peeringPrefix is not null && name.StartsWith(_peeringPrefix, StringComparison.OrdinalIgnoreCase);
 

@@ -38,8 +38,8 @@ internal static class HostReport
         (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
 
     /// <summary>
-    /// The certificate that the servers have issued, if the agent shows one. It is renewed by nine tenths of its life,
-    /// so only the last twentieth warns.
+    /// Returns the expiry of the certificate that the servers have issued, if the agent uses one. It is renewed by 90%
+    /// of its lifetime, so only the last 5% cause a warning.
     /// </summary>
     private static CertificateExpiry[] GetIssuedExpiry(TlsProfile profile)
     {

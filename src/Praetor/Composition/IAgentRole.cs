@@ -11,9 +11,8 @@ using Praetor.Links.Snapshots;
 namespace Praetor.Composition;
 
 /// <summary>
-/// What the agent is in its datacenter: it answers requests itself as a server, or sends them to servers. Everything
-/// else of an agent is the same for both, see <see cref="AgentNode"/>, which owns the role and calls its members in the
-/// order written here.
+/// The part of an agent that differs between servers and clients. A server handles requests itself, and a client sends
+/// them to servers. <see cref="AgentNode"/> owns the role, and calls its members in the order of their declaration.
 /// </summary>
 internal interface IAgentRole : IAsyncDisposable
 {
@@ -28,10 +27,10 @@ internal interface IAgentRole : IAsyncDisposable
     /// </summary>
     IServerLink Link { get; }
 
-    /// <summary>The way to a particular server.</summary>
+    /// <summary>Calls a specific server.</summary>
     IRemoteServers Remote { get; }
 
-    /// <summary>Who reads keys and services at this agent.</summary>
+    /// <summary>Records which clients read KV entries and services from this agent.</summary>
     RecentReads Reads { get; }
 
     /// <summary>Resolves tokens: a server from its state, a client by asking servers.</summary>
@@ -59,10 +58,11 @@ internal interface IAgentRole : IAsyncDisposable
     IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent);
 
     /// <summary>
-    /// The agent is about to stop: another server must lead, if this one does. Returns when it does, or cannot.
+    /// Transfers the leadership before a shutdown, if this server has it. Returns when the transfer has succeeded or
+    /// failed.
     /// </summary>
     ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken);
 
-    /// <summary>Answers every blocking query with the current state: the agent is about to stop.</summary>
+    /// <summary>Completes every blocking query with the current state, before a shutdown.</summary>
     void EndWaits();
 }

@@ -11,7 +11,7 @@ namespace Praetor.Composition;
 /// </summary>
 internal static class JoinDiscovery
 {
-    /// <exception cref="AutoJoinException">They cannot be found.</exception>
+    /// <exception cref="AutoJoinException">The addresses cannot be discovered.</exception>
     public static async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
         using var network = Connect(TlsClient.Default);

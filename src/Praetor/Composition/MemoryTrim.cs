@@ -12,21 +12,23 @@ internal sealed class MemoryTrim(TimeProvider time, MemoryAccount? requests = nu
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    // While there is nothing to return: an idle agent should sleep.
+    // The interval while there is little garbage, so that an idle agent rarely wakes.
     private static readonly TimeSpan IntervalWithoutGarbage = TimeSpan.FromSeconds(5);
 
-    // Within an interval: an agent that answers only health checks and blocking queries allocates less.
+    // The most that an idle process allocates in one interval. An agent that serves only health checks and blocking
+    // queries allocates less.
     private const long IdleBytes = 2 * 1024 * 1024;
 
-    // A collection costs time in proportion to what is in use, so it waits for as much garbage, within these bounds.
+    // A collection's cost grows with the live heap. It therefore waits until the garbage equals the live heap, within
+    // these bounds.
     private const long GarbageMin = 2 * 1024 * 1024;
     private const long GarbageMax = 16 * 1024 * 1024;
 
     // Compacting stops all threads, for about 1 ms for each 4 MiB in use.
     private const long CompactedMax = 256 * 1024 * 1024;
 
-    // With a large heap, a burst is this part of its size. A round of keep-alive messages and reports for its
-    // connections is less.
+    // With a large heap, allocating this fraction of its size counts as a burst. A round of keep-alives and reports
+    // allocates less.
     private const int BurstDivisor = 4;
 
     private long _trimAt;
@@ -67,10 +69,9 @@ internal sealed class MemoryTrim(TimeProvider time, MemoryAccount? requests = nu
     }
 
     /// <summary>
-    /// A large heap is first collected beside the other threads. Only then is it known how much is in use; if it is
-    /// little enough, the next round compacts it and returns the rest. If not, it is collected again only after the
-    /// next burst: the heap of 5,000 proxies takes a second, and their keep-alive messages alone would cause that again
-    /// and again.
+    /// Compacts a small heap. A large heap is first collected in the background, and the next round compacts it if it
+    /// has become small enough. Otherwise it is collected again only after the next burst. Collecting the heap of 5,000
+    /// proxies takes a second, and their keep-alives alone would keep triggering that.
     /// </summary>
     private void Trim()
     {

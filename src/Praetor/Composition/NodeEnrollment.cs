@@ -31,8 +31,8 @@ internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certi
     private string GivenToken =>
         Environment.GetEnvironmentVariable(TokenVariable) is { Length: > 0 } set ? set : config.AutoConfig.IntroToken;
 
-    /// <summary>Null for an agent that gets nothing from the servers.</summary>
-    /// <exception cref="StartException">It has no JWT.</exception>
+    /// <summary>Returns null unless <c>auto_config</c> or <c>auto_encrypt.tls</c> is enabled.</summary>
+    /// <exception cref="StartException"><c>auto_config</c> is enabled without an intro token.</exception>
     public Enrollment? Create(IDisk disk, ILoggerFactory loggers)
     {
         if (config.AutoConfig is { Enabled: true, IntroTokenFile: "" } && GivenToken.Length == 0)
@@ -62,7 +62,7 @@ internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certi
             : new ConfigFiles().Read(config.AutoConfig.IntroTokenFile, out var reason)?.Trim()
                 ?? throw new IOException($"Failed to read intro token from file: {reason}");
 
-    /// <summary>In a random order. An entry that cannot be resolved counts only if no other can.</summary>
+    /// <summary>Returns links to the servers in random order. Fails only if no entry can be resolved.</summary>
     public async Task<IReadOnlyList<IServerLink>> ServersAsync(CancellationToken cancellationToken)
     {
         var (found, fault) = (new List<IPEndPoint>(), "retry_join names no server");

@@ -5,18 +5,15 @@ using Praetor.Platform.Machine;
 
 namespace Praetor.Composition;
 
-/// <summary>
-/// The agent's UUID: from the configuration, else from the data directory, else that of the machine or a new one, which
-/// is kept there.
-/// </summary>
+/// <summary>Determines the agent's node ID, and stores it in the data directory.</summary>
 internal static class NodeIdentity
 {
     private const string FileName = "node-id";
     private const int FileLengthMax = 64;
 
     /// <summary>
-    /// The node's ID: the configured one, the one in the data directory, or another one, which is written there before
-    /// anything uses it.
+    /// Returns the configured ID, or else the stored ID. If neither exists, derives an ID from the host or generates
+    /// one, and stores it first.
     /// </summary>
     /// <exception cref="StorageException">The data directory cannot be read or written.</exception>
     public static async ValueTask<string> ResolveAsync(NodeConfig config, IDisk disk, IIdSource ids)
@@ -40,8 +37,8 @@ internal static class NodeIdentity
     }
 
     /// <summary>
-    /// Writes a configured ID to the data directory. Once the rest of the directory was accepted with it: a start that
-    /// is refused must leave the old ID there.
+    /// Stores a configured ID. Call this only after the rest of the data directory has been accepted, so that a failed
+    /// start keeps the old ID.
     /// </summary>
     /// <exception cref="StorageException">The data directory cannot be written.</exception>
     public static async ValueTask KeepAsync(string id, IDisk disk)

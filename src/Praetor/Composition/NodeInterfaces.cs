@@ -26,7 +26,7 @@ internal sealed partial class NodeInterfaces(
 
     private readonly ILogger _logger = loggers.CreateLogger<NodeInterfaces>();
 
-    // As at the start: a reload does not move a port.
+    // The configuration at startup, because a reload does not change ports.
     private readonly AgentConfig _config = agent.Config;
     private GrpcPorts? _grpc;
     private HttpServer? _http;

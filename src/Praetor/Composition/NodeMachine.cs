@@ -23,7 +23,7 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
 
     public KnownServers Servers { get; } = new(disk, TimeProvider.System, loggers.CreateLogger<KnownServers>());
 
-    /// <summary>The key of the servers' authority in PEM; null if none is configured.</summary>
+    /// <summary>Reads the private key of the servers' CA in PEM. Returns null if none is configured.</summary>
     /// <exception cref="StartException">Its file cannot be read.</exception>
     public static string? CAKeyOf(AgentConfig config) =>
         config.Machines.CAKeyFile is { Length: > 0 } path
@@ -31,7 +31,9 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
                 ?? throw new StartException($"machines.ca_key_file: {reason}")
             : null;
 
-    /// <summary>The name that a new machine verifies, which does not know the cluster's domain yet.</summary>
+    /// <summary>
+    /// The server name that a joining node verifies, because that node does not know the cluster's domain yet.
+    /// </summary>
     public static string NameForJoins(string datacenter) => $"server.{datacenter}.consul";
 
     /// <summary>Must complete before the agent loads its certificates.</summary>

@@ -18,8 +18,8 @@ namespace Praetor.Composition;
 internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMeterFactory? meters)
 {
     /// <summary>Opens the pools' sockets.</summary>
-    /// <exception cref="StartException">An address is taken, or not ours.</exception>
-    /// <exception cref="StorageException">The disk fails, or holds something else than it should.</exception>
+    /// <exception cref="StartException">An address is in use, or does not belong to this host.</exception>
+    /// <exception cref="StorageException">The disk fails, or holds invalid data.</exception>
     public ValueTask<AgentPools> OpenAsync(string nodeId, IDisk disk) =>
         OpenAsync(disk, world => AgentPools.OpenAsync(config, nodeId, world));
 
@@ -112,7 +112,7 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
     /// <param name="onJoined">Called when the datacenter's pool is joined, or there is none to join.</param>
     /// <param name="onFailed">Called when the last permitted attempt failed.</param>
     /// <param name="background">Owns the loops.</param>
-    /// <param name="stopping">Ends them.</param>
+    /// <param name="stopping">Stops the loops.</param>
     public void RunJoins(
         AgentPools pools,
         IAgentRole role,

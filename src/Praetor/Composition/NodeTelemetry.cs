@@ -11,11 +11,11 @@ using Praetor.Platform.Tls;
 namespace Praetor.Composition;
 
 /// <summary>
-/// What the agent measures, with the measurements of its process and machine, and the servers that get the metrics.
+/// Sets up the metrics of the agent, its process and its host, and sends them to the configured sinks.
 /// </summary>
 internal sealed class NodeTelemetry : IDisposable
 {
-    // As long as an agent may take to start without the DogStatsD server.
+    // How long the agent's start may wait for the DogStatsD server.
     private static readonly TimeSpan ConnectMax = TimeSpan.FromSeconds(5);
 
     private readonly TelemetryConfig _config;

@@ -29,8 +29,8 @@ internal static class OwnAddress
         : address;
 
     /// <summary>
-    /// The listener may want a certificate of its clients. Its own need not name the address: no one else can listen
-    /// there.
+    /// Presents the agent's certificate in case the listener requires one. Verification is skipped, because no other
+    /// process can listen at that address.
     /// </summary>
     private static ClientTlsSettings TlsOf(TlsProtocolSettings tls) =>
         new()

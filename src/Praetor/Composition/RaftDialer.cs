@@ -7,7 +7,7 @@ using Praetor.Rpc.Port;
 
 namespace Praetor.Composition;
 
-/// <summary>Opens connections for Raft on the port that servers share for everything.</summary>
+/// <summary>Opens Raft connections to the shared server port.</summary>
 /// <param name="dialer">Opens the connections.</param>
 /// <param name="lan">The pool of the datacenter, in which servers say whether they use TLS.</param>
 /// <param name="datacenter">The datacenter.</param>

@@ -4,7 +4,7 @@ using Praetor.Server.Coordinates;
 
 namespace Praetor.Composition;
 
-/// <summary>Where the servers of all datacenters are, as far as the pool between them knows.</summary>
+/// <summary>Lists the network coordinates of the alive servers in the WAN pool.</summary>
 internal static class ServerCoordinates
 {
     private const string Area = "wan";

@@ -5,17 +5,16 @@ using Praetor.Model.Mesh;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The certificate that a server shows on its gRPC port with TLS to peers, and to all if none is configured: a leaf of
-/// the mesh's authority, as in Consul. It is signed for the first handshake, and renewed by the one that finds it due.
-/// From any thread.
+/// Provides the mesh leaf certificate for a server's gRPC TLS port, as in Consul. Cluster peers always get it, and
+/// other clients get it if no certificate is configured. Handshakes trigger its signing and renewal. Thread-safe.
 /// </summary>
 /// <param name="leaves">Keeps the leaf.</param>
-/// <param name="secret">The servers' own token, which may ask for it.</param>
+/// <param name="secret">Returns the servers' own ACL token, which may request the certificate.</param>
 internal sealed class ServerLeaf(LeafCache leaves, Func<string> secret)
 {
     private volatile Loaded? _loaded;
 
-    /// <exception cref="IOException">The authority cannot sign it.</exception>
+    /// <exception cref="IOException">The CA cannot sign the certificate.</exception>
     public async ValueTask<OwnCertificate> ReadAsync(CancellationToken cancellationToken)
     {
         var reply = await leaves.ReadAsync(

@@ -13,7 +13,7 @@ namespace Praetor.Composition;
 /// The rules for TLS between agents and servers, from the certificates that are in use at the moment.
 /// </summary>
 /// <param name="certificates">The agent's certificates.</param>
-/// <param name="node">Names the datacenter and the domain, which servers' certificates are for.</param>
+/// <param name="node">Provides the datacenter and the domain for the names in server certificates.</param>
 internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig node)
 {
     /// <summary>The TLS settings that are in effect now; a reload may change them.</summary>
@@ -39,7 +39,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             IsFederatedServer = connection =>
                 !TlsProfile.IsOfMesh(connection) && CertificateTrust.DnsNamesOf(connection).Any(IsServerName),
             IsRequiredIncoming = settings.VerifiesIncoming,
-            // Every agent has a certificate of the same authority, and one that sends Raft messages could become the
+            // All agents have certificates from the same CA, and any agent that may send Raft messages could become the
             // leader.
             IsServer = connection =>
                 !TlsProfile.IsOfMesh(connection)
@@ -80,7 +80,9 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
     private string NameOf(ServerAddress server) =>
         server.Name == "*" ? ServerName(server.Datacenter) : $"{server.Name}.{ServerName(server.Datacenter)}";
 
-    /// <summary>Whether a name in a certificate is that of the servers of some datacenter, or of one of them.</summary>
+    /// <summary>
+    /// Whether a certificate name has the form <c>server.DC.DOMAIN</c>, with an optional node name in front.
+    /// </summary>
     private bool IsServerName(string name)
     {
         var (lower, domain) = (NameCase.Lower(name), NameCase.Lower($".{node.Domain.TrimEnd('.')}"));

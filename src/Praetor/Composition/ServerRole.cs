@@ -146,7 +146,7 @@ internal sealed class ServerRole : IAgentRole
     public IEnumerable<IGrpcService> DataplaneServices =>
         ExternalServices.OfServer(_grpcCalls, _server.Dataplanes).Append(PeerService);
 
-    /// <summary>The one among them that the servers of peers call.</summary>
+    /// <summary>The gRPC service that the servers of cluster peers call.</summary>
     public IGrpcService PeerService => ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor);
 
     /// <inheritdoc cref="PraetorServer.ManagementSecret"/>
@@ -400,7 +400,7 @@ internal sealed class ServerRole : IAgentRole
 
     private static SnapshotPolicy SnapshotPolicyOf(RaftConfig config)
     {
-        // A timer refuses a negative period, and fires only once with a period of zero.
+        // A timer rejects a negative period, and fires only once with a period of zero.
         var ticks = Math.Max(config.SnapshotInterval.ToTimeout().Ticks, 5 * TimeSpan.TicksPerMillisecond);
         return new SnapshotPolicy(new TimeSpan(ticks), config.SnapshotThreshold, config.TrailingLogs);
     }

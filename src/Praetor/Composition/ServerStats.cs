@@ -6,7 +6,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Composition;
 
-/// <summary>What a server says of itself in <c>consul info</c>.</summary>
+/// <summary>The server's statistics for <c>consul info</c>.</summary>
 internal static class ServerStats
 {
     public static SortedList<string, IReadOnlyDictionary<string, string>> Of(

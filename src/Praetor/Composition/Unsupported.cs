@@ -3,12 +3,12 @@ using Praetor.Configuration;
 namespace Praetor.Composition;
 
 /// <summary>
-/// What a configuration may ask for that this version cannot do and must not pretend to: started without it, the agent
-/// would be open where its operator believes it closed, or alone where he believes it one of several.
+/// Rejects settings that this build cannot support. Ignoring such a setting would mislead the operator, for example
+/// about the agent's security or cluster membership.
 /// </summary>
 internal static class Unsupported
 {
-    /// <summary>Why the agent does not start; null if it may.</summary>
+    /// <summary>Returns the error that prevents the start, or null.</summary>
     public static string? FaultOf(AgentConfig config) =>
         config switch
         {

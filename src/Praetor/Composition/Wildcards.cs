@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Makes a listener on <c>0.0.0.0</c> take both families, as Go does: it binds <c>::</c> where the machine has IPv6.
-/// Every listener on <c>::</c> takes IPv4 too.
+/// Makes a listener on <c>0.0.0.0</c> dual-stack, as Go does. If the host has IPv6, it binds <c>::</c>, which accepts
+/// IPv4 too.
 /// </summary>
 internal static class Wildcards
 {

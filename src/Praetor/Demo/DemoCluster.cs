@@ -6,8 +6,8 @@ using Praetor.RestClient;
 namespace Praetor.Demo;
 
 /// <summary>
-/// The processes of the demo and their temporary folder: three servers, a client agent on the default ports, and the
-/// sidecars. From any thread.
+/// Owns the demo's temporary directory and processes: three servers, a client agent on the default ports, and the
+/// sidecars. Thread-safe.
 /// </summary>
 internal sealed class DemoCluster : IDisposable
 {
@@ -34,7 +34,7 @@ internal sealed class DemoCluster : IDisposable
     private readonly Lock _gate = new();
     private readonly SortedList<string, ChildProgram> _running = new(StringComparer.Ordinal);
 
-    /// <summary>Their names and server ports; the two pools and HTTP have the next three.</summary>
+    /// <summary>The servers' names and RPC ports. LAN gossip, WAN gossip and HTTP use the next three ports.</summary>
     public static IReadOnlyList<(string Name, int Port)> Servers { get; } =
     [("server-1", 18310), ("server-2", 18320), ("server-3", 18330)];
 
@@ -64,7 +64,7 @@ internal sealed class DemoCluster : IDisposable
     }
 
     /// <summary>
-    /// Starts those that do not run. Autopilot keeps a dead one, so that the web UI goes on showing it.
+    /// Starts the servers that are not running. Autopilot keeps dead servers, so that the web UI still shows them.
     /// </summary>
     public void StartServers()
     {
@@ -122,7 +122,7 @@ internal sealed class DemoCluster : IDisposable
         }
     }
 
-    /// <summary>The output of a process that has ended by itself; null if none has.</summary>
+    /// <summary>Returns the output of a process that has exited unexpectedly, or null.</summary>
     public string? Fault()
     {
         lock (_gate)
@@ -138,7 +138,9 @@ internal sealed class DemoCluster : IDisposable
         _folder.Delete(recursive: true);
     }
 
-    /// <summary>Waits until an agent belongs to the demo's servers, and has the last of their entries.</summary>
+    /// <summary>
+    /// Waits until an agent has joined the demo's servers, and can read the last bootstrap config entry.
+    /// </summary>
     private Task AwaitEntriesAsync(ApiClient agent, CancellationToken cancellationToken) =>
         ChildProgram.RetryAsync(
             Processes(),

@@ -7,8 +7,8 @@ namespace Praetor.Demo;
 /// <summary>One call to a service, as its caller saw it.</summary>
 /// <param name="Time">When it ended.</param>
 /// <param name="Service">The service that was called.</param>
-/// <param name="Status">The HTTP status; 0 without an answer.</param>
-/// <param name="Outcome">The ID of the instance that has answered, or the error.</param>
+/// <param name="Status">The HTTP status, or 0 if there was no response.</param>
+/// <param name="Outcome">The ID of the instance that responded, or the error.</param>
 internal sealed record ShopCall(DateTimeOffset Time, string Service, int Status, string Outcome);
 
 /// <summary>
@@ -45,7 +45,7 @@ internal sealed class Shop : IDisposable
     public Task VisitAsync(CancellationToken cancellationToken) =>
         CallAsync(ShopInstance.All[0].Service, ShopInstance.All[0].Port, cancellationToken);
 
-    /// <summary>Answers as the instance whose port was called.</summary>
+    /// <summary>Responds as the instance whose port was called.</summary>
     public async Task ServeAsync(HttpContext http)
     {
         var instance = ShopInstance.All.First(it => it.Port == http.Connection.LocalPort);

@@ -7,7 +7,7 @@ namespace Praetor.Demo;
 /// <param name="Upstreams">The services that it calls for each request.</param>
 internal sealed record ShopInstance(string Service, int Version, int Port, string[] Upstreams)
 {
-    /// <summary>Visitors call the first.</summary>
+    /// <summary>All instances of the shop. Visitors call the first one.</summary>
     public static IReadOnlyList<ShopInstance> All { get; } =
     [
         new("storefront", 1, 18600, ["catalog", "checkout"]),

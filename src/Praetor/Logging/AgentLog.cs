@@ -7,13 +7,12 @@ using Praetor.Platform.Logging;
 namespace Praetor.Logging;
 
 /// <summary>
-/// The agent's log in Consul's format: on standard output, and in a file and in the machine's syslog where they are
-/// configured. Standard output gets its entries after the start-up banner, as in Consul, so that the banner stands
-/// first.
+/// Writes the agent's log in Consul's format to standard output, and optionally to a file and syslog. As in Consul,
+/// standard output is buffered until the startup banner has been printed.
 /// </summary>
 internal sealed class AgentLog : ILoggerProvider
 {
-    // What a start-up logs before its banner, with room to spare; more is dropped, oldest first.
+    // More lines than a start logs before its banner. Above this limit, the oldest lines are dropped.
     private const int HeldMax = 10_000;
 
     private const string KestrelName = "agent.kestrel";
@@ -36,7 +35,7 @@ internal sealed class AgentLog : ILoggerProvider
     private Queue<string>? _held = new();
 
     /// <param name="output">Standard output.</param>
-    /// <param name="config">Where else it goes.</param>
+    /// <param name="config">The level, the format and the additional outputs.</param>
     /// <param name="time">The clock of the entries.</param>
     /// <exception cref="IOException">The log file cannot be written.</exception>
     public AgentLog(TextWriter output, LoggingConfig config, TimeProvider time)
@@ -59,7 +58,7 @@ internal sealed class AgentLog : ILoggerProvider
     /// <summary>Takes the level of a reloaded configuration.</summary>
     public void Apply(LoggingConfig config) => _levelMin = LogLevels.Find(config.Level) ?? LogLevel.Information;
 
-    /// <summary>Writes the banner and what was held back, and from now on at once.</summary>
+    /// <summary>Prints the banner and the buffered lines, and stops buffering.</summary>
     public void Open(string banner)
     {
         lock (_gate)
@@ -69,9 +68,7 @@ internal sealed class AgentLog : ILoggerProvider
         }
     }
 
-    /// <summary>
-    /// Waits for the entry that is being written, if any; true if its output does not take it in time.
-    /// </summary>
+    /// <summary>Returns true if a write in progress does not finish within the timeout.</summary>
     public bool HangsFor(TimeSpan time)
     {
         if (!_gate.TryEnter(time))
@@ -156,7 +153,7 @@ internal sealed class AgentLog : ILoggerProvider
         }
     }
 
-    /// <summary>The agent must run on, and standard output still has the entry.</summary>
+    /// <summary>Reports a failed output without stopping the agent. Standard output still has the log entry.</summary>
     private void ReportLoss(string missingIn, string reason)
     {
         if (_failures.IsDue(out _))
@@ -215,8 +212,8 @@ internal sealed class AgentLog : ILoggerProvider
             Func<TState, Exception?, string> formatter
         )
         {
-            // Kestrel reports a client that disconnects during an answer as an error, if the connection is a stream:
-            // with TLS, and for gRPC.
+            // Kestrel logs an error if a client disconnects during a response on a stream-based connection (TLS or
+            // gRPC).
             if (name == KestrelName && exception is IOException)
             {
                 logLevel = LogLevel.Debug;

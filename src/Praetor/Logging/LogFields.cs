@@ -35,7 +35,7 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
     /// <summary>The sentence and the fields as one line of text.</summary>
     public string Text() => Template is { } template ? PairOrPlaceholder.Replace(template, Format) : message;
 
-    /// <summary>The sentence without the fields, and the fields as whole numbers, truth values and texts.</summary>
+    /// <summary>Returns the message without its fields, and the fields as integers, booleans and strings.</summary>
     public (string Sentence, SortedList<string, object?> Values) Split()
     {
         var values = new SortedList<string, object?>(StringComparer.Ordinal);

@@ -27,8 +27,8 @@ internal static class LogLine
             line.Append(": error=").Append(LogFields.Quoted(error.Message));
             if (level >= LogLevel.Error)
             {
-                // A person must act on it, and will want to report where it happened. The indentation keeps its lines
-                // from passing for entries.
+                // Include the stack trace for a bug report. It is indented, so that its lines cannot be mistaken for
+                // log entries.
                 line.Append($"\n{error}".ReplaceLineEndings("\n    "));
             }
         }
@@ -67,9 +67,7 @@ internal static class LogLine
         return Encoding.UTF8.GetString(buffer.WrittenSpan) + "\n";
     }
 
-    /// <summary>
-    /// Names come from clients: a line break or control character in one must not make a line of its own.
-    /// </summary>
+    /// <summary>Escapes control characters, so that a name from a client cannot forge a log line.</summary>
     private static string OneLine(string text) =>
         text.Any(char.IsControl)
             ? string.Concat(text.Select(c => char.IsControl(c) ? $"\\u{(int)c:x4}" : c.ToString()))

@@ -159,8 +159,8 @@ internal sealed class InitCommand : SetUpCommand
     }
 
     /// <summary>
-    /// Runs the server once to write the first tokens, so that neither <c>bootstrap</c> nor the management token stays
-    /// in the configuration. Meanwhile its API is a socket in a folder that other users cannot enter.
+    /// Runs the server once to create the first tokens, so that neither <c>bootstrap</c> nor the management token stays
+    /// in the configuration. Meanwhile, the API listens on a Unix socket in a private directory.
     /// </summary>
     private async Task<string> BootstrapAsync(
         MachineFiles files,

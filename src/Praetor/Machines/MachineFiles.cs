@@ -50,7 +50,7 @@ internal sealed record MachineFiles
     /// <exception cref="StorageException">Another attempt is running, or the disk fails.</exception>
     public async Task SetUpAsync(Func<AgentConfig, Task> write)
     {
-        // In a folder, because an agent warns of other files beside its configuration.
+        // The lock is in a subdirectory, because an agent warns about unknown files in its configuration directory.
         var disk = new FileDisk(ConfigFolder);
         disk.CreateDirectory("tls");
         using var held = disk.Lock("tls/set-up.lock");
@@ -67,8 +67,8 @@ internal sealed record MachineFiles
     }
 
     /// <summary>
-    /// Writes the files without secrets and removes them, to find a full disk or a contradiction before a name is
-    /// spent.
+    /// Writes the files without secrets and removes them again. This detects a full disk or conflicting settings before
+    /// the node name is used up.
     /// </summary>
     public async Task RehearseAsync(JoinToken token, string domain)
     {
@@ -85,12 +85,10 @@ internal sealed record MachineFiles
     }
 
     /// <summary>
-    /// Finds what would fail on this machine before the servers are asked, since they give each name only once.
+    /// Checks for local problems before contacting the servers, because they admit each node name only once.
     /// </summary>
-    /// <returns>The operator's own configuration, with this machine's name, folder and address.</returns>
-    /// <exception cref="CommandException">
-    /// An agent has been set up here, or its configuration would be refused.
-    /// </exception>
+    /// <returns>The operator's existing configuration, with this node's name, data directory and address.</returns>
+    /// <exception cref="CommandException">An agent is already set up here, or the configuration is invalid.</exception>
     private async Task<AgentConfig> PrepareAsync()
     {
         if (
@@ -112,7 +110,7 @@ internal sealed record MachineFiles
         return Load(OwnSettings);
     }
 
-    /// <exception cref="CommandException">Other files of the folder contradict these.</exception>
+    /// <exception cref="CommandException">Other files in the directory conflict with these settings.</exception>
     public async Task WriteAsync(Admission admission, string caCertificates)
     {
         await WriteAsync(Invitations.CAFile, caCertificates);
@@ -226,7 +224,7 @@ internal sealed record MachineFiles
     }
 
     /// <summary>
-    /// Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of these was there before.
+    /// Undoes a failed attempt. <see cref="PrepareAsync"/> has checked that none of the files existed before.
     /// </summary>
     private void Delete() => Array.ForEach(Names, name => File.Delete(PathOf(name)));
 

@@ -9,8 +9,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Machines;
 
 /// <summary>
-/// Makes this machine an agent of the cluster that a join token names: <c>machine join</c>, for which <c>join TOKEN</c>
-/// is short.
+/// The command <c>machine join</c>, or <c>join TOKEN</c> for short. It sets up this host as an agent of the join
+/// token's cluster.
 /// </summary>
 internal sealed class MachineJoinCommand : SetUpCommand
 {

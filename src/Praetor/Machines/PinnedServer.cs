@@ -13,8 +13,8 @@ using Praetor.Rpc.Port;
 namespace Praetor.Machines;
 
 /// <summary>
-/// Asks one server to admit this machine. The token's secret is sent only to a server of the authorities that the token
-/// pins.
+/// Asks one server to admit this node. The join token's secret is sent only after the server has been verified against
+/// the CA that the token pins.
 /// </summary>
 internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
 {

@@ -84,9 +84,9 @@ internal abstract class SetUpCommand : Command
     /// <summary>Gets or makes the secrets of this machine, and writes its files.</summary>
     /// <param name="context">Gets the report.</param>
     /// <param name="arguments">What follows the flags.</param>
-    /// <param name="files">They are prepared.</param>
-    /// <param name="present">What the folder's other files configure.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="files">The files to write. Their directories are already prepared.</param>
+    /// <param name="present">The configuration from the directory's existing files.</param>
+    /// <param name="cancellationToken">Cancels the attempt.</param>
     protected abstract Task WriteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -100,7 +100,8 @@ internal abstract class SetUpCommand : Command
         Path.GetFullPath(Path.Combine(context.Environment(ChildVariable) ?? ".", path));
 
     /// <summary>
-    /// The service's user writes the files: it must own them, and root must not follow links in that user's folders.
+    /// Runs the setup as the service's user. That user must own the files, and root must not follow links in that
+    /// user's directories.
     /// </summary>
     private async Task<int> SetUpServiceAsync(CancellationToken cancellationToken)
     {

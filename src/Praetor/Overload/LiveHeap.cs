@@ -2,7 +2,7 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Overload;
 
-/// <summary>Measures the share of the heap limit that live objects take. For one loop.</summary>
+/// <summary>Measures the share of the heap limit that live objects take. Not thread-safe.</summary>
 /// <remarks>
 /// Only a full collection tells live objects from garbage, so this class forces one when the heap looks nearly full.
 /// </remarks>

@@ -47,7 +47,7 @@ internal sealed class OverloadMetrics
         queue.Waited = (level, wait) => waits.Record(wait.TotalSeconds, levels[(int)level]);
     }
 
-    /// <summary>Adds the rejections since the previous call to the counter. For one loop.</summary>
+    /// <summary>Adds the rejections since the previous call to the counter. Not thread-safe.</summary>
     public void CountRejections()
     {
         foreach (var reason in Reasons)

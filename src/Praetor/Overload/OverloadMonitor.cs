@@ -103,7 +103,8 @@ internal sealed partial class OverloadMonitor(
     private static long[] Totals() => [.. Enum.GetValues<RejectionReason>().Select(Rejections.TotalOf)];
 
     /// <summary>
-    /// A level counts as left only at the end of a period, so a heap that hovers at a threshold floods no log.
+    /// Logs a rise in memory pressure. The logged level falls only at the end of a period, so a heap that hovers at a
+    /// threshold does not flood the log.
     /// </summary>
     private void LogRise()
     {
