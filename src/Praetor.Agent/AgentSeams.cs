@@ -11,7 +11,7 @@ using Praetor.Links;
 
 namespace Praetor.Agent;
 
-/// <summary>What an agent needs from outside: real in the executable, simulated in tests.</summary>
+/// <summary>The agent's external dependencies, which tests replace with simulations.</summary>
 public sealed record AgentSeams
 {
     /// <summary>
@@ -22,24 +22,22 @@ public sealed record AgentSeams
     /// <summary>Resolves the tokens of requests. The caller owns and runs it.</summary>
     public required TokenResolver Tokens { get; init; }
 
-    /// <summary>The gossip pools it is a member of. The caller owns and disposes them.</summary>
+    /// <summary>The agent's gossip pools. The caller owns and disposes them.</summary>
     public required AgentPools Pools { get; init; }
 
-    /// <summary>Where registrations are persisted; null for nowhere, as in <c>-dev</c>.</summary>
+    /// <summary>Where registrations are persisted. Null disables persistence, as in <c>-dev</c>.</summary>
     public required IDisk? Disk { get; init; }
 
     /// <summary>One probe for each supported check type, besides TTL and alias checks, which need none.</summary>
     public required IReadOnlyList<ICheckProbe> Probes { get; init; }
 
-    /// <summary>
-    /// How many file descriptors the process may have, which limits the probes under way; null for no limit.
-    /// </summary>
+    /// <summary>The process's file descriptor limit, which limits concurrent probes. Null means no limit.</summary>
     public int? OpenFilesMax { get; init; }
 
     /// <summary>Runs the commands of <c>consul exec</c>.</summary>
     public required ICommandRunner Commands { get; init; }
 
-    /// <summary>Makes the keys and signing requests of leaves.</summary>
+    /// <summary>Creates the keys and signing requests for leaf certificates.</summary>
     public required ICertificateIssuer Certificates { get; init; }
 
     public required TimeProvider Time { get; init; }
@@ -47,11 +45,11 @@ public sealed record AgentSeams
     /// <summary>For the jitter of checks and of anti-entropy.</summary>
     public required Random Random { get; init; }
 
-    /// <summary>For events fired here.</summary>
+    /// <summary>Generates the IDs of the user events that this agent fires.</summary>
     public required IIdSource Ids { get; init; }
 
     public required ILoggerFactory Loggers { get; init; }
 
-    /// <summary>What the whole agent measures. The caller owns and disposes it.</summary>
+    /// <summary>Collects the metrics of the whole agent. The caller owns and disposes it.</summary>
     public required AgentTelemetry Telemetry { get; init; }
 }

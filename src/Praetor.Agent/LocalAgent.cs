@@ -47,7 +47,7 @@ public sealed class LocalAgent
     private readonly AgentCommandLoop _agentCommands;
     private volatile AgentConfig _config;
 
-    /// <summary>Makes an agent; nothing runs yet.</summary>
+    /// <summary>Creates the agent without starting its loops.</summary>
     /// <param name="config">Its configuration.</param>
     /// <param name="nodeId">Its node's UUID.</param>
     /// <param name="seams">The clock, the disk, the link to a server and so on.</param>
@@ -103,7 +103,7 @@ public sealed class LocalAgent
         _coordinates = CreateCoordinateSync(config, seams);
     }
 
-    /// <summary>The configuration in effect; another one after a reload.</summary>
+    /// <summary>The current configuration, which a reload replaces.</summary>
     public AgentConfig Config => _config;
 
     /// <summary>The node's ID in the catalog, a UUID.</summary>
@@ -112,13 +112,13 @@ public sealed class LocalAgent
     /// <summary>Sends reads and writes to a server, through the executable's <c>ServerLinkChain</c>.</summary>
     public IServerLink Server => _seams.Server;
 
-    /// <summary>Finds what the bearer of a token may do.</summary>
+    /// <summary>Resolves an ACL token to its permissions.</summary>
     public TokenResolver TokenResolver => _seams.Tokens;
 
     /// <summary>The tokens that the agent itself presents.</summary>
     public AgentTokenStore TokenStore { get; }
 
-    /// <summary>Replies of the servers, for clients that do not mind if they are a little old.</summary>
+    /// <summary>Cached server replies, for clients that accept slightly stale data.</summary>
     public AgentCache Cache { get; }
 
     /// <summary>The certificates of services in the mesh, with their keys.</summary>
@@ -143,24 +143,22 @@ public sealed class LocalAgent
 
     public AgentPools Pools => _seams.Pools;
 
-    /// <summary>What the agent and its interfaces measure.</summary>
+    /// <summary>The metrics of the agent and its interfaces.</summary>
     public AgentTelemetry Telemetry => _seams.Telemetry;
 
-    /// <summary>
-    /// The members of the datacenter's pool, including those that left or failed and were not reaped yet.
-    /// </summary>
+    /// <summary>The members of the LAN pool, including left and failed members that are not reaped yet.</summary>
     public IReadOnlyList<Member> Members => [.. Pools.Lan.View.Members.Select(Member.Of)];
 
-    /// <summary>The members of the pool between datacenters, likewise; none where that pool is disabled.</summary>
+    /// <summary>The members of the WAN pool; empty if this agent is not in that pool.</summary>
     public IReadOnlyList<Member> WanMembers => Pools.Wan is { } wan ? [.. wan.View.Members.Select(Member.Of)] : [];
 
-    /// <summary>This agent in the datacenter's pool.</summary>
+    /// <summary>This agent as a member of the LAN pool.</summary>
     public Member OwnMember => Member.Of(Pools.Lan.View.Find(Pools.Lan.Name)!); // A member never forgets itself.
 
     /// <summary>The agent's network coordinate; the origin before the first round trip.</summary>
     public NetworkCoordinate Coordinate => Pools.Coordinate ?? NetworkCoordinate.Origin;
 
-    /// <summary>How many checks are reported by their services, and how many are done by probes.</summary>
+    /// <summary>The numbers of TTL checks and of checks that use a probe.</summary>
     public (int Ttls, int Probes) CheckCounts => _runner.Counts;
 
     /// <summary>The node's own entry as the agent registers it in the catalog.</summary>
@@ -187,12 +185,12 @@ public sealed class LocalAgent
     internal bool IsCutOff => _antiEntropy.IsCutOff;
 
     /// <summary>Registers the services and checks of configuration files, then those persisted on disk.</summary>
-    /// <returns>Why one of them was refused; null if all are registered.</returns>
+    /// <returns>Why a definition was rejected; null if all are registered.</returns>
     /// <exception cref="Foundation.Storage.StorageException">The disk fails.</exception>
     public ValueTask<RegistrationFault?> StartAsync() =>
         Registrar.LoadAsync(new FileDefinitions(_config.Services, _config.CheckDefinitions));
 
-    /// <summary>Starts the agent's loops; they run until stopping.</summary>
+    /// <summary>Starts the agent's loops, which run until the agent stops.</summary>
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("registrar", Registrar.RunAsync, stopping);
@@ -215,19 +213,19 @@ public sealed class LocalAgent
     }
 
     /// <summary>
-    /// Starts probing, and ending TTLs. Called when the agent's own ports listen, since a check may probe one of them.
+    /// Starts the probes and the TTL timers. Call it after the agent's listeners are open, because a check may probe
+    /// one of them.
     /// </summary>
     public void RunChecks(Background background, CancellationToken stopping) =>
         background.Run("checks", _runner.RunAsync, stopping);
 
     /// <summary>
-    /// Applies another configuration, as far as that is possible without a restart. One that is refused changes
-    /// nothing.
+    /// Applies the reloadable settings of a new configuration. A rejected configuration changes nothing.
     /// </summary>
-    /// <returns>Why it was refused; null if it is in effect.</returns>
+    /// <returns>Why the configuration was rejected; null if it is in effect.</returns>
     public async ValueTask<RegistrationFault?> ReloadAsync(AgentConfig config, CancellationToken cancellationToken)
     {
-        // Services and checks are all that can be refused here, so that they are first; the rest is applied with them.
+        // Only services and checks can be rejected here, so they come first. The other settings are applied with them.
         var fault = await Registrar.ReloadAsync(
             new FileDefinitions(config.Services, config.CheckDefinitions),
             () => Apply(config),
@@ -243,12 +241,12 @@ public sealed class LocalAgent
     }
 
     /// <summary>
-    /// A server joined the datacenter's pool. The servers may have lost their data, and this agent may not receive the
-    /// event of their leader's election, because that was broadcast before they joined. Does not wait.
+    /// Schedules a full sync after a server has joined the LAN pool. The servers may have lost their data, and may have
+    /// broadcast their leader's election before they joined. Does not block.
     /// </summary>
     public void ServerJoined() => _antiEntropy.CompareSoon();
 
-    /// <summary>The secret with which the servers are asked for a service of this agent.</summary>
+    /// <summary>The ACL token for the requests that the agent sends on behalf of a service.</summary>
     public string TokenOf(ServiceEntry entry) => Tokens.Of(entry);
 
     /// <summary>
@@ -257,7 +255,7 @@ public sealed class LocalAgent
     /// </summary>
     public void StopSyncing() => _antiEntropy.StopWriting();
 
-    /// <summary>Completes all waits for events and leaves, because the agent is about to stop.</summary>
+    /// <summary>Completes all blocking queries for events and leaf certificates before the agent stops.</summary>
     public void EndWaits()
     {
         Events.EndWaits();
@@ -415,7 +413,7 @@ public sealed class LocalAgent
             AreEnforced = TokenResolver.IsEnabled,
         };
 
-    /// <summary>What was denied to the old token may be allowed now.</summary>
+    /// <summary>Retries the requests that were denied, because the new token may allow them.</summary>
     private void OnTokensChanged()
     {
         Local.Change(static view => view.WithOtherTokens());

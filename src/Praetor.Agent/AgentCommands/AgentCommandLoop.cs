@@ -26,12 +26,12 @@ internal sealed partial class AgentCommandLoop(
 
     private readonly Channel<bool> _woken = Channel.CreateBounded<bool>(1);
 
-    /// <summary>Gossip says that a command waits. From any thread; does not wait.</summary>
+    /// <summary>Called when gossip announces a pending command. Thread-safe and non-blocking.</summary>
     public void Wake() => _woken.Writer.TryWrite(true);
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        // A result that could not be reported is sent with the next call; the leader ignores one that it has.
+        // A result that could not be reported is sent with the next call. The leader ignores duplicates.
         var request = NextAgentCommandRequest.Empty;
         while (await _woken.Reader.WaitToReadAsync(stopping))
         {
@@ -121,7 +121,8 @@ internal sealed partial class AgentCommandLoop(
     }
 
     /// <summary>
-    /// Anti-entropy only logs a denied write, so the caller would be told of a change that never reaches the catalog.
+    /// Checks the token in advance. Anti-entropy only logs a denied write, so the client would otherwise see success
+    /// for a change that never reaches the catalog.
     /// </summary>
     private async ValueTask<RegistrationFault?> FaultOfTokenAsync(
         string token,

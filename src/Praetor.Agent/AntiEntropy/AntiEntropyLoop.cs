@@ -10,13 +10,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.AntiEntropy;
 
 /// <summary>
-/// Keeps the catalog equal to the local state: writes every change at once, and now and then compares everything, since
-/// the catalog may have been changed by others or restored from a snapshot.
+/// Keeps the catalog in sync with the local state. It writes every change immediately. It also runs a periodic full
+/// sync, because the catalog may have been changed by other clients or restored from a snapshot.
 /// </summary>
 /// <remarks>
-/// Works in rounds. A round writes all changes made before it began, several at once; changes made meanwhile are for
-/// the next round. API requests wait for the end of a round (<see cref="FlushAsync"/>), so that many concurrent
-/// requests share one.
+/// The loop works in rounds. A round concurrently writes the changes that were made before it began. Later changes wait
+/// for the next round. API requests wait for the end of a round (<see cref="FlushAsync"/>), so concurrent requests
+/// share a round.
 /// </remarks>
 internal sealed partial class AntiEntropyLoop(
     LocalState local,
@@ -31,13 +31,13 @@ internal sealed partial class AntiEntropyLoop(
     ILogger<AntiEntropyLoop> logger
 )
 {
-    // Filters that leave only what tells whose node it is.
+    // These filters reduce a reply to the data that shows which agent owns the node.
     private const string NoServices = "ID == ``";
     private const string OnlySerfHealth = $"CheckID == {CatalogComparison.SerfHealth}";
 
     private static readonly GoDuration StaleMax = GoDuration.FromSeconds(2);
 
-    // As often as Consul: attempts without a leader follow each other faster here.
+    // Logs failures only as often as Consul does, although this agent retries faster while there is no leader.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(15);
 
     private readonly CatalogWriter _writer = new(local, link, localNode, tokens, metrics, logger);
@@ -52,10 +52,10 @@ internal sealed partial class AntiEntropyLoop(
     private int _failures;
     private bool _readsFromLeader = true;
 
-    // Whether the last comparison that the servers answered has found the node to be this agent's.
+    // Whether this agent owned the node in the last full sync to which the servers responded.
     private bool _hasNode;
 
-    // Whether the comparison under way may lack records that the catalog has.
+    // Whether the current full sync may see only some of the node's catalog records.
     private bool _isPartial;
 
     // Guards the fields below.
@@ -64,8 +64,8 @@ internal sealed partial class AntiEntropyLoop(
     private bool _isEnded;
 
     /// <summary>
-    /// Why the catalog does not let this agent sync its node at all, for example because another agent has its name;
-    /// otherwise null. From any thread.
+    /// Why the catalog rejects the whole node, for example because another agent has its name. Null if the node is not
+    /// rejected. Thread-safe.
     /// </summary>
     public string? Rejection => _rejection;
 
@@ -74,7 +74,7 @@ internal sealed partial class AntiEntropyLoop(
 
     private TimeSpan Now => time.GetElapsedTime(_started);
 
-    /// <summary>Compares and writes until stopping.</summary>
+    /// <summary>Syncs the local state until the agent stops.</summary>
     /// <param name="now">
     /// The clock of the local state's <see cref="CheckEntry.OutputDue"/>: time since the agent's start.
     /// </param>
@@ -102,7 +102,7 @@ internal sealed partial class AntiEntropyLoop(
         }
     }
 
-    /// <summary>Stops all writes for good, and lets no request wait for them. From any thread.</summary>
+    /// <summary>Permanently stops all writes, and releases the requests that wait for them. Thread-safe.</summary>
     public void StopWriting()
     {
         _ = local.Pause();
@@ -110,8 +110,8 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>
-    /// Has everything compared soon: there is a new leader, which may accept what the last one could not, or a server
-    /// joined, which may have lost its data. From any thread; does not wait.
+    /// Schedules an early full sync. A new leader may accept writes that the previous leader could not, and a server
+    /// that has joined may have lost its data. Thread-safe and non-blocking.
     /// </summary>
     public void CompareSoon()
     {
@@ -120,10 +120,10 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>
-    /// Completes when every change made before the call is in the catalog, or was refused there; without a leader after
-    /// <see cref="SyncSettings.HoldMax"/>, and the changes follow later. From any thread.
+    /// Completes when the catalog has accepted or rejected every change that was made before the call. Without a
+    /// leader, it completes after <see cref="SyncSettings.HoldMax"/>, and the changes are written later. Thread-safe.
     /// </summary>
-    /// <param name="cancellationToken">Ends the wait, not the writing.</param>
+    /// <param name="cancellationToken">Cancels the wait, but not the writes.</param>
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
         var flush = Waiting.NewSignal();
@@ -147,7 +147,7 @@ internal sealed partial class AntiEntropyLoop(
         {
             _comparesSoon = false;
             _readsFromLeader = true;
-            // With jitter, because all agents of the datacenter learn of it at the same moment.
+            // Add jitter, because all agents of the datacenter see the event at the same time.
             var soon = Now + SyncTiming.Soon(members(), random);
             _retryDue = soon < _retryDue ? soon : _retryDue;
             _fullDue = soon < _fullDue ? soon : _fullDue;
@@ -156,7 +156,7 @@ internal sealed partial class AntiEntropyLoop(
         var flushes = TakeFlushes(isEnded: false);
         try
         {
-            // A client that waits is a reason to try now, although the last attempt failed a moment ago.
+            // If a client is waiting, retry now, even if the last attempt has just failed.
             if (Now >= _retryDue || flushes.Count > 0)
             {
                 await SyncAsync(stopping);
@@ -170,14 +170,14 @@ internal sealed partial class AntiEntropyLoop(
 
     private async ValueTask SyncAsync(CancellationToken stopping)
     {
-        // After a failure it is unknown which requests were applied, so that everything is compared.
+        // After a failure it is unknown which requests were applied, so a full sync is needed.
         var isFull = _failures > 0 || Now >= _fullDue;
         var error = isFull ? await CompareAsync(stopping) : null;
         _rejection = error is { Kind: RpcErrorKind.Other or RpcErrorKind.PermissionDenied } ? error.Text : null;
         _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Other);
-        // Services have tokens of their own, which may be valid although the agent's is not. And another process on
-        // this machine can use up the servers' memory for replies, which must not keep the health of the services from
-        // the catalog.
+        // Write even if the read was denied, because the services' tokens may be valid when the agent token is not.
+        // Also write if the read was rate-limited. Another process on this host can exhaust the servers' memory for
+        // replies, and that must not block health updates.
         var outcome =
             error is null or { Kind: RpcErrorKind.PermissionDenied }
             || (_hasNode && error.Kind == RpcErrorKind.RateLimited)
@@ -210,8 +210,10 @@ internal sealed partial class AntiEntropyLoop(
         _retryDue = Now + retry;
     }
 
-    /// <summary>Marks in the local state what differs from the catalog.</summary>
-    /// <returns>Why the catalog could not be read, or does not give this agent its node; otherwise null.</returns>
+    /// <summary>Marks the local entries that differ from the catalog.</summary>
+    /// <returns>
+    /// An error if the catalog could not be read or this agent does not own its node; otherwise null.
+    /// </returns>
     private async ValueTask<RpcError?> CompareAsync(CancellationToken cancellationToken)
     {
         var current = localNode();
@@ -220,8 +222,8 @@ internal sealed partial class AntiEntropyLoop(
             Datacenter = current.Datacenter,
             Node = current.Name,
             Token = tokens().OwnToken,
-            // A server that has just started or joined answers stale reads before it has the whole state. The agent
-            // would register services that are there, and overwrite tags that others have changed.
+            // A server that has just started or joined serves stale reads before it has the whole state. The agent
+            // would then register existing services again, and overwrite tags that other clients have changed.
             AllowStale = !_readsFromLeader && _failures == 0,
             MaxStaleDuration = StaleMax,
         };
@@ -250,7 +252,7 @@ internal sealed partial class AntiEntropyLoop(
             return error;
         }
 
-        // New facts: the agent may have joined while the calls waited for a server.
+        // Read the local node again, because the agent may have joined while the calls waited for a server.
         if (remote.Node is { } node && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, localNode()))
         {
             return RpcError.Invalid($"Node name {node.Name} is in use by a running agent at {node.Address}");
@@ -261,8 +263,8 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>
-    /// Others can put more on the node than fits a reply. The agent then sees none of its own records, and writes them
-    /// all.
+    /// Repeats the read with a filter if other clients have registered more on the node than fits in a reply. The agent
+    /// then sees none of its own records, and writes them all.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> ReadAsync<TReply>(
         RpcMethod<NodeSpecificRequest, TReply> method,
@@ -283,9 +285,9 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>
-    /// A node with this agent's name and another ID may be that of a second machine. Removals name only the node, so
-    /// they would delete that machine's services and checks. So nothing is compared or written before the catalog has
-    /// given this agent the name, which it refuses while the other node is healthy.
+    /// Registers the node first if the catalog has its name with another ID, which may belong to a second host.
+    /// Deregistrations identify a node only by name, so a sync would delete that host's services and checks. The sync
+    /// therefore waits for this registration, which the catalog rejects while the other node is healthy.
     /// </summary>
     private async ValueTask<RpcError?> ClaimNodeAsync(
         Node? known,
@@ -301,7 +303,7 @@ internal sealed partial class AntiEntropyLoop(
         var request = SyncPlan.NodeRegistration(local.View with { IsNodeInSync = false }, current, tokens());
         var error = (await link.CallAsync(CatalogMethods.Register, request, cancellationToken)).Error;
 
-        // Returned as another error: after a denial the loop would go on, and write services to the other machine's
+        // Change the kind of error. After a denial, the loop would continue and write services to the other host's
         // node.
         return error is { Kind: RpcErrorKind.PermissionDenied } ? RpcError.Invalid(error.Text) : error;
     }
@@ -354,7 +356,7 @@ internal sealed partial class AntiEntropyLoop(
 }
 
 /// <summary>The settings of anti-entropy from the agent's configuration.</summary>
-/// <param name="Interval">The least time between two comparisons of everything.</param>
+/// <param name="Interval">The minimum time between regular full syncs.</param>
 /// <param name="HoldMax">
 /// How long an API request waits for its change to reach the catalog (<c>rpc_hold_timeout</c>).
 /// </param>

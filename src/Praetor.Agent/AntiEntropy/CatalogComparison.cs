@@ -9,29 +9,30 @@ namespace Praetor.Agent.AntiEntropy;
 /// Pure.
 /// </summary>
 /// <remarks>
-/// 1. The node: addresses, metadata, locality.
-/// 2. Services: the catalog's virtual addresses are copied, and its tags if the service has <c>enable_tag_override</c>.
-///    What only the catalog has is marked for removal, except the entries that the leader maintains.
-/// 3. Checks: likewise. A changed output whose delay has not passed is no difference.
-/// Beside a Consul server, the <see cref="UncomparedFields"/> are no difference, because the write would be ignored.
+/// 1. Compare the node's addresses, metadata and locality.
+/// 2. Compare the services. Copy virtual addresses from the catalog, and tags if <c>enable_tag_override</c> is set.
+/// Mark entries that only the catalog has for removal, unless the leader maintains them.
+/// 3. Compare the checks in the same way. Ignore a changed output until its delay has passed.
+/// If the datacenter has a Consul server, ignore the <see cref="UncomparedFields"/>, because a write would have no
+/// effect.
 /// </remarks>
 internal static class CatalogComparison
 {
     /// <summary>The service by which servers are found. The leader maintains it.</summary>
     internal const string ServerServiceId = "consul";
 
-    /// <summary>Whether the node is alive. The leader maintains it.</summary>
+    /// <summary>The check that shows whether the node is alive. The leader maintains it.</summary>
     internal const string SerfHealth = "serfHealth";
 
     private const string VirtualPrefix = "consul-virtual";
 
     /// <summary>The view with the sync flags of all entries set.</summary>
     /// <param name="view">The agent's services and checks.</param>
-    /// <param name="localNode">Its node.</param>
+    /// <param name="localNode">The agent's node.</param>
     /// <param name="remote">The node and its services in the catalog.</param>
     /// <param name="remoteChecks">The node's checks in the catalog.</param>
     /// <param name="isFiltered">
-    /// Whether the catalog may have more than the agent's token can read, so that no removal may be skipped.
+    /// Whether the replies may omit records, for example because of ACLs. No pending removal is skipped then.
     /// </param>
     public static LocalView Compare(
         LocalView view,
@@ -107,8 +108,8 @@ internal static class CatalogComparison
     }
 
     /// <summary>
-    /// Whether the catalog's node is that of a living agent at another address. A copy of a whole machine has its name
-    /// and its ID, so the catalog would take the copy's requests for the original's.
+    /// Whether the catalog's node belongs to a running agent at another address. A cloned host has the name and the ID
+    /// of the original, so the catalog cannot tell their requests apart.
     /// </summary>
     public static bool IsOfAnotherAgent(Node node, IReadOnlyList<HealthCheck>? checks, LocalNode localNode) =>
         localNode.IsNameTaken
@@ -140,7 +141,7 @@ internal static class CatalogComparison
         return entry with { Service = service, IsInSync = isSame, Rejection = isSame ? "" : entry.Rejection };
     }
 
-    /// <summary>The service with the values that the catalog decides; the same object if there are none.</summary>
+    /// <summary>Copies the values that the catalog controls. Returns the same object if none differs.</summary>
     private static NodeService WithCatalogValues(NodeService service, NodeService known)
     {
         if (service.EnableTagOverride && !SameLists(service.Tags, known.Tags))

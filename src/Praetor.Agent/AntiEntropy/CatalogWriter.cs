@@ -8,8 +8,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.AntiEntropy;
 
 /// <summary>
-/// Writes to the catalog what the local state marks as not in sync, and marks it as in sync. For the anti-entropy loop
-/// alone: two calls at once could write an older version of a service after a newer one.
+/// Writes out-of-sync entries to the catalog, and marks them as in sync. Only the anti-entropy loop may call it,
+/// because concurrent calls could write an older version of a service after a newer version.
 /// </summary>
 internal sealed partial class CatalogWriter(
     LocalState local,
@@ -20,8 +20,8 @@ internal sealed partial class CatalogWriter(
     ILogger<AntiEntropyLoop> logger
 )
 {
-    // The leader writes the requests that arrive together to its disk in one go, so that 64 take little longer than
-    // one. More at once would only wait there.
+    // The leader batches concurrent requests into one disk write, so 64 take little longer than one. Further requests
+    // would only queue at the leader.
     private const int UnderWayMax = 64;
 
     // ACLs deny a renamed node until the leader has replaced its old name, which takes up to a minute after a crash.
@@ -33,13 +33,10 @@ internal sealed partial class CatalogWriter(
     private readonly RefusedRecords _refused = new();
     private int _nodeDenials;
 
-    /// <summary>
-    /// Writes everything that is not in sync. One entry that the catalog refuses does not stop the others.
-    /// </summary>
+    /// <summary>Writes the entries that are out of sync. A rejected entry does not stop the others.</summary>
     public async ValueTask<WriteOutcome> WriteChangesAsync(CancellationToken cancellationToken)
     {
-        // 1. With access control the node first: a registration that changes it needs a right that the tokens of
-        //    services lack.
+        // 1. With ACLs, write the node first. Changing the node needs a permission that service tokens lack.
         var outcome = new WriteOutcome();
         var isNodeFirst = tokens().AreEnforced;
         if (isNodeFirst)
@@ -47,7 +44,7 @@ internal sealed partial class CatalogWriter(
             await WriteAsync(PendingSync.OfNode, outcome, cancellationToken);
         }
 
-        // 2. Services and checks, several at once.
+        // 2. Write the services and checks concurrently.
         var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_refused.RoundOf(local.View));
 
         var writers = Enumerable
@@ -56,7 +53,7 @@ internal sealed partial class CatalogWriter(
             .ToList();
         await Task.WhenAll(writers);
 
-        // 3. Otherwise the node last: every registration above contains it, so that mostly nothing is left to do.
+        // 3. Without ACLs, write the node last. Every registration above contains it, so it is usually in sync by now.
         if (!isNodeFirst && outcome.Unreachable is null)
         {
             await WriteAsync(PendingSync.OfNode, outcome, cancellationToken);
@@ -124,8 +121,8 @@ internal sealed partial class CatalogWriter(
                     outcome.HasFailures = true;
                 }
 
-                // The node stays out of sync: registrations must go on to contain it, or the catalog would store this
-                // agent's services under whatever node has its name.
+                // A rejected node stays out of sync, so that registrations still update it. Otherwise the catalog would
+                // store this agent's services under any node that has the same name.
                 if (step is not SyncStep.Register { Service: null, Checks: [] })
                 {
                     MarkSynced(step, error.Text);
@@ -172,8 +169,8 @@ internal sealed partial class CatalogWriter(
     }
 
     /// <summary>
-    /// Marks what was sent as in sync, also if the catalog refused it: the same request would be refused again, up to
-    /// hundreds of times a second. The next comparison with the catalog finds the difference and tries once more.
+    /// Marks the sent entries as in sync, even if the catalog rejected them. Otherwise the same request would be
+    /// rejected up to hundreds of times a second. The next full sync finds the difference and retries.
     /// </summary>
     private void MarkSynced(SyncStep step, string rejection)
     {
@@ -199,7 +196,7 @@ internal sealed partial class CatalogWriter(
             return;
         }
 
-        // Scripts wait for this line, also where the node was registered together with its first service or check.
+        // Scripts wait for this line, so log it even if the node was registered together with a service or check.
         if (!wasNodeInSync && local.View.IsNodeInSync && Describe(step) != NodeInfo)
         {
             LogNodeSynced(logger);
@@ -237,7 +234,7 @@ internal sealed partial class CatalogWriter(
     {
         var settled = register.Service is { } service ? view.MarkSynced(service, rejection) : view;
         settled = register.Checks.Aggregate(settled, (rest, check) => rest.MarkSynced(check, rejection));
-        // A refused service does not mean that the node was refused too.
+        // The rejection of a service does not mean that the node was rejected too.
         var isAboutNode = rejection.Length == 0 || register is { Service: null, Checks: [] };
         return settled.IsNodeInSync || !isAboutNode ? settled : settled with { IsNodeInSync = true };
     }
@@ -292,15 +289,13 @@ internal sealed partial class CatalogWriter(
     private static partial void LogItemFailed(ILogger logger, string what, string fault);
 }
 
-/// <summary>How writing to the catalog went. Several writers set it at once.</summary>
+/// <summary>The result of one round of catalog writes. Concurrent writers update it.</summary>
 internal sealed class WriteOutcome
 {
     private volatile RpcError? _unreachable;
     private volatile bool _hasFailures;
 
-    /// <summary>
-    /// Why the catalog cannot be written to at the moment, so that the rest was not tried; null if it can.
-    /// </summary>
+    /// <summary>The temporary error that made the round skip its remaining writes; null if there was none.</summary>
     public RpcError? Unreachable
     {
         get => _unreachable;

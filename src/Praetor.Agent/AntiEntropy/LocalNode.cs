@@ -10,18 +10,17 @@ public sealed record LocalNode
 
     public required string Name { get; init; }
 
-    /// <summary>The datacenter it belongs to.</summary>
     public required string Datacenter { get; init; }
 
     /// <summary>The address that the agent advertises to other members.</summary>
     public required string Address { get; init; }
 
-    /// <summary>Its addresses by name.</summary>
+    /// <summary>The node's addresses by tag, such as <c>lan</c> and <c>wan</c>.</summary>
     public required IReadOnlyDictionary<string, string> TaggedAddresses { get; init; }
 
     public required IReadOnlyDictionary<string, string> Meta { get; init; }
 
-    /// <summary>Where it runs, if that is known.</summary>
+    /// <summary>The node's region and zone; null if they are unknown.</summary>
     public Locality? Locality { get; init; }
 
     /// <summary>Whether gossip knows the node's name at another address.</summary>

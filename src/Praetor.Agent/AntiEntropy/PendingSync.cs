@@ -3,8 +3,6 @@ namespace Praetor.Agent.AntiEntropy;
 /// <summary>
 /// An entry that has to be written to the catalog: a service, a check, or the node if neither ID is set.
 /// </summary>
-/// <param name="ServiceId">The service.</param>
-/// <param name="CheckId">The check.</param>
 internal readonly record struct PendingSync(string? ServiceId, string? CheckId)
 {
     public static PendingSync OfNode => default;

@@ -4,17 +4,18 @@ using Praetor.Agent.Local;
 namespace Praetor.Agent.AntiEntropy;
 
 /// <summary>
-/// Knows the services and checks that the catalog has refused, so that sending them again does not delay others. A
-/// record that changes is another object, and counts as new. From any thread.
+/// Tracks the services and checks that the catalog has rejected, so that their retries do not delay other writes. A
+/// changed record is a different object, and counts as new. Thread-safe.
 /// </summary>
 internal sealed class RefusedRecords
 {
-    // Other changes wait for the end of a round. Each answer changes the local state, which starts the next round.
+    // Keeps rounds short, because other changes wait for the next round. Each reply changes the local state, which
+    // starts another round.
     private const int PerRoundMax = 8;
 
     private readonly ConditionalWeakTable<object, object?> _records = [];
 
-    /// <returns>False if the step registers a service or check that was refused before.</returns>
+    /// <returns>False if the step registers a service or check that was rejected before.</returns>
     public bool Note(SyncStep step, bool isRefused)
     {
         if (step is not SyncStep.Register register)
@@ -31,7 +32,7 @@ internal sealed class RefusedRecords
         return isNew;
     }
 
-    /// <summary>What one round writes: all that is pending, but only a few refused records.</summary>
+    /// <summary>Returns the pending writes for one round, with only a few of the rejected records.</summary>
     public IEnumerable<IReadOnlyList<PendingSync>> RoundOf(LocalView view)
     {
         var repeated = 0;

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Agent.AntiEntropy;
 
-/// <summary>Counts the requests of anti-entropy that access control denied. From any thread.</summary>
+/// <summary>Counts the anti-entropy requests that ACLs denied. Thread-safe.</summary>
 /// <param name="meter">Its factory disposes it.</param>
 internal sealed class SyncMetrics(Meter meter)
 {

@@ -5,15 +5,14 @@ using Praetor.Model.Catalog;
 namespace Praetor.Agent.AntiEntropy;
 
 /// <summary>
-/// Decides what has to be written to the catalog, from the sync flags of a view. Pure. What is pending is found once a
-/// round; the request for each item is made from the view at the moment of sending, because earlier requests and
-/// clients change it.
+/// Uses the sync flags of a view to decide what to write to the catalog. Pure. The pending items are listed once per
+/// round. Each request is built just before it is sent, because earlier requests and clients change the view.
 /// </summary>
 internal static class SyncPlan
 {
     /// <summary>
-    /// The services and checks that have to be written. The lists may be written at the same time; the items of one
-    /// list only one after another: a service and then its checks, most of which are part of the service's request.
+    /// Lists the services and checks to write. The lists may be written concurrently, but the items of each list must
+    /// be written in order. A service precedes its checks, most of which are part of the service's request.
     /// </summary>
     public static IReadOnlyList<IReadOnlyList<PendingSync>> Pending(LocalView view)
     {
@@ -39,7 +38,7 @@ internal static class SyncPlan
         return [.. view.DueServices.Select(id => services[id]), .. alone];
     }
 
-    /// <summary>The step that an item takes now; null when it needs none any more.</summary>
+    /// <summary>Returns the request that an item needs now, or null if it needs none.</summary>
     public static SyncStep? StepOf(PendingSync item, LocalView view, LocalNode node, SyncTokens tokens) =>
         item switch
         {
@@ -151,9 +150,8 @@ internal static class SyncPlan
         );
 
     /// <summary>
-    /// The service of a check, which is part of the check's request so that a catalog that lost the service accepts the
-    /// check. Not if the catalog decides about the service's tags: the request would replace them by the agent's older
-    /// ones.
+    /// Returns the service to include in a check's request, so that a catalog that has lost the service accepts the
+    /// check. Returns null if the catalog controls the service's tags, which the agent's older tags would overwrite.
     /// </summary>
     private static NodeService? ServiceFor(CheckEntry entry, LocalView view) =>
         view.Service(entry.Check.ServiceID) is { } owner && !(owner.IsInSync && owner.Service.EnableTagOverride)
@@ -182,9 +180,9 @@ internal static class SyncPlan
         };
 
     /// <summary>
-    /// The token of a service is often deleted together with the service; the agent's own token then removes it. Not so
-    /// for a client's entry whose ID differs only in case from that of a live one: the catalog has one record for both,
-    /// which may be the other's.
+    /// Chooses a token and a fallback. A service's token is often deleted with the service, so the fallback is the
+    /// agent token. An API entry gets no fallback if its ID differs only in case from that of a live entry. The catalog
+    /// has one record for both, which may belong to the live entry.
     /// </summary>
     private static (string First, string Second) TokensToRemove(
         string id,

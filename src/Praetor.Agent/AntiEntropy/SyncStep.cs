@@ -9,19 +9,18 @@ internal abstract record SyncStep
     private SyncStep() { }
 
     /// <summary>Registers the node, and with it a service, checks, or both.</summary>
-    /// <param name="Request">What is sent.</param>
-    /// <param name="Service">The service in it.</param>
-    /// <param name="Checks">The checks in it.</param>
+    /// <param name="Service">The service entry to mark as in sync.</param>
+    /// <param name="Checks">The check entries to mark as in sync.</param>
     public sealed record Register(RegisterRequest Request, ServiceEntry? Service, IReadOnlyList<CheckEntry> Checks)
         : SyncStep;
 
     /// <summary>
-    /// Removes a service. A denied request is repeated with <paramref name="FallbackToken"/>, if that is another one.
+    /// Removes a service. A denied request is retried with <paramref name="FallbackToken"/> if that token differs.
     /// </summary>
     public sealed record RemoveService(DeregisterRequest Request, ServiceEntry Service, string FallbackToken)
         : SyncStep;
 
-    /// <summary>Removes a check, likewise.</summary>
+    /// <summary>Removes a check, with the same fallback as for a service.</summary>
     public sealed record RemoveCheck(DeregisterRequest Request, CheckEntry Check, string FallbackToken) : SyncStep;
 
     /// <summary>

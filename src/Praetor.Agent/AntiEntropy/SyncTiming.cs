@@ -2,7 +2,7 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Agent.AntiEntropy;
 
-/// <summary>When the agent compares its state with the catalog: the more members, the less often. Pure.</summary>
+/// <summary>Computes the delays between anti-entropy syncs, which grow with the cluster size. Pure.</summary>
 internal static class SyncTiming
 {
     // Up to this many members the intervals are not stretched.
@@ -17,13 +17,13 @@ internal static class SyncTiming
     public static int ScaleOf(int members) =>
         members <= MembersUnscaled ? 1 : (int)Math.Ceiling(Math.Log2(members) - Math.Log2(MembersUnscaled)) + 1;
 
-    /// <summary>The time between two full comparisons.</summary>
+    /// <summary>The time between two full syncs.</summary>
     public static TimeSpan NextFull(TimeSpan interval, int members, Random random) =>
         interval + interval * ScaleOf(members) * random.NextDouble();
 
     /// <summary>
-    /// The time between the election of a leader, or the join of a server, and a full comparison: at most a second in
-    /// small datacenters.
+    /// The delay before a full sync after an election or after a server joins. It is at most a second in small
+    /// datacenters.
     /// </summary>
     public static TimeSpan Soon(int members, Random random) => SoonMax * ScaleOf(members) * random.NextDouble();
 
@@ -32,8 +32,8 @@ internal static class SyncTiming
         RetryBase + RetryBase * ScaleOf(members) * random.NextDouble();
 
     /// <summary>
-    /// The time until the next attempt when there is no leader: short at first, because elections are, then doubled
-    /// each time up to a limit. The hold of the failed request has added jitter already.
+    /// The retry delay while there is no leader. It starts short, because elections are short, and doubles up to a
+    /// limit. The hold time of the failed request has already added jitter.
     /// </summary>
     public static TimeSpan RetryWithoutLeader(int attempts, TimeSpan max) =>
         new Backoff(LeaderlessMin, max).After(attempts + 1);

@@ -3,13 +3,13 @@ using Praetor.Agent.Registration;
 
 namespace Praetor.Agent.AntiEntropy;
 
-/// <summary>The tokens the agent presents where an entry has none of its own.</summary>
-/// <param name="Default">For all that have no token of their own.</param>
+/// <summary>The ACL tokens that the agent uses for entries that have no token.</summary>
+/// <param name="Default">Used when no more specific token is set.</param>
 /// <param name="Agent">For the agent's own requests; empty for the default one.</param>
 /// <param name="FileRegistration">For services and checks of configuration files; empty for the default one.</param>
 public sealed record SyncTokens(string Default, string Agent, string FileRegistration)
 {
-    /// <summary>Whether access control is on, so that each token may read and write only a part of the node.</summary>
+    /// <summary>Whether ACLs are enabled, in which case a token may have access to only a part of the node.</summary>
     public bool AreEnforced { get; init; }
 
     /// <summary>The token of the agent itself.</summary>
@@ -18,9 +18,7 @@ public sealed record SyncTokens(string Default, string Agent, string FileRegistr
     /// <summary>The token an entry is registered with.</summary>
     public string Of(ServiceEntry entry) => Of(entry.Token, entry.Source);
 
-    /// <summary>
-    /// The token an entry is registered with. Maintenance that the leader ordered for the node has none.
-    /// </summary>
+    /// <summary>The token for a check. Node maintenance that the leader requested uses the agent token.</summary>
     public string Of(CheckEntry entry) =>
         entry is { Token: "", Check: { CheckID: Maintenance.NodeCheckId, ServiceID: "" } }
             ? OwnToken

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Audit;
 
-/// <summary>The start or the end of a request, for the audit log. Its maker removes secrets from all texts.</summary>
+/// <summary>The start or the end of a request in the audit log. The creator must remove all secrets.</summary>
 public sealed record AuditEvent
 {
     public const string Http = "HTTPEvent";
@@ -15,9 +15,7 @@ public sealed record AuditEvent
     /// <summary>The same in both events of a request.</summary>
     public required string Id { get; init; }
 
-    /// <summary>
-    /// The resolution of the request's token. The writer of the log waits for it, the request does not.
-    /// </summary>
+    /// <summary>Resolves the request's token. The log writer awaits this task, but the request does not.</summary>
     public required Task<RpcResult<Authorizer>> Caller { get; init; }
 
     /// <summary>The HTTP method; <c>read</c> or <c>write</c> for RPC.</summary>

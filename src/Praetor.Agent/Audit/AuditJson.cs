@@ -10,7 +10,7 @@ namespace Praetor.Agent.Audit;
 internal static class AuditJson
 {
     /// <param name="lines">Receives the line.</param>
-    /// <param name="at">When it happened.</param>
+    /// <param name="at">The time of the event.</param>
     /// <param name="audited">The event.</param>
     /// <param name="caller">Null for a token that does not exist.</param>
     public static void WriteEvent(

@@ -3,7 +3,7 @@ using Praetor.Model.Audit;
 
 namespace Praetor.Agent.Audit;
 
-/// <summary>Gives the events that no filter excludes to every sink. From any thread; never waits.</summary>
+/// <summary>Sends each event to every sink, unless a filter excludes it. Thread-safe and non-blocking.</summary>
 public sealed class AuditLog(
     IReadOnlyList<AuditWriter> sinks,
     IReadOnlyList<AuditFilter> filters,

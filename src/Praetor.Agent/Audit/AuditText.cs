@@ -1,11 +1,11 @@
 namespace Praetor.Agent.Audit;
 
-/// <summary>Makes text from a client fit for a log.</summary>
+/// <summary>Truncates and redacts a client's text for logging.</summary>
 public static class AuditText
 {
     public const string Hidden = "<hidden>";
 
-    // Keys and names are shorter. With the limit on parameters this bounds the memory of the events that wait.
+    // Longer than typical keys and names. Together with the limit on parameters, this bounds the queue's memory.
     private const int LengthMax = 512;
     private const int UuidLength = 36;
 
@@ -14,7 +14,7 @@ public static class AuditText
             ? text
             : text[..(char.IsLowSurrogate(text[LengthMax]) ? LengthMax - 1 : LengthMax)] + "...";
 
-    /// <summary>For text in which a client may have put a token's secret where its accessor belongs.</summary>
+    /// <summary>Hides UUIDs, because a client may have sent a token's secret instead of its accessor ID.</summary>
     public static string WithoutUuids(string text)
     {
         for (var at = 0; at <= LengthMax && at + UuidLength <= text.Length; at++)

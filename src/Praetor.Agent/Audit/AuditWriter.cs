@@ -8,8 +8,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Agent.Audit;
 
 /// <summary>
-/// The queue and the loop of one sink. Events that find the queue full, or whose write fails, are dropped; their number
-/// is logged, and written to the sink with the next events.
+/// Queues and writes the events of one sink. Events are dropped if the queue is full or the write fails. The number of
+/// dropped events is logged, and is written to the sink with the next batch.
 /// </summary>
 /// <param name="name">The sink's name, for logs.</param>
 /// <param name="write">Appends whole lines. May block, and throws <see cref="IOException"/>.</param>
@@ -22,7 +22,7 @@ public sealed partial class AuditWriter(
     ILogger<AuditWriter> logger
 )
 {
-    /// <summary>A disk may stall for four seconds at a thousand requests a second.</summary>
+    /// <summary>Covers a disk stall of four seconds at a thousand requests a second.</summary>
     internal const int QueueMax = 8192;
 
     // Keeps a batch below the large object heap, and a file close to its rotate_bytes.
@@ -42,7 +42,7 @@ public sealed partial class AuditWriter(
 
     private readonly RateLimitedLog _reports = new(time, TimeSpan.FromMinutes(1));
 
-    /// <summary>Writes until stopping, and then what has queued. Needs a thread that it may block.</summary>
+    /// <summary>Writes events until the agent stops, and then drains the queue. May block its thread.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var closing = stopping.Register(() => _queue.Writer.TryComplete());
@@ -59,7 +59,9 @@ public sealed partial class AuditWriter(
         }
     }
 
-    /// <summary>For an agent that ends although <see cref="RunAsync"/> has not.</summary>
+    /// <summary>
+    /// Logs the number of lost events when the agent exits before <see cref="RunAsync"/> has finished.
+    /// </summary>
     public void ReportUnwritten() =>
         LogDropped(
             logger,
@@ -77,7 +79,8 @@ public sealed partial class AuditWriter(
     }
 
     /// <summary>
-    /// Null also if no server has answered when the event is old, the queue fills or the agent stops.
+    /// Waits for the token's resolution. Returns null if it fails, or if it is still pending when the event gets too
+    /// old, the queue is half full or the agent stops.
     /// </summary>
     private async ValueTask<Authorizer?> CallerOfAsync(
         DateTimeOffset at,
@@ -121,7 +124,7 @@ public sealed partial class AuditWriter(
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // The second comes from a standard output that is closed.
+            // A closed standard output causes the UnauthorizedAccessException.
             _hasFailed = true;
             Drop(dropped + count, failure.Message);
         }

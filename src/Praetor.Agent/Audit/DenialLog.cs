@@ -4,12 +4,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Audit;
 
-/// <summary>
-/// Logs denied requests: once a minute for each token, source and missing permission. From any thread.
-/// </summary>
+/// <summary>Logs denied requests, once a minute for each token, source and missing permission. Thread-safe.</summary>
 public sealed partial class DenialLog(TimeProvider time, ILogger<DenialLog> logger)
 {
-    // More different denials in a minute are not logged; the audit log has them all.
+    // Limits the distinct denials that are logged per minute. The audit log has them all.
     private const int LinesMax = 200;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
@@ -20,13 +18,14 @@ public sealed partial class DenialLog(TimeProvider time, ILogger<DenialLog> logg
     private readonly Queue<(string Key, long At)> _oldestFirst = new();
 
     /// <param name="denial">
-    /// Has only a text when another agent decided, so the accessor and the permission are read from that.
+    /// The error. The accessor ID and the permission are parsed from its text, because an error from another agent has
+    /// nothing else.
     /// </param>
     /// <param name="source">The client's address.</param>
     /// <param name="endpoint">The route's pattern or the RPC method; not the path, which may hold a secret.</param>
     public void Add(RpcError denial, string source, string endpoint)
     {
-        // What follows is the name of the resource, which the client chose.
+        // The text after the first quotation mark is the resource name, which the client chose.
         var name = denial.Text.IndexOf('"', StringComparison.Ordinal);
         var head = name < 0 ? denial.Text : denial.Text[..name];
         var accessor = head.Contains("anonymous token", StringComparison.Ordinal)

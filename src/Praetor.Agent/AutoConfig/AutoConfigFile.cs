@@ -5,12 +5,14 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Agent.AutoConfig;
 
-/// <summary>The answer of the servers with the agent's private key, in Consul's file <c>auto-config.json</c>.</summary>
+/// <summary>
+/// Stores the servers' response and the agent's private key in Consul's file <c>auto-config.json</c>.
+/// </summary>
 internal static class AutoConfigFile
 {
     public const string Name = "auto-config.json";
 
-    // Some kilobytes for each root and each authority. A server may trust all public ones, which have 200 KiB.
+    // Each CA certificate takes a few kilobytes. A server may trust all public CAs, which take 200 KiB.
     private const int LengthMax = 4 * 1024 * 1024;
 
     /// <summary>Null if there is no file, or it is damaged.</summary>

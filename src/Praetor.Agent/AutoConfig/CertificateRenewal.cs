@@ -13,9 +13,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.AutoConfig;
 
 /// <summary>
-/// Follows the roots, and replaces a client agent's certificate when a <see cref="Leaf"/> of a service would be, over
-/// its usual connection. If the servers may no longer accept that certificate, it asks without one, as at the first
-/// start; also if they refuse the token of <c>auto_config</c>.
+/// Watches the CA roots, and renews a client agent's certificate on the same schedule as a service's
+/// <see cref="Leaf"/>. Renewal normally uses the agent's usual connection. It connects without a certificate, as at the
+/// first start, if the servers may no longer accept the certificate, or if they deny the token from <c>auto_config</c>.
 /// </summary>
 internal sealed partial class CertificateRenewal(
     Enrollment enrollment,
@@ -28,8 +28,8 @@ internal sealed partial class CertificateRenewal(
 {
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
 
-    // Longer than a join or an election. The servers may have been restored to another root, or have dropped the
-    // agent's while it was off.
+    // Longer than a join or an election. After this time, assume that the servers no longer trust the agent's root
+    // certificate. They may have been restored from a snapshot, or have dropped that root while the agent was down.
     private static readonly TimeSpan UnreachableMax = TimeSpan.FromSeconds(30);
 
     private readonly LeafSource _source = new(link, seams.Certificates, datacenter, seams.Time, seams.Jitter);
@@ -37,12 +37,12 @@ internal sealed partial class CertificateRenewal(
     private KnownRoots? _roots;
     private Leaf? _leaf;
 
-    // When the roots were last read; null if a new certificate was fetched since, and did not help.
+    // When the roots were last read. Null from the fetch of a new certificate until the roots can be read again.
     private long? _reached = seams.Time.GetTimestamp();
 
     private Leaf Leaf => _leaf ??= LeafInUse();
 
-    /// <summary>Runs until stopping. The enrollment must have a certificate.</summary>
+    /// <summary>Runs until the agent stops. The enrollment must have a certificate.</summary>
     public Task RunAsync(CancellationToken stopping) =>
         new QueryFollower(Retries, seams.Jitter, seams.Time).RunAsync(RoundAsync, stopping);
 
@@ -72,7 +72,7 @@ internal sealed partial class CertificateRenewal(
         var read = await _source.RootsAsync(index, untilDue, stopping);
         if (!read.TryGet(out var reply, out var error))
         {
-            // After a long wait, the outage begins with this error.
+            // A blocking query may have waited for a long time, so the outage is counted from this error.
             _reached = index > 0 ? seams.Time.GetTimestamp() : _reached;
             return error;
         }
@@ -130,7 +130,8 @@ internal sealed partial class CertificateRenewal(
     }
 
     /// <summary>
-    /// It came with no roots that this loop has seen, so any of them that has another signing key replaces it.
+    /// Describes the current certificate. This loop has not seen the roots that came with it, so any roots with a
+    /// different signing key cause a renewal.
     /// </summary>
     private Leaf LeafInUse()
     {

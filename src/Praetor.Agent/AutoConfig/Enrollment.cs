@@ -11,13 +11,14 @@ using Praetor.Model.Protos;
 namespace Praetor.Agent.AutoConfig;
 
 /// <summary>
-/// Owns what a client agent has got from the servers by <c>auto_encrypt</c> or <c>auto_config</c>: its certificate, and
-/// with the latter a part of its configuration, which is also kept on disk. See docs/internals/auto-config.md.
+/// Holds the certificate that a client agent has received through <c>auto_encrypt</c> or <c>auto_config</c>. With
+/// <c>auto_config</c>, it also holds a part of the configuration, and saves the response on disk. See
+/// docs/internals/auto-config.md.
 /// </summary>
 public sealed partial class Enrollment
 {
-    // Consul's pauses grow to ten minutes, which keeps an estate down long after its servers are back. A refused
-    // attempt costs little.
+    // Consul's delays grow to ten minutes, which keeps a cluster down long after its servers are back. A rejected
+    // attempt is cheap.
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
 
     private readonly AgentConfig _config;
@@ -33,10 +34,10 @@ public sealed partial class Enrollment
         First = new FirstCertificate(config, seams);
     }
 
-    /// <summary>The keys that the servers have given last; null without <c>auto_config</c>. From any thread.</summary>
+    /// <summary>The latest settings from the servers; null without <c>auto_config</c>. Thread-safe.</summary>
     public AutoConfigValues? Values => _config.AutoConfig.Enabled ? _response.Config : null;
 
-    /// <summary>What is in use. It is replaced, never changed.</summary>
+    /// <summary>The response in use. It is replaced as a whole, and never modified.</summary>
     internal AutoConfigResponse Response => _response;
 
     /// <summary>The agent token among the <see cref="Values"/>; empty for none.</summary>
@@ -45,7 +46,7 @@ public sealed partial class Enrollment
     internal FirstCertificate First { get; }
 
     /// <summary>
-    /// Takes what an earlier start has kept, or else asks the servers until one answers. Before the agent joins or
+    /// Loads the saved response, or else calls the servers until a request succeeds. Call it before the agent joins or
     /// listens.
     /// </summary>
     /// <param name="delayed">Called after each attempt that has failed.</param>
@@ -66,11 +67,11 @@ public sealed partial class Enrollment
         }
     }
 
-    /// <summary>Renews the certificate, if the servers have given one, until stopping.</summary>
-    /// <param name="link">The agent's usual way to a server.</param>
-    /// <param name="tokens">Has the agent's token of the moment, and gets the one of a later answer.</param>
+    /// <summary>Renews the certificate, if the servers have issued one, until the agent stops.</summary>
+    /// <param name="link">The agent's usual link to a server.</param>
+    /// <param name="tokens">Provides the current agent token, and receives the token from a later response.</param>
     /// <param name="failures">Receives the result of each renewal.</param>
-    /// <param name="stopping">Ends it.</param>
+    /// <param name="stopping">Stops the renewals.</param>
     public Task RunAsync(
         IServerLink link,
         AgentTokenStore tokens,
@@ -81,9 +82,7 @@ public sealed partial class Enrollment
             ? Task.Delay(Timeout.InfiniteTimeSpan, _seams.Time, stopping)
             : new CertificateRenewal(this, link, _config.Node.Datacenter, tokens, failures, _seams).RunAsync(stopping);
 
-    /// <summary>
-    /// Asks each server once, without a certificate, and uses the first answer. Logs why there is none.
-    /// </summary>
+    /// <summary>Tries each server once without a certificate, and uses the first success. Logs a failure.</summary>
     internal async ValueTask<bool> TryRequestAsync(string token, CancellationToken cancellationToken)
     {
         try
@@ -126,7 +125,7 @@ public sealed partial class Enrollment
         if (response.Certificate is { } leaf && leaf.CertPEM != _response.Certificate?.CertPEM)
         {
             var expires = _seams.Certificates.DetailsOf(leaf.CertPEM).Terms.NotAfter;
-            // With auto_config that wish is a key of the configuration, which the agent's files may override.
+            // With auto_config, this is an ordinary configuration key, which the agent's files may override.
             var verifiesName = !_config.AutoConfig.Enabled && response.Config?.TLS?.VerifyServerHostname == true;
             _seams.Use(leaf.CertPEM, leaf.PrivateKeyPEM, verifiesName);
             LogCertificate(_logger, leaf.SerialNumber, expires);
@@ -136,7 +135,8 @@ public sealed partial class Enrollment
     }
 
     /// <summary>
-    /// A certificate that has expired is taken too: the renewal replaces it, and meanwhile the agent runs its checks.
+    /// Loads the saved response, even if its certificate has expired. The agent can then run its checks until the
+    /// certificate is renewed.
     /// </summary>
     private bool TryUseFile()
     {

@@ -6,14 +6,16 @@ using Praetor.Links;
 
 namespace Praetor.Agent.AutoConfig;
 
-/// <summary>Has the agent show a certificate in its handshakes from now on.</summary>
-/// <param name="certificatePem">The leaf and its intermediates.</param>
+/// <summary>Sets the certificate that the agent presents in future TLS handshakes.</summary>
+/// <param name="certificatePem">The leaf certificate and its intermediates.</param>
 /// <param name="keyPem">Its private key.</param>
 /// <param name="verifiesServerName">Whether the servers ask the agent to verify their names.</param>
-/// <exception cref="System.Security.Cryptography.CryptographicException">It cannot be used.</exception>
+/// <exception cref="System.Security.Cryptography.CryptographicException">
+/// The certificate or key is unusable.
+/// </exception>
 public delegate void UseCertificate(string certificatePem, string keyPem, bool verifiesServerName);
 
-/// <summary>What a client agent needs of the world to get its certificate from the servers.</summary>
+/// <summary>The dependencies that a client agent needs to get its certificate from the servers.</summary>
 public sealed record EnrollmentSeams
 {
     /// <summary>
@@ -22,9 +24,7 @@ public sealed record EnrollmentSeams
     /// </summary>
     public required Func<CancellationToken, Task<IReadOnlyList<IServerLink>>> Servers { get; init; }
 
-    /// <summary>
-    /// The JWT of <c>auto_config</c> as it is now. Throws <see cref="IOException"/> if it cannot be read.
-    /// </summary>
+    /// <summary>Reads the current JWT for <c>auto_config</c>. Throws <see cref="IOException"/> if that fails.</summary>
     public required Func<string> IntroToken { get; init; }
 
     public required UseCertificate Use { get; init; }

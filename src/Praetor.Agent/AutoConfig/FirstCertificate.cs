@@ -11,7 +11,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.AutoConfig;
 
 /// <summary>
-/// Asks the servers for an agent's certificate without showing one, by <c>auto_encrypt</c> or by <c>auto_config</c>.
+/// Requests an agent's certificate through <c>auto_encrypt</c> or <c>auto_config</c>, without presenting a client
+/// certificate.
 /// </summary>
 internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams)
 {
@@ -43,8 +44,8 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
     }
 
     /// <summary>
-    /// Tries each server once. The answer of <c>auto_encrypt</c> is given in the form of the other, and both with the
-    /// private key.
+    /// Tries each server once. The result includes the private key. An <c>auto_encrypt</c> response is converted to the
+    /// form of <c>auto_config</c>.
     /// </summary>
     /// <exception cref="IOException">No server is found, or the JWT cannot be read.</exception>
     public async ValueTask<RpcResult<AutoConfigResponse>> RequestAsync(
@@ -53,7 +54,7 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
     )
     {
         var key = NewKey();
-        // The servers put in their trust domain.
+        // The servers replace "unknown" with their trust domain.
         var request = seams.Certificates.NewRequest(key, NamesIn("unknown"));
         var errors = new List<string>();
         foreach (var server in await seams.Servers(cancellationToken))

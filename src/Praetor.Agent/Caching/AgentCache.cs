@@ -18,15 +18,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Caching;
 
 /// <summary>
-/// Keeps replies of the servers for clients that ask with <c>?cached</c>. Blocking queries keep most of them up to
-/// date, one for each reply; the others are fetched again when a client wants them newer.
+/// Caches server replies for requests with <c>?cached</c>. Most entries are refreshed by a blocking query of their own.
+/// The other entries are fetched again when a client requires a newer reply.
 /// </summary>
-/// <param name="link">The way to the servers.</param>
-/// <param name="tokens">Tells when the rights change with which a reply was fetched; the reply is then dropped.</param>
-/// <param name="settings">How often a reply may be fetched; asked each time, since it can be reloaded.</param>
-/// <param name="meters">Where measurements go.</param>
+/// <param name="link">The link to the servers.</param>
+/// <param name="tokens">Reports changes of a token's permissions, which evict the token's entries.</param>
+/// <param name="settings">Returns the rate limit for fetches, which a reload can change.</param>
 /// <param name="time">The clock.</param>
-/// <param name="jitter">Varies the pauses before retries.</param>
+/// <param name="jitter">Randomizes the retry delays.</param>
 /// <param name="logger">For unexpected exceptions.</param>
 public sealed class AgentCache(
     IServerLink link,
@@ -39,19 +38,19 @@ public sealed class AgentCache(
 )
 {
     /// <summary>
-    /// As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.
+    /// The same limit as in <see cref="ServiceViews"/>. At the limit, the least recently used entry is evicted.
     /// </summary>
     private const int EntriesMax = 8000;
 
     /// <summary>
-    /// Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to
-    /// a server.
+    /// In bytes. Longer requests bypass the cache, because each entry stores its request. This is twice the longest
+    /// filter seen in practice.
     /// </summary>
     private const int RequestLengthMax = 8 * 1024;
 
     /// <summary>
-    /// The memory of all requests and replies: with 2 GiB some 60,000 usual instances. At the limit replies are dropped
-    /// as for the number.
+    /// Limits the memory of all requests and replies, to about 60,000 typical instances on an agent with 2 GiB. At the
+    /// limit, the least recently used entries are evicted.
     /// </summary>
     private static readonly long BytesMax = Math.Clamp(
         MemoryShares.OfCaches.Responses.Bytes,
@@ -64,12 +63,12 @@ public sealed class AgentCache(
     private readonly ChildTasks _followers = new(logger);
     private readonly CacheMetrics _metrics = new(meters);
 
-    // Guards the entries with their LastUse and Bytes, and the sum of those.
+    // Guards the fields below, and LastUse and Bytes of each entry.
     private readonly Lock _gate = new();
     private readonly Dictionary<CacheKey, CacheEntry> _entries = [];
     private long _bytes;
 
-    /// <summary>Keeps replies up to date until stopping.</summary>
+    /// <summary>Refreshes the entries until the agent stops.</summary>
     public Task RunAsync(CancellationToken stopping)
     {
         _metrics.Observe(CountEntries);
@@ -95,7 +94,7 @@ public sealed class AgentCache(
         || method == IntentionMethods.Match
         || method == PreparedQueryMethods.Execute;
 
-    /// <summary>Answers from the cache. The first request for a reply waits until a server has answered.</summary>
+    /// <summary>Serves a read from the cache. On a cache miss, it waits for a server's reply.</summary>
     /// <remarks>
     /// Only results of prepared queries obey <see cref="QueryOptions.MaxAge"/> and
     /// <see cref="QueryOptions.MustRevalidate"/>, as in Consul:
@@ -136,7 +135,7 @@ public sealed class AgentCache(
 
         if (reply.Index <= request.MinQueryIndex)
         {
-            // The client has seen this one and waits for the next: the cache has nothing for it.
+            // The client has already seen the cached reply, so its blocking query bypasses the cache.
             _metrics.Bypassed();
             return new CachedReply<TReply>(await link.CallAsync(method, request, cancellationToken), Age: null);
         }
@@ -149,7 +148,7 @@ public sealed class AgentCache(
             : cached;
     }
 
-    /// <summary>Answers from a reply that was kept, or asks a server if the client wants a newer one.</summary>
+    /// <summary>Returns a stored reply, or calls a server if no stored reply is fresh enough.</summary>
     public async ValueTask<CachedReply<TReply>> KeepAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -303,7 +302,7 @@ public sealed class AgentCache(
         _entries[key] = entry;
     }
 
-    /// <summary>Notes the size of an entry's new reply, and drops replies until all fit.</summary>
+    /// <summary>Records the size of an entry's new reply, and evicts entries until the cache fits its limit.</summary>
     private void Measure(CacheKey key, CacheEntry entry, RpcMethod method, object? reply)
     {
         var bytes =
@@ -342,7 +341,7 @@ public sealed class AgentCache(
         }
     }
 
-    /// <summary>The request without what it says about freshness.</summary>
+    /// <summary>Builds the cache key, which omits the request's options for blocking and freshness.</summary>
     private static CacheKey KeyOf<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
         where TRequest : QueryOptions
     {

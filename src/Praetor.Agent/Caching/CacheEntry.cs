@@ -9,21 +9,19 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;
 
-/// <summary>
-/// What is asked, apart from how fresh the answer must be. The token is part of it: each sees what it may read.
-/// </summary>
+/// <summary>A request without its freshness options. It includes the token, because ACLs filter the reply.</summary>
 internal readonly record struct CacheKey(string Method, ByteString Request);
 
 /// <summary>A reply in the cache.</summary>
 internal abstract class CacheEntry
 {
     /// <summary>
-    /// A reply is dropped after this time without use. As in Consul; so an agent can answer while the servers are down
-    /// for long.
+    /// An unused entry is evicted after this time, as in Consul. The agent can therefore respond during a long outage
+    /// of the servers.
     /// </summary>
     public static readonly TimeSpan UnusedMax = TimeSpan.FromHours(72);
 
-    /// <summary>When a client last asked for it, as a timestamp. The cache guards it.</summary>
+    /// <summary>The timestamp of the last use by a client. The cache's lock guards it.</summary>
     public long LastUse { get; set; }
 
     /// <summary>
@@ -31,32 +29,32 @@ internal abstract class CacheEntry
     /// </summary>
     public long Bytes { get; set; }
 
-    /// <summary>The reply is not wanted any more.</summary>
+    /// <summary>Called when the entry is removed from the cache.</summary>
     public abstract void End();
 }
 
-/// <summary>A reply as it was when it was fetched.</summary>
+/// <summary>A cached reply that is not refreshed.</summary>
 internal sealed class KeptReply<TReply>(TReply reply, long fetched, TokenWatch watch) : CacheEntry
 {
     public TReply Reply => reply;
 
-    /// <summary>When, as a timestamp.</summary>
+    /// <summary>The timestamp of the fetch.</summary>
     public long Fetched => fetched;
 
-    /// <summary>Whether the token has changed or is gone since then.</summary>
+    /// <summary>Whether the token has been changed or deleted since the fetch.</summary>
     public bool HasOtherPermissions => watch.Changed.IsCancellationRequested;
 
     public override void End() => watch.Dispose();
 }
 
 /// <summary>
-/// A reply that a blocking query keeps up to date. While the servers cannot be reached it stays as it is, and grows
-/// old.
+/// A cached reply that a blocking query refreshes. While the servers are unreachable, the last reply is kept and its
+/// age grows.
 /// </summary>
-/// <param name="fetch">Asks the servers: for an index above the given one, or at once for 0.</param>
+/// <param name="fetch">Runs a blocking query with the given index. Index 0 does not block.</param>
 /// <param name="settings">The configured rate.</param>
 /// <param name="time">The clock.</param>
-/// <param name="jitter">Varies the pauses before retries.</param>
+/// <param name="jitter">Randomizes the retry delays.</param>
 internal sealed class FollowedReply<TReply>(
     Func<ulong, CancellationToken, ValueTask<RpcResult<TReply>>> fetch,
     Func<CacheSettings> settings,
@@ -65,8 +63,8 @@ internal sealed class FollowedReply<TReply>(
 ) : CacheEntry, IDisposable
     where TReply : QueryMeta
 {
-    // Callers without rights get empty replies and the roots of the mesh, and each costs a server a blocking query for
-    // as long as it is followed.
+    // Empty replies and CA roots expire early. Clients without permissions can create such entries, and each entry
+    // costs a server one blocking query.
     private static readonly TimeSpan UnusedEmptyMax = TimeSpan.FromSeconds(15);
 
     // As in Consul.
@@ -85,8 +83,8 @@ internal sealed class FollowedReply<TReply>(
     private TimeSpan _unusedMax = UnusedMax;
 
     /// <summary>
-    /// Fetches the reply again and again, until stopping, until it is not used any more or the token's rights change,
-    /// or if the first fetch fails.
+    /// Refreshes the reply until the agent stops, the entry expires or the token's permissions change. Also returns if
+    /// the first fetch fails.
     /// </summary>
     public async Task RunAsync(TokenResolver tokens, string token, CancellationToken stopping)
     {
@@ -107,7 +105,7 @@ internal sealed class FollowedReply<TReply>(
         }
         catch (OperationCanceledException)
         {
-            // The agent stops, no client has asked for a long time, the token has changed, or there is no reply.
+            // The agent is stopping, the entry has expired, the token has changed, or there is no reply.
         }
         finally
         {
@@ -146,7 +144,7 @@ internal sealed class FollowedReply<TReply>(
         }
     }
 
-    /// <summary>Begins the time without use anew; false if it is over, or if there will be no reply.</summary>
+    /// <summary>Restarts the idle timeout. Returns false if the entry has expired or will have no reply.</summary>
     public bool TryUse()
     {
         if (_unused.IsOver || (_first.Task.IsCompleted && !HasReply))
@@ -187,7 +185,7 @@ internal sealed class FollowedReply<TReply>(
     {
         lock (_gate)
         {
-            // A token that has lost its rights must not go on reading here.
+            // A token that has lost its permissions must not keep reading from the cache.
             var isOutage = result.Error is { Kind: not RpcErrorKind.PermissionDenied } && _result.Error is null;
             _result = isOutage ? _result : result;
             _lostContact = isOutage ? _lostContact ?? time.GetTimestamp() : null;
@@ -200,7 +198,7 @@ internal sealed class FollowedReply<TReply>(
         _first.TrySetResult();
     }
 
-    // Zero stays: the entry has ended.
+    // A limit of zero is final, because it marks a removed entry.
     private void LimitUnusedLocked(TimeSpan limit)
     {
         if (limit != _unusedMax && _unusedMax != TimeSpan.Zero)

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Agent.Caching;
 
-/// <summary>Measures the agent's cache. From any thread.</summary>
+/// <summary>The metrics of the agent's cache. Thread-safe.</summary>
 internal sealed class CacheMetrics
 {
     private readonly Meter _meter;

@@ -12,7 +12,7 @@ namespace Praetor.Agent.Caching;
 /// </summary>
 /// <param name="inner">The link for everything else.</param>
 /// <param name="cache">The agent's cache.</param>
-/// <param name="config">The present configuration of DNS.</param>
+/// <param name="config">Returns the current DNS configuration.</param>
 public sealed class CachedLink(IServerLink inner, AgentCache cache, Func<DnsConfig> config) : IServerLink
 {
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

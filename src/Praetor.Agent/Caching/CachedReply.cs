@@ -2,10 +2,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;
 
-/// <summary>What the agent's cache answers.</summary>
+/// <summary>The result of a read from the agent's cache.</summary>
 /// <param name="Result">The reply, or why there is none.</param>
 /// <param name="Age">
-/// For how long the reply may have been out of date; zero while the cache is kept up to date. Null if a server was
-/// asked for this request.
+/// How long the reply may have been out of date. Zero while refreshes succeed, and null for a cache miss.
 /// </param>
 public readonly record struct CachedReply<TReply>(RpcResult<TReply> Result, TimeSpan? Age);

@@ -9,11 +9,11 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Calls;
 
 /// <summary>
-/// Explains one call through the mesh: asks the servers what the proxies would ask, and lets <see cref="CallSteps"/>
-/// judge the answers. Every query has the client's token, so the explanation holds nothing that the client could not
-/// read itself.
+/// Explains one call through the mesh. It sends the queries that the proxies would send, and <see cref="CallSteps"/>
+/// evaluates the replies. Every query uses the client's token, so the explanation reveals nothing that the client could
+/// not read itself.
 /// </summary>
-/// <param name="agent">Its default for intentions is taken for that of the destination's agents.</param>
+/// <param name="agent">The destination's agents are assumed to share this agent's default intention policy.</param>
 /// <param name="source">The calling service, with the datacenter and the token.</param>
 /// <param name="aborted">The client has disconnected.</param>
 public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, CancellationToken aborted)
@@ -77,7 +77,8 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
     }
 
     /// <summary>
-    /// What finds the report of its proxy. Whole instances would keep the replies for all targets in memory.
+    /// Keeps only the fields that identify the proxy's report. Whole instances would keep the replies for all targets
+    /// in memory.
     /// </summary>
     private static CheckServiceNode NamesOf(CheckServiceNode instance) =>
         new()
@@ -102,7 +103,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
     }
 
     /// <summary>
-    /// Stale, as proxies ask. A follower would otherwise get a copy of the instances from the leader for each target.
+    /// Uses a stale read, as proxies do. Otherwise a follower would fetch the instances of each target from the leader.
     /// </summary>
     private async ValueTask<RpcResult<List<CheckServiceNode>>> InstancesAsync(
         ServiceSpecificRequest request,
@@ -146,8 +147,8 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
     }
 
     /// <summary>
-    /// The first healthy target takes the call, and the intentions of its service decide. Those before it are only
-    /// warnings then.
+    /// The first healthy target receives the call, so the intentions of its service apply. Unhealthy targets before it
+    /// are then only warnings.
     /// </summary>
     private async ValueTask ExamineResolverAsync(IEnumerable<ChainTarget> targets)
     {

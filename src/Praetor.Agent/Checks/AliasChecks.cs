@@ -9,17 +9,17 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Checks;
 
 /// <summary>
-/// Sets the result of each alias check to the health of the service or node that it names. One loop computes all of
-/// them again when the health of this node's services, or another node that they name, has changed.
+/// Sets the result of each alias check to the health of the aliased service or node. One loop recomputes all alias
+/// checks when the local health or an aliased remote node changes.
 /// </summary>
 /// <param name="local">The agent's services and checks.</param>
 /// <param name="runner">Publishes the results.</param>
 /// <param name="nodeName">The agent's own node.</param>
-/// <param name="tokenOf">The token with which the servers are asked for a check.</param>
-/// <param name="tokens">Says what the token of a check may read.</param>
-/// <param name="time">Limits the wait for that.</param>
-/// <param name="nodes">The other nodes.</param>
-/// <param name="wake">Raised when one of those has changed.</param>
+/// <param name="tokenOf">Returns the token for a check's queries to the servers.</param>
+/// <param name="tokens">Resolves the permissions of a check's token.</param>
+/// <param name="time">The clock for the timeout of token resolution.</param>
+/// <param name="nodes">Watches the aliased remote nodes.</param>
+/// <param name="wake">Raised when a remote node has changed.</param>
 internal sealed class AliasChecks(
     LocalState local,
     CheckRunner runner,
@@ -31,17 +31,17 @@ internal sealed class AliasChecks(
     WakeSignal wake
 )
 {
-    // Four times the usual output of a check; more is cut. Two nodes whose checks alias each other add to the output in
-    // every round.
+    // Four times the default output limit. Longer output is truncated, because two nodes whose checks alias each other
+    // extend the output in every round.
     private const int RemoteOutputMax = 16 * 1024;
 
     private const string HiddenOutput =
         "An aliased check is failing. The ACL token of this check lacks permission to read the details.";
 
-    // For all tokens of a round. While no server answers, the statuses must not wait longer.
+    // The timeout for resolving all tokens of a round, so that unreachable servers do not hold up the statuses.
     private static readonly TimeSpan TokensWaitMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>Updates the alias checks until stopping.</summary>
+    /// <summary>Updates the alias checks until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         local.Changed += wake.Raise;
@@ -96,8 +96,8 @@ internal sealed class AliasChecks(
     }
 
     /// <summary>
-    /// A client's alias shows the names and outputs of other checks only if its token may read them. The status is
-    /// always shown.
+    /// An alias check from the API shows the names and outputs of other checks only if its token may read them. The
+    /// status is always shown.
     /// </summary>
     private async ValueTask<ProbeResult> AsSeenAsync(AliasResult found, CheckEntry entry, ResettableTimeout late)
     {
@@ -123,7 +123,7 @@ internal sealed class AliasChecks(
         }
         catch (OperationCanceledException) when (late.IsOver)
         {
-            // The rights are not known, so the output is hidden.
+            // The permissions are unknown, so the output is hidden.
         }
 
         return found.Result with
@@ -144,9 +144,7 @@ internal sealed class AliasChecks(
         return result with { Output = CheckOutput.Shorten(result.Output, RemoteOutputMax) };
     }
 
-    /// <summary>
-    /// How an alias of another node counts for an alias of this node; null if it names this node too.
-    /// </summary>
+    /// <summary>The result of a nested alias check that targets another node; null if it targets this node.</summary>
     private ProbeResult? InnerResultOf(CheckEntry entry) =>
         IsRemote(entry) ? RemoteResultOf(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
 

@@ -13,16 +13,15 @@ internal sealed record AliasResult(ProbeResult Result, IEnumerable<HealthCheck> 
 /// <summary>Computes the results of alias checks. Pure.</summary>
 internal static class AliasHealth
 {
-    // Names beyond this are left out of an output: each alias repeats those of all checks on its way.
+    // Names beyond this length are omitted from the output, which lists every check in the chain of aliases.
     private const int PrefixLengthMax = 1024;
 
     /// <summary>
-    /// The worst result among the checks of this node that belong to no service; null if all pass. It counts for every
-    /// alias of this node, and is computed once for all of them: each alias check without a service is itself one of
-    /// these checks.
+    /// The worst result among this node's node-level checks; null if all pass. It applies to every alias of this node.
+    /// It is computed only once, because each alias check without a service is itself a node-level check.
     /// </summary>
     /// <param name="view">The agent's services and checks.</param>
-    /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
+    /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
     public static AliasResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
         FailureOf(view, new CheckType(), owners: [], remote);
 
@@ -33,7 +32,7 @@ internal static class AliasHealth
     /// <param name="aliasId">The alias check.</param>
     /// <param name="type">What it aliases.</param>
     /// <param name="ofNode">The <see cref="FailureOfNode"/> of this view.</param>
-    /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
+    /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
     public static AliasResult ResultOf(
         LocalView view,
         string aliasId,
@@ -42,7 +41,7 @@ internal static class AliasHealth
         Func<CheckEntry, ProbeResult?> remote
     )
     {
-        // The service's failure wins over an equal one of the node, which may have been found through this very alias.
+        // At equal severity, prefer the service's failure, because the node's failure may come from this same alias.
         var ofService = FailureOf(view, type, owners: [""], remote);
         var isNodeWorse =
             ofNode?.Result.Status == HealthStatus.Critical && ofService?.Result.Status != HealthStatus.Critical;
@@ -51,7 +50,7 @@ internal static class AliasHealth
     }
 
     /// <summary>
-    /// The result of an alias check of another node, whose alias checks count with their latest results.
+    /// The result of an alias of another node. It uses the latest results of that node's alias checks.
     /// </summary>
     public static ProbeResult ResultOf(NodeHealth node, CheckType type)
     {
@@ -74,13 +73,13 @@ internal static class AliasHealth
     }
 
     /// <summary>
-    /// The worst result among the checks of the aliased service, or of the node if there is none; null if all pass. An
-    /// alias check among them counts with the checks that it aliases, and not with its own latest result: two that
-    /// alias each other would never recover, and would add to each other's output in every round. Each check counts
-    /// once, so that the search ends.
+    /// The worst result among the checks of the aliased service or node; null if all pass. A nested local alias is
+    /// replaced by the checks that it aliases. If its latest result were used, two checks that alias each other would
+    /// never recover, and their outputs would grow in every round. Each check is visited once, so the search
+    /// terminates.
     /// </summary>
     /// <remarks>
-    /// <paramref name="owners"/> has the services whose checks are counted already, and the empty ID for the node.
+    /// <paramref name="owners"/> holds the IDs of the services already visited. The empty ID stands for the node.
     /// </remarks>
     private static AliasResult? FailureOf(
         LocalView view,

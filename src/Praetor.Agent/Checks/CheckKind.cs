@@ -12,7 +12,7 @@ public enum CheckKind
     /// <summary>The service reports by itself, and is critical when it stops doing so.</summary>
     Ttl,
 
-    /// <summary>Sends an HTTP request and judges the status of the answer.</summary>
+    /// <summary>Sends an HTTP request and evaluates the status code of the response.</summary>
     Http,
 
     /// <summary>Passes if a TCP connection can be opened.</summary>
@@ -21,16 +21,16 @@ public enum CheckKind
     /// <summary>Sends a UDP datagram to the service.</summary>
     Udp,
 
-    /// <summary>Asks the service by gRPC's health protocol.</summary>
+    /// <summary>Uses the gRPC health checking protocol.</summary>
     Grpc,
 
     /// <summary>A command in a container.</summary>
     Docker,
 
-    /// <summary>Runs a command and judges its exit code.</summary>
+    /// <summary>Runs a command and evaluates its exit code.</summary>
     Script,
 
-    /// <summary>A ping of HTTP/2.</summary>
+    /// <summary>Sends an HTTP/2 PING frame.</summary>
     H2Ping,
 
     /// <summary>The health of another service.</summary>

@@ -10,14 +10,12 @@ namespace Praetor.Agent.Checks;
 /// </summary>
 internal static partial class CheckLog
 {
-    // Enough for an error of the network or a status line with the beginning of a body; the API has the whole output.
+    // Enough for a network error, or for a status line and the start of a body. The API returns the whole output.
     private const int ReasonBytesMax = 256;
 
-    /// <summary>
-    /// Logs a result if it changed the status of a check, or if it is a first one that does not pass.
-    /// </summary>
+    /// <summary>Logs a result that changes the check's status, and a first result that is not passing.</summary>
     /// <param name="before">The check before the result; null if there is none.</param>
-    /// <param name="after">The check with the result, or without it if it was for an earlier registration.</param>
+    /// <param name="after">The check afterwards. It is unchanged if the result was for an earlier registration.</param>
     /// <param name="output">The output of the result.</param>
     public static void Write(ILogger logger, CheckEntry? before, CheckEntry? after, string output)
     {

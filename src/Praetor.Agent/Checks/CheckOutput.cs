@@ -7,8 +7,7 @@ namespace Praetor.Agent.Checks;
 public static class CheckOutput
 {
     /// <summary>The output, or its beginning with a note about its full length.</summary>
-    /// <param name="output">The output.</param>
-    /// <param name="bytesMax">The most bytes to keep of it.</param>
+    /// <param name="bytesMax">The maximum number of UTF-8 bytes to keep.</param>
     public static string Shorten(string output, int bytesMax)
     {
         var total = Encoding.UTF8.GetByteCount(output);
@@ -20,7 +19,7 @@ public static class CheckOutput
             );
     }
 
-    /// <summary>The longest beginning that fits and does not end within a character.</summary>
+    /// <summary>The longest prefix that fits and does not split a character.</summary>
     private static string Beginning(string output, int bytesMax)
     {
         var kept = new StringBuilder();

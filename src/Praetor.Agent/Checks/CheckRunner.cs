@@ -7,15 +7,15 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Checks;
 
 /// <summary>
-/// Runs the checks: one loop with one deadline for all of them, and a bounded number of probes under way. Results go
-/// into the local state, from which anti-entropy sends them.
+/// Runs all checks from one loop with one timer, and limits the number of concurrent probes. Results go to the local
+/// state, and anti-entropy sends them to the catalog.
 /// </summary>
 internal sealed partial class CheckRunner
 {
-    // Probes mostly wait for the network, so that the bound is about memory and descriptors: a connection takes one
-    // descriptor and some kilobytes, a command a child process with two pipes. A bound of 64 was tried: seventy
-    // commands that hang then stopped all checks. Beyond the bound, due probes wait in the order of their deadlines
-    // until others end, at the latest after their timeouts. Expiries and results never wait.
+    // Probes mostly wait for the network, so this limit protects memory and file descriptors. A connection takes one
+    // descriptor and a few kilobytes. A command takes a child process with two pipes. With a limit of 64, seventy
+    // hanging commands stopped all checks. At the limit, due probes wait in deadline order until other probes finish or
+    // time out. TTL expiries and results never wait.
     internal const int UnderWayMax = 1024;
 
     private readonly LocalState _local;
@@ -58,7 +58,7 @@ internal sealed partial class CheckRunner
     /// <summary>Time since the agent's start.</summary>
     public TimeSpan Now => _time.GetElapsedTime(_started);
 
-    /// <summary>How many checks are reported by their services, and how many are done by probes.</summary>
+    /// <summary>The numbers of TTL checks and of checks that use a probe.</summary>
     public (int Ttls, int Probes) Counts
     {
         get
@@ -135,7 +135,7 @@ internal sealed partial class CheckRunner
         CheckLog.Write(_logger, before, after.Check(id), output);
     }
 
-    /// <summary>Runs checks until stopping, then waits for the probes under way.</summary>
+    /// <summary>Runs checks until the agent stops, and then waits for the running probes.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var running = new List<Task>();
@@ -185,8 +185,9 @@ internal sealed partial class CheckRunner
     {
         LogExpired(_logger, due.Id);
         var expire = ChangeOf(due.Id, due.Registration, HealthStatus.Critical, due.Expiry, Now);
-        // A report renews first and publishes then: either it is seen here, or its result follows this one. That takes
-        // _gate within the lock of the local state; no code takes them in the other order.
+        // A report renews the TTL before it publishes its result. Therefore either the renewal is visible here, or the
+        // report's result overwrites the expiry. This takes _gate inside the local state's lock. No code takes the two
+        // locks in the opposite order.
         _local.Change(view => IsRenewed(due.Id) ? view : expire(view));
     }
 
@@ -251,14 +252,14 @@ internal sealed partial class CheckRunner
     }
 
     /// <summary>
-    /// The next expiry or probe. With no room for another probe the next one comes with the end of one.
+    /// The next TTL expiry or probe. At the concurrency limit, probes are ignored until one finishes.
     /// </summary>
     private TimeSpan NextDeadline =>
         Min(_schedule.NextExpiry, HasRoom ? _schedule.NextProbe : null) ?? TimeSpan.MaxValue;
 
     /// <summary>
-    /// Whether another probe may begin. Each takes up to two descriptors, and half of all stay for the API, gossip and
-    /// Raft.
+    /// Whether another probe may start. Each probe takes up to two file descriptors, and half of all descriptors are
+    /// reserved for the API, gossip and Raft.
     /// </summary>
     private bool HasRoom => _underWay < Math.Min(UnderWayMax, _settings.OpenFilesMax / 4 ?? UnderWayMax);
 

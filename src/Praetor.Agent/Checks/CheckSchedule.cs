@@ -8,14 +8,13 @@ namespace Praetor.Agent.Checks;
 /// </summary>
 internal sealed class CheckSchedule(Random random)
 {
-    /// <summary>No check runs more often, however short its interval: as in Consul.</summary>
+    /// <summary>Shorter intervals are raised to this value, as in Consul.</summary>
     internal static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, Scheduled> _checks = new(StringComparer.Ordinal);
 
-    // The deadlines of TTL checks and those of probes: apart, because probes may have to wait for room, and expiries
-    // must not wait behind them. Each check is in one of them at most once: a report moves its deadline instead of
-    // adding one.
+    // TTL deadlines and probe deadlines are separate, because expiries must not queue behind probes that wait for the
+    // concurrency limit. Each check has at most one deadline, which a report moves.
     private readonly SortedSet<Scheduled> _expiries = new(Scheduled.ByDeadline);
     private readonly SortedSet<Scheduled> _runs = new(Scheduled.ByDeadline);
     private long _armed;
@@ -23,7 +22,7 @@ internal sealed class CheckSchedule(Random random)
     /// <summary>The number of TTL checks.</summary>
     public int TtlCount => _checks.Values.Count(static check => check.Kind == CheckKind.Ttl);
 
-    /// <summary>The number of checks that probes do.</summary>
+    /// <summary>The number of checks that use a probe.</summary>
     public int ProbeCount => _checks.Count - TtlCount;
 
     /// <summary>When the next TTL expires; null if there is none.</summary>
@@ -37,8 +36,8 @@ internal sealed class CheckSchedule(Random random)
 
     /// <summary>Schedules a check. It replaces one with the same ID, whose last report it keeps.</summary>
     /// <param name="id">The check.</param>
-    /// <param name="registration">Which registration of it.</param>
-    /// <param name="type">How it is done; not an alias check, which has no deadlines.</param>
+    /// <param name="registration">Distinguishes registrations with the same ID.</param>
+    /// <param name="type">The check's definition. It must not be an alias check, which has no deadlines.</param>
     /// <param name="now">The time.</param>
     public void Add(string id, long registration, CheckType type, TimeSpan now)
     {
@@ -63,9 +62,7 @@ internal sealed class CheckSchedule(Random random)
         }
     }
 
-    /// <summary>
-    /// Notes a report of a service, which is good for another TTL. False when the check is not a TTL check.
-    /// </summary>
+    /// <summary>Records a service's report and restarts the TTL. Returns false if this is not a TTL check.</summary>
     public bool TryRenew(string id, string output, TimeSpan now)
     {
         if (!_checks.TryGetValue(id, out var check) || check.Kind != CheckKind.Ttl)
@@ -107,9 +104,8 @@ internal sealed class CheckSchedule(Random random)
     }
 
     /// <summary>
-    /// The next run after one has ended: a whole number of intervals after the last deadline, and at least half an
-    /// interval from now. Counted from the end, the checks that had to wait while the machine was busy would run at the
-    /// same moment from then on.
+    /// The next run is a whole number of intervals after the last deadline, and at least half an interval from now. If
+    /// the interval started at the end of a run, checks that a busy host had delayed would run together from then on.
     /// </summary>
     private static TimeSpan NextRun(Scheduled check, TimeSpan now)
     {
@@ -117,9 +113,7 @@ internal sealed class CheckSchedule(Random random)
         return check.Due + check.Interval * Math.Max(intervals, 1);
     }
 
-    /// <summary>
-    /// The output of an expired check. It replaces the last one, which would otherwise be in memory twice.
-    /// </summary>
+    /// <summary>The output of an expired check. It replaces the last output, so that the text is stored once.</summary>
     private static string Expire(Scheduled check)
     {
         const string Prefix = "TTL expired (last output before timeout follows): ";
@@ -135,7 +129,7 @@ internal sealed class CheckSchedule(Random random)
 
     private void Arm(Scheduled check, TimeSpan due)
     {
-        // Out first: the set is ordered by what changes here.
+        // Remove the check first, because the set is sorted by the fields that change here.
         DeadlinesOf(check).Remove(check);
         check.Due = due;
         check.Armed = ++_armed;
@@ -155,9 +149,7 @@ internal sealed class CheckSchedule(Random random)
 
     private sealed class Scheduled(string id, long registration, CheckType type)
     {
-        /// <summary>
-        /// By deadline, and of equal ones the one that was set first, so that no check is overtaken for ever.
-        /// </summary>
+        /// <summary>Orders by deadline, and then by when the deadline was set, so that no check starves.</summary>
         public static readonly IComparer<Scheduled> ByDeadline = Comparer<Scheduled>.Create(
             static (left, right) => (left.Due, left.Armed).CompareTo((right.Due, right.Armed))
         );
@@ -180,14 +172,14 @@ internal sealed class CheckSchedule(Random random)
         /// <summary>When it expires or runs next.</summary>
         public TimeSpan Due { get; set; }
 
-        /// <summary>Counts settings of deadlines, over all checks.</summary>
+        /// <summary>The deadline's sequence number, which is unique across all checks.</summary>
         public long Armed { get; set; }
     }
 }
 
 /// <summary>A check whose deadline has passed.</summary>
 /// <param name="Id">The check.</param>
-/// <param name="Registration">Which registration of it.</param>
+/// <param name="Registration">Distinguishes registrations with the same ID.</param>
 /// <param name="Probe">What to run; null for an expired TTL.</param>
 /// <param name="Expiry">The output of an expired TTL check.</param>
 internal sealed record DueCheck(string Id, long Registration, CheckType? Probe, string Expiry);

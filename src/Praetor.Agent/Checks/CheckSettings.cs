@@ -8,7 +8,7 @@ internal sealed record CheckSettings
     /// </summary>
     public required TimeSpan UpdateInterval { get; init; }
 
-    /// <summary>The most bytes of output that are kept; a check may ask for fewer.</summary>
+    /// <summary>The maximum size of the stored output in bytes. A check may set a lower limit.</summary>
     public required int OutputMax { get; init; }
 
     /// <summary>Whether no output is kept.</summary>

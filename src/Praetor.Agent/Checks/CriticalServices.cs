@@ -7,7 +7,7 @@ internal static class CriticalServices
 {
     /// <summary>The IDs of the services to remove, each once.</summary>
     /// <param name="view">The agent's services and checks.</param>
-    /// <param name="settings">Contains the lower limit of that time.</param>
+    /// <param name="settings">Contains the minimum for that timeout.</param>
     /// <param name="now">Time since the agent's start.</param>
     public static IReadOnlyList<string> Overdue(LocalView view, CheckSettings settings, TimeSpan now)
     {

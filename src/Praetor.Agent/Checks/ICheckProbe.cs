@@ -22,7 +22,7 @@ public interface ICheckProbe
 
 /// <summary>A check to run.</summary>
 /// <param name="Type">The check's definition.</param>
-/// <param name="OutputMax">The most bytes of output to keep.</param>
+/// <param name="OutputMax">The maximum number of output bytes to keep.</param>
 public sealed record ProbeRequest(CheckType Type, int OutputMax);
 
 /// <summary>The result of a check.</summary>

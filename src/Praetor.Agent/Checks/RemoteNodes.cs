@@ -11,13 +11,13 @@ namespace Praetor.Agent.Checks;
 /// <summary>Reads the health of the other nodes that alias checks name.</summary>
 internal sealed partial class RemoteNodes(IServerLink link, string datacenter, ILogger<RemoteNodes> logger)
 {
-    // A service that has no checks does not end a wait for the node's checks, and is found after this time.
+    // A service without checks does not wake the blocking query for the node's checks. It is found after this timeout.
     private static readonly GoDuration WaitMax = GoDuration.FromSeconds(60);
 
-    /// <summary>Follows nodes with this reader.</summary>
-    /// <param name="changed">Called when something is new about a node. Must not wait.</param>
+    /// <summary>Creates the watches for remote nodes.</summary>
+    /// <param name="changed">Called when a node has changed. Must not block.</param>
     /// <param name="time">The clock for retries.</param>
-    /// <param name="jitter">Varies the pauses before retries.</param>
+    /// <param name="jitter">Randomizes the retry delays.</param>
     public QueryWatches<RemoteNode, NodeHealth> Watch(Action changed, TimeProvider time, Jitter jitter) =>
         new(FetchAsync, changed, (node, error) => LogFailed(logger, node.Name, error.Text), time, jitter);
 
@@ -71,13 +71,9 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
 }
 
 /// <summary>Another node of the datacenter, as the owner of a token sees it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Token">The token.</param>
 internal readonly record struct RemoteNode(string Name, string Token)
 {
-    /// <summary>
-    /// Without regard to the case of the name, or each spelling would keep its own copy of the node's checks.
-    /// </summary>
+    /// <summary>Ignores the case of the name. Otherwise each spelling would keep a copy of the node's checks.</summary>
     public bool Equals(RemoteNode other) => NameCase.Same(Name, other.Name) && Token == other.Token;
 
     public override int GetHashCode() => HashCode.Combine(NameCase.Lower(Name), Token);

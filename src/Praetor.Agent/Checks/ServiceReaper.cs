@@ -14,7 +14,7 @@ internal sealed partial class ServiceReaper(
     ILogger<ServiceReaper> logger
 )
 {
-    /// <summary>Looks for such services at intervals, until stopping.</summary>
+    /// <summary>Periodically deregisters overdue services until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -22,8 +22,8 @@ internal sealed partial class ServiceReaper(
             await Task.Delay(settings.ReapInterval, time, stopping);
             foreach (var id in CriticalServices.Overdue(local.View, settings, runner.Now))
             {
-                // Each removal waits for the catalog, without a leader for seconds. The next service may recover
-                // meanwhile.
+                // Check again, because the service may have recovered during the previous removal. Each removal waits
+                // for the catalog, which takes seconds without a leader.
                 var isOverdue = false;
                 var fault = await registrar.DeregisterServiceIfAsync(id, () => isOverdue = IsOverdue(id), stopping);
                 if (fault is not null)

@@ -6,8 +6,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Coordinates;
 
 /// <summary>
-/// Sends this agent's network coordinate to the servers at intervals. One that could not be sent is not retried: the
-/// next one is newer.
+/// Periodically sends this agent's network coordinate to the servers. A failed update is not retried, because the next
+/// update replaces it.
 /// </summary>
 internal sealed partial class CoordinateSync(
     CoordinateSyncSettings settings,
@@ -74,12 +74,12 @@ internal sealed record CoordinateSyncSettings
     /// <summary>How many coordinates all agents of a datacenter may send in a second.</summary>
     public required double PerSecond { get; init; }
 
-    /// <summary>The least time between two of one agent.</summary>
+    /// <summary>The minimum time between two updates from one agent.</summary>
     public required TimeSpan IntervalMin { get; init; }
 }
 
 /// <summary>The current values that each update needs. The functions must not block.</summary>
-/// <param name="Coordinate">Where the agent is; null while its pool has not started.</param>
+/// <param name="Coordinate">The agent's coordinate; null until its gossip pool has started.</param>
 /// <param name="Members">How many agents the datacenter has.</param>
-/// <param name="Token">What the agent presents.</param>
+/// <param name="Token">The ACL token for the update.</param>
 internal sealed record CoordinateSource(Func<NetworkCoordinate?> Coordinate, Func<int> Members, Func<string> Token);

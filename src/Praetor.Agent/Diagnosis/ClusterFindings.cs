@@ -10,8 +10,8 @@ namespace Praetor.Agent.Diagnosis;
 /// </summary>
 internal static class ClusterFindings
 {
-    // NTP keeps clocks within milliseconds, so a larger offset means that it does not run. At a minute, new leaves of
-    // the mesh are refused.
+    // NTP keeps clocks within milliseconds, so a larger offset means that NTP is not running. At an offset of a minute,
+    // new leaf certificates are rejected.
     private static readonly TimeSpan ClockOffsetMax = TimeSpan.FromSeconds(2);
 
     // Four segments of the Raft log. A tenth of a large disk is still plenty, so the warning has a bound in bytes too.
@@ -28,7 +28,7 @@ internal static class ClusterFindings
     // More names would hide the other findings.
     private const int NamesMax = 8;
 
-    /// <summary>The critical findings first.</summary>
+    /// <summary>Returns the findings, with the critical ones first.</summary>
     public static IReadOnlyList<Finding> Of(ClusterStatus status, bool isOwnTokenUnknown = false)
     {
         var agents = status.Agents ?? [];
@@ -355,7 +355,7 @@ internal static class ClusterFindings
                 renewal ?? "Replace the certificate file, or correct the clock"
             );
 
-    /// <summary>Compares with the median, since the wrong clock may be that of the agent that asked.</summary>
+    /// <summary>Compares each clock with the median, because this agent's own clock may be wrong.</summary>
     private static IEnumerable<Finding> OfClocks(List<Reported> reports)
     {
         var median = reports

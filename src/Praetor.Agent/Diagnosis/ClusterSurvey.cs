@@ -13,15 +13,15 @@ using Praetor.Model.Versions;
 namespace Praetor.Agent.Diagnosis;
 
 /// <summary>
-/// Collects a <see cref="ClusterStatus"/>. It calls each server directly, so it needs no leader. From any thread.
+/// Collects a <see cref="ClusterStatus"/>. It calls each server directly, so it needs no leader. Thread-safe.
 /// </summary>
 public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServers remote, TimeProvider time)
 {
     // A server needs three seconds to find that a port drops packets.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(6);
 
-    /// <param name="token">The secret with which the servers are asked for their reports.</param>
-    /// <param name="permissions">Its rights, which decide which nodes and services are named.</param>
+    /// <param name="token">The ACL token for the requests to the servers.</param>
+    /// <param name="permissions">The token's permissions, which decide which nodes and services are named.</param>
     public async ValueTask<RpcResult<ClusterStatus>> RunAsync(
         string token,
         Authorizer permissions,
@@ -29,7 +29,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     )
     {
         var pool = agent.Pools.Lan;
-        // First, so that the limit on reports also limits the calls to servers.
+        // Create the local report first, so that the limit on reports also limits the calls to servers.
         if (!(await own.MakeAsync("", cancellationToken)).TryGet(out var report, out var refusal))
         {
             return refusal;
@@ -143,8 +143,8 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     }
 
     /// <summary>
-    /// The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most
-    /// members.
+    /// Lists the servers with their Raft roles. The roles come from the leader, or else from the server that knows the
+    /// most peers.
     /// </summary>
     private async ValueTask<List<AgentStatus>> ServersOfAsync(
         ServerResponse[] responses,
@@ -181,8 +181,8 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     }
 
     /// <summary>
-    /// The voters' addresses, and from a leader also their health: a server whose disk hangs still answers. Without the
-    /// right, all members count as voters.
+    /// Reads the voters' addresses. From a leader it also reads their health, because a server with a hanging disk
+    /// still responds. If the token may not read the Raft configuration, all peers count as voters.
     /// </summary>
     private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> GroupAtAsync(
         ServerResponse surveyed,
@@ -278,8 +278,8 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         );
 
     /// <summary>
-    /// With equal clocks the report lies within the call. Only what lies outside counts, so a slow network is never
-    /// taken for an offset.
+    /// With synchronized clocks, the report's timestamps lie between the start and the end of the call. Only the time
+    /// outside that range counts, so network latency is never mistaken for a clock offset.
     /// </summary>
     internal static GoDuration OffsetOf(AgentReport report, DateTimeOffset sent, TimeSpan roundTrip)
     {

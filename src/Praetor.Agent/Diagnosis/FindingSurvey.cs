@@ -9,7 +9,7 @@ namespace Praetor.Agent.Diagnosis;
 
 /// <summary>
 /// Collects the findings about the services, nodes and calls of a datacenter, for <c>praetor status</c> and for the web
-/// UI. From any thread.
+/// UI. Thread-safe.
 /// </summary>
 public static class FindingSurvey
 {

@@ -9,7 +9,7 @@ namespace Praetor.Agent.Diagnosis;
 
 /// <summary>
 /// Reads the health of the services and their traffic for <see cref="StatusMetrics"/>. The servers remove what the
-/// client's token may not read. From any thread.
+/// client's token may not read. Thread-safe.
 /// </summary>
 public static class MetricSurvey
 {

@@ -3,7 +3,7 @@ using Praetor.Configuration;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>The security settings that a production agent needs, and what is open without each.</summary>
+/// <summary>The security settings that a production agent needs, and the risk of omitting each.</summary>
 public static class OpenSettings
 {
     private static readonly Rule[] Rules =
@@ -45,7 +45,9 @@ public static class OpenSettings
     public static IReadOnlyList<string> MissingIn(AgentConfig config, bool hasGossipKey) =>
         [.. Rules.Where(it => !it.IsSet(config, hasGossipKey)).Select(static it => it.Setting)];
 
-    /// <summary>A sentence without its end. A newer server may name a setting that this agent does not know.</summary>
+    /// <summary>
+    /// Describes the risk, without a final period. A newer server may name a setting that this agent does not know.
+    /// </summary>
     internal static string RiskWithout(string setting) =>
         Array.Find(Rules, it => it.Setting == setting)?.Risk ?? "A security setting is missing";
 

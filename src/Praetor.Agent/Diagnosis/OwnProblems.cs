@@ -6,7 +6,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>Finds the problems that only this agent can see. From any thread.</summary>
+/// <summary>Finds the problems that only this agent can see. Thread-safe.</summary>
 internal static class OwnProblems
 {
     // Without a leader the call would wait for seven seconds.

@@ -8,7 +8,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>Makes this agent's <see cref="AgentReport"/>. The caller has checked the rights. From any thread.</summary>
+/// <summary>
+/// Creates this agent's <see cref="AgentReport"/>. The caller must check the permissions. Thread-safe.
+/// </summary>
 /// <param name="readMachine">
 /// Reports the disk, the certificates and the settings. The executable passes <c>HostReport.Read</c>.
 /// </param>
@@ -22,10 +24,10 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
     /// <summary>Counts as a missing setting if a server has no token that may write its own node.</summary>
     internal const string AgentTokenSetting = "acl.tokens.agent";
 
-    // Groups have up to seven servers and some replicas. Further members that claim to be servers are left out.
+    // A cluster has up to seven voters and some read replicas. Further members that claim to be servers are ignored.
     private const int ServersMax = 16;
 
-    // A report holds two sockets for each server, for up to three seconds. Further requests are refused.
+    // A report holds two sockets for each server, for up to three seconds. Further requests are rejected.
     private const int RunningMax = 8;
 
     private int _running;
@@ -36,7 +38,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
     /// <summary>Returns null until the agent has started.</summary>
     public Func<LocalAgent?> Agent { get; init; } = static () => null;
 
-    /// <summary>Tries the ports of the living servers, and those of the member that asks.</summary>
+    /// <summary>Creates the report, and tests the ports of the live servers and of the requesting member.</summary>
     public async ValueTask<RpcResult<AgentReport>> MakeAsync(string requester, CancellationToken cancellationToken)
     {
         try

@@ -3,7 +3,7 @@ using Praetor.Model.Diagnosis;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>Makes findings of the problems of agents. Nodes with the same problem share a finding. Pure.</summary>
+/// <summary>Converts the problems of agents to findings. Nodes with the same problem share a finding. Pure.</summary>
 internal static class ProblemFindings
 {
     private const string SetDnsToken =

@@ -10,8 +10,8 @@ using Praetor.Model.Operations;
 namespace Praetor.Agent.Diagnosis;
 
 /// <summary>
-/// Collects the readers of a key or a service from this agent and from each server. Client agents have no port on which
-/// they could be asked, but the servers know what each of them reads. From any thread.
+/// Collects the readers of a key or a service from this agent and from each server. Client agents have no RPC port, but
+/// the servers know what each client agent reads. Thread-safe.
 /// </summary>
 public sealed class ReaderSurvey(
     GossipPool pool,
@@ -21,10 +21,10 @@ public sealed class ReaderSurvey(
     TimeProvider time
 )
 {
-    // Less than the interval at which the console asks.
+    // Shorter than the polling interval of the web UI.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(2);
 
-    /// <param name="permissions">Those of the request's token, which decide which nodes are named.</param>
+    /// <param name="permissions">The permissions of the request's token, which decide which nodes are named.</param>
     public async ValueTask<ReaderList> RunAsync(
         ReaderRequest request,
         Authorizer permissions,
@@ -56,7 +56,7 @@ public sealed class ReaderSurvey(
     }
 
     /// <summary>
-    /// The list is empty and incomplete if the server is Consul's, denies the call or does not answer.
+    /// Returns an empty, incomplete list if the server runs Consul, denies the call or does not respond.
     /// </summary>
     private async Task<(string, ReaderList)> FetchReadersAsync(
         ServerMember server,
@@ -76,7 +76,8 @@ public sealed class ReaderSurvey(
     }
 
     /// <summary>
-    /// Null if only servers have the address: they forward the reads of others, which they have recorded themselves.
+    /// The name of the client agent at an address; empty if it is unknown or ambiguous. Null if only servers have the
+    /// address, because a server records the reads that it forwards.
     /// </summary>
     private static string? ClientAmong(List<SerfMember> members) =>
         members.FindAll(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server) switch

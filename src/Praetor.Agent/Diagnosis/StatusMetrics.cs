@@ -14,7 +14,7 @@ namespace Praetor.Agent.Diagnosis;
 /// </remarks>
 internal sealed class StatusMetrics
 {
-    // As many as the topology has. The pairs with the fewest failed and denied calls are omitted and counted.
+    // The same limit as in the topology. The pairs with the fewest failed and denied calls are omitted and counted.
     private const int PairsMax = 10_000;
 
     // Twice the length of a DNS label. Longer names are cut, because clients choose them.

@@ -20,7 +20,7 @@ namespace Praetor.Agent.Events;
 /// <param name="server">Calls a server, which broadcasts fired events.</param>
 /// <param name="leaderChanged">Called when a leader is elected or has restored a snapshot; must not wait.</param>
 /// <param name="remoteExecRequested">Called for an event of <c>consul exec</c>; must not wait.</param>
-/// <param name="agentCommandWaits">Called when the leader has an order for this agent; must not wait.</param>
+/// <param name="agentCommandWaits">Called when the leader has a command for this agent. Must not block.</param>
 /// <param name="seams">The clock, and IDs for events fired here.</param>
 /// <param name="logger">For the events.</param>
 public sealed partial class AgentEvents(
@@ -37,12 +37,12 @@ public sealed partial class AgentEvents(
     /// <summary>The newest version of the event format that this agent reads, and the one that it writes.</summary>
     private const int Version = 1;
 
-    /// <summary>The most bytes of a leader's name that are logged: the longest possible name of a node.</summary>
+    /// <summary>Limits the logged name of a leader to the maximum length of a node name.</summary>
     private const int LeaderNameBytesMax = 128;
 
     private readonly RecentEvents _recent = new();
 
-    /// <summary>An event arrived. Does not wait.</summary>
+    /// <summary>Handles an event from the gossip pool without blocking.</summary>
     public void Receive(SerfEvent.User received)
     {
         if (received.Name == PoolEventNames.NewLeader)
@@ -98,7 +98,7 @@ public sealed partial class AgentEvents(
             Name = it.Name,
             Payload = UserEventCodec.Encode(it),
             Token = token,
-            // Any server reaches the pool, not only the leader.
+            // Any server can broadcast the event, so no leader is needed.
             AllowStale = true,
         };
         var result = await server.CallAsync(EventMethods.Fire, request, cancellationToken);
@@ -106,9 +106,11 @@ public sealed partial class AgentEvents(
     }
 
     /// <summary>The newest events whose filters match this agent, oldest first.</summary>
-    /// <param name="isWanted">Which of them.</param>
-    /// <param name="knownIndex">Wait while they have this index (<see cref="EventIndex"/>); 0 not to wait.</param>
-    /// <param name="waitMax">How long to wait for that.</param>
+    /// <param name="isWanted">Selects the events to return.</param>
+    /// <param name="knownIndex">
+    /// Blocks while the events have this index (<see cref="EventIndex"/>). 0 does not block.
+    /// </param>
+    /// <param name="waitMax">The maximum time to block.</param>
     /// <param name="cancellationToken">The client is gone.</param>
     public async ValueTask<IReadOnlyList<UserEvent>> ListAsync(
         Func<UserEvent, bool> isWanted,
@@ -147,7 +149,7 @@ public sealed partial class AgentEvents(
         }
         catch (WireFormatException malformed)
         {
-            // Not fired by an agent of Consul. It is gossiped nevertheless, by the pool.
+            // The event did not come from a Consul agent. The pool still gossips it.
             LogMalformed(logger, malformed.Message);
             return;
         }
@@ -201,7 +203,7 @@ public sealed partial class AgentEvents(
     private static partial void LogUnknown(ILogger logger, string name);
 }
 
-/// <summary>What events need from outside.</summary>
+/// <summary>The external dependencies of user events.</summary>
 /// <param name="Time">The clock for waits.</param>
-/// <param name="Ids">For events fired here.</param>
+/// <param name="Ids">Generates the IDs of the events that this agent fires.</param>
 public sealed record EventSeams(TimeProvider Time, IIdSource Ids);

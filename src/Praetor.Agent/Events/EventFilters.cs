@@ -18,8 +18,8 @@ internal static class EventFilters
     private const int LengthMax = 1024;
 
     /// <summary>
-    /// For all names and tags of this agent's services together, which clients choose: a tenth of a second, or a
-    /// megabyte of them.
+    /// The budget for matching all service names and tags on this agent, which clients choose. It allows a tenth of a
+    /// second, or a megabyte of text.
     /// </summary>
     private const int StepsMax = 5_000_000;
 
@@ -49,9 +49,7 @@ internal static class EventFilters
         return null;
     }
 
-    /// <summary>
-    /// Whether the filters match an agent. Filters that are not valid, or need too much work, match none.
-    /// </summary>
+    /// <summary>Whether the filters match an agent. Invalid or too expensive filters never match.</summary>
     public static bool Fit(UserEvent it, string nodeName, LocalView local) =>
         it.NodeFilter.Length + it.ServiceFilter.Length + it.TagFilter.Length <= LengthMax
         && Fits(it.NodeFilter, nodeName)

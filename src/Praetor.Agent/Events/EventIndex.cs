@@ -16,7 +16,7 @@ public static class EventIndex
 
     private static ulong Of(string id)
     {
-        // Other agents may send any text as an ID. An event whose ID is no UUID does not change the index.
+        // Other agents may send any text as an ID. An ID that is not a UUID gets the index of an empty list.
         if (!Guid.TryParseExact(id, "D", out var uuid))
         {
             return 1;

@@ -56,12 +56,11 @@ internal sealed class RecentEvents
         Wake(waiting);
     }
 
-    /// <summary>Waits until the list is another than a known one, or for a time.</summary>
+    /// <summary>Waits until the list changes or the timeout expires.</summary>
     /// <param name="seen">The known list.</param>
     /// <param name="max">How long to wait.</param>
-    /// <param name="time">The clock for that.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    /// <returns>Whether it makes sense to wait again.</returns>
+    /// <returns>False if the agent is stopping, so the caller must not wait again.</returns>
     public async ValueTask<bool> WaitForChangeAsync(
         IReadOnlyList<UserEvent> seen,
         TimeSpan max,

@@ -3,7 +3,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// A leaf with its key, and what decides when it is replaced. Pure: the random times are chosen when it is made.
+/// A leaf certificate with its private key and its renewal schedule. Pure: the random times are chosen at creation.
 /// </summary>
 internal sealed record Leaf
 {
@@ -13,25 +13,25 @@ internal sealed record Leaf
     public required string AuthorityKeyId { get; init; }
 
     /// <summary>
-    /// The roots that were known when it was requested. These may be older than the leaf, and then say nothing about
-    /// it.
+    /// The CA roots that were known when the certificate was requested. They may be older than the certificate, and
+    /// then say nothing about it.
     /// </summary>
     public required KnownRoots Roots { get; init; }
 
     public required DateTimeOffset Fetched { get; init; }
 
-    /// <summary>When it is replaced because of its age, or because it is not valid yet.</summary>
+    /// <summary>When the certificate is renewed because of its age, or because it is not valid yet.</summary>
     public required DateTimeOffset RenewAt { get; init; }
 
     /// <summary>
-    /// How long after a rotation it is replaced for a caller that waits, so that not all agents ask at once.
+    /// Delays the renewal for blocking queries after a root rotation, so that the agents do not all renew at once.
     /// </summary>
     public required TimeSpan RotationDelay { get; init; }
 
-    /// <summary>How often in a row replacing it has failed.</summary>
+    /// <summary>The number of consecutive failed renewals.</summary>
     public int Failures { get; init; }
 
-    /// <summary>It is not replaced before this time, unless it has expired since it was fetched.</summary>
+    /// <summary>The earliest time for a renewal, unless the certificate has expired since it was fetched.</summary>
     public required DateTimeOffset KeptUntil { get; init; }
 
     public DateTimeOffset Expires => Certificate.ValidBefore.ToDateTimeOffset();
@@ -41,7 +41,7 @@ internal sealed record Leaf
     /// </summary>
     public bool HasArrivedValid => Certificate.ValidAfter.ToDateTimeOffset() <= Fetched && Fetched < Expires;
 
-    /// <summary>Whether it is to be replaced because the clock was set back to before its beginning.</summary>
+    /// <summary>Whether a renewal is needed because the clock was set back to before the start of validity.</summary>
     public bool IsEarlyAt(DateTimeOffset now) =>
         HasArrivedValid && now < Certificate.ValidAfter.ToDateTimeOffset() && now >= KeptUntil;
 
@@ -52,17 +52,17 @@ internal sealed record Leaf
     public bool HasLostRoot(KnownRoots roots) => !roots.RootIds.Split(' ').Contains(Roots.ActiveRootId);
 
     /// <summary>
-    /// When it is to be replaced, for a caller that waits for the next leaf or one that wants a leaf now.
+    /// When the certificate must be renewed. After a rotation, only blocking queries delay the renewal.
     /// </summary>
     public DateTimeOffset DueAt(KnownRoots roots, bool isWaiting)
     {
-        // Not only by the index: a restored snapshot may have other roots under the same one.
+        // The index alone is not enough, because a restored snapshot may have different roots at the same index.
         var isRotated = roots != Roots && roots.SigningKeyId != AuthorityKeyId;
         var delay = isWaiting && !HasLostRoot(roots) ? RotationDelay : TimeSpan.Zero;
         var rotation = isRotated ? roots.Since + delay : DateTimeOffset.MaxValue;
         var due = Later(Earlier(RenewAt, rotation), KeptUntil);
-        // One that arrives expired would be replaced without a pause, at the cost of every other agent's share of the
-        // signing.
+        // Ignore the expiry of a certificate that arrived expired. Otherwise the agent would renew it continuously, and
+        // use up the signing rate limit of all agents.
         return Fetched < Expires ? Earlier(due, Expires) : due;
     }
 
@@ -71,7 +71,7 @@ internal sealed record Leaf
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 }
 
-/// <summary>What the agent knows of the roots of its datacenter.</summary>
+/// <summary>What the agent knows about the CA roots of its datacenter.</summary>
 /// <param name="Index">The index of the reply.</param>
 /// <param name="TrustDomain">The host of the SPIFFE IDs that the servers sign.</param>
 /// <param name="SigningKeyId">The ID of the key that signs new leaves.</param>
@@ -85,7 +85,7 @@ internal sealed record KnownRoots(ulong Index, string TrustDomain, string Signin
     /// </summary>
     public string RootIds { get; init; } = "";
 
-    /// <summary>What a reply adds to what was known before. It has an active root.</summary>
+    /// <summary>Updates the known roots from a reply, which must contain an active root.</summary>
     public static KnownRoots Of(IndexedCARoots reply, KnownRoots? before, DateTimeOffset now)
     {
         var roots = reply.Roots ?? [];

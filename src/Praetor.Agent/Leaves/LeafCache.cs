@@ -14,20 +14,19 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// The leaves of services with their keys, in memory only. Callers for the same service and names share a leaf, and
-/// each needs <c>service:write</c> on every request. A leaf is renewed by the request that finds it due, so one that no
-/// caller asks or waits for costs nothing. From the first request on, one blocking query follows the roots.
+/// Caches the leaf certificates and private keys of services, in memory only. Requests for the same service and names
+/// share a certificate, and each request needs <c>service:write</c>. The request that finds a certificate due renews
+/// it, so an unused certificate costs nothing. From the first request on, one blocking query watches the CA roots.
 /// </summary>
 public sealed partial class LeafCache
 {
-    // As many as the agent's cache has replies, of some 4 KiB each. At the limit the leaf that was not used for longest
-    // is dropped.
+    // The same limit as in the agent's cache. At the limit, the least recently used certificate is evicted.
     private const int EntriesMax = 8000;
 
     // A usual leaf certificate with its private key, as UTF-16 text.
     private const int BytesPerEntry = 2560;
 
-    // A leaf holds its name several times, and a caller may choose any. Four times what DNS allows.
+    // A certificate contains the name several times, and the client chooses it. This is four times the DNS limit.
     private const int ServiceLengthMax = 1024;
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
@@ -67,11 +66,12 @@ public sealed partial class LeafCache
 
     internal long MemoryBytes { get; init; } = HeapLimit.Bytes;
 
-    /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
+    /// <summary>Watches the CA roots from the first request until the agent stops.</summary>
     public Task RunAsync(CancellationToken stopping) => _followers.RunAsync(stopping);
 
     /// <summary>
-    /// The leaf of a service. If the caller has it already: the next one, or the same when the wait is over.
+    /// Returns a service's leaf certificate. If the client already has it, this blocks until the next certificate, or
+    /// returns the same one at the timeout.
     /// </summary>
     public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
     {
@@ -103,7 +103,7 @@ public sealed partial class LeafCache
         catch (OperationCanceledException)
             when (watch.Changed.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            // The token has changed meanwhile; the request begins again with its new rights.
+            // The token has changed, so the request restarts with the new permissions.
         }
         finally
         {
@@ -113,7 +113,7 @@ public sealed partial class LeafCache
         return await ReadAsync(query with { Index = 0 }, cancellationToken);
     }
 
-    /// <summary>Answers all callers that wait, because the agent is about to stop.</summary>
+    /// <summary>Completes all blocking queries, because the agent is about to stop.</summary>
     public void EndWaits()
     {
         lock (_gate)
@@ -159,7 +159,7 @@ public sealed partial class LeafCache
                 return new(error, Age: null);
             }
 
-            // Not only by the index: servers that were set up anew count from 1 again.
+            // The index alone is not enough, because a rebuilt cluster counts from 1 again.
             var isKnown = ReferenceEquals(leaf.Certificate, known);
             if (!isWaiting || !isKnown)
             {
@@ -175,7 +175,8 @@ public sealed partial class LeafCache
     }
 
     /// <summary>
-    /// The entry's leaf, after replacing it if it is due. One that is still valid stays in use if that fails.
+    /// Returns the entry's certificate, after renewing it if it is due. If the renewal fails, an unexpired certificate
+    /// stays in use, unless ACLs denied the request.
     /// </summary>
     private async ValueTask<RpcResult<Leaf>> CurrentAsync(
         LeafEntry entry,
@@ -232,7 +233,8 @@ public sealed partial class LeafCache
     }
 
     /// <summary>
-    /// Waits until the leaf is due or has changed, or the roots have. False if the caller's time is over.
+    /// Waits until the certificate is due, or the certificate or the roots change. Returns false if no wait time is
+    /// left or the agent is stopping.
     /// </summary>
     private async ValueTask<bool> WaitAsync(
         LeafEntry entry,
@@ -326,7 +328,7 @@ public sealed partial class LeafCache
         {
             if (!_entries.TryGetValue(key, out var entry))
             {
-                // Entries in use stay; the limit of connections bounds them.
+                // Entries in use are never evicted. The connection limit bounds their number.
                 if (
                     _entries.Count
                         >= Math.Min(

@@ -10,7 +10,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// Asks the servers of the agent's datacenter for roots and leaves, and chooses the random times of each leaf.
+/// Requests CA roots and leaf certificates from the servers of the agent's datacenter, and chooses the random renewal
+/// times.
 /// </summary>
 internal sealed class LeafSource(
     IServerLink link,
@@ -22,17 +23,16 @@ internal sealed class LeafSource(
 {
     private const int RootsWaitSecondsMax = 600;
 
-    // As in Consul: at the default rate the leader signs 1,500 leaves in this time.
+    // As in Consul. At the default rate limit, the leader signs 1,500 certificates in this time.
     private static readonly TimeSpan Spread = TimeSpan.FromSeconds(30);
 
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
-    // For a leaf that peers no longer accept. With these pauses the agents keep a leader at its signing limit busy.
+    // For a certificate that peers no longer accept. These short delays make full use of the leader's signing rate.
     private static readonly Backoff UrgentRetries = new(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(4));
 
     /// <summary>
-    /// The roots with an active one, once their index has passed the given one or after a time. They are public, so no
-    /// token is sent.
+    /// Runs a blocking query for the CA roots, and fails if none is active. The roots are public, so no token is sent.
     /// </summary>
     public async ValueTask<RpcResult<IndexedCARoots>> RootsAsync(
         ulong index,
@@ -47,14 +47,14 @@ internal sealed class LeafSource(
             MaxQueryTime = GoDuration.FromSeconds((long)Math.Clamp(wait.TotalSeconds + 1, 1, RootsWaitSecondsMax)),
         };
         var result = await link.CallAsync(CAMethods.Roots, request, cancellationToken);
-        // A server of Consul answers so while it sets up its authority.
+        // A Consul server returns no active root while it initializes its CA.
         return result.TryGet(out var reply, out _) && reply.Roots?.Any(static root => root.Active) != true
             ? RpcError.CANotInitialized
             : result;
     }
 
     /// <summary>
-    /// Makes a key for a service, which is P-256 whatever the authority has, and has it signed with the caller's token.
+    /// Creates a P-256 key, regardless of the CA's key type, and requests a certificate with the client's token.
     /// </summary>
     public ValueTask<RpcResult<Leaf>> SignAsync(
         LeafQuery query,
@@ -84,7 +84,7 @@ internal sealed class LeafSource(
             cancellationToken
         );
 
-    /// <summary>Makes a key, and has it signed for these names.</summary>
+    /// <summary>Creates a key, and requests a certificate for the given names.</summary>
     public async ValueTask<RpcResult<Leaf>> SignAsync(
         Func<string> newKey,
         SubjectNames names,
@@ -115,11 +115,11 @@ internal sealed class LeafSource(
         }
     }
 
-    /// <summary>The leaf that stays in use after a failed renewal, with the time of the next attempt.</summary>
+    /// <summary>Keeps the old certificate after a failed renewal, and sets the time of the next attempt.</summary>
     public Leaf AfterFailure(Leaf leaf, KnownRoots roots, RpcError error)
     {
         var failures = leaf.Failures + 1;
-        // A leader at its limit is helped only if the agents come back at times that differ much.
+        // If the leader is at its rate limit, the agents must spread their retries widely.
         var spread = error.Kind == RpcErrorKind.RateLimited ? jitter.Within(Spread) : TimeSpan.Zero;
         var pause = leaf.HasLostRoot(roots)
             ? UrgentRetries.After(failures, jitter)
@@ -144,11 +144,11 @@ internal sealed class LeafSource(
             : fresh;
     }
 
-    /// <summary>A certificate with its random times.</summary>
+    /// <summary>Chooses the random renewal times for a certificate.</summary>
     public Leaf LeafOf(IssuedCert certificate, KnownRoots roots)
     {
         var (start, now) = (certificate.ValidAfter.ToDateTimeOffset(), time.GetUtcNow());
-        // Between 60 % and 90 % of its life.
+        // Between 60% and 90% of the certificate's lifetime.
         var renewal = start + jitter.TakeFrom((certificate.ValidBefore.ToDateTimeOffset() - start) * 0.9);
         if (start > now + Spread)
         {
@@ -165,7 +165,8 @@ internal sealed class LeafSource(
             Fetched = now,
             RenewAt = renewal,
             RotationDelay = jitter.Within(Spread),
-            // If the clocks of this agent and of the leader differ much, each new leaf is due at once.
+            // Limit the renewal rate. If this agent's clock is far from the leader's, each new certificate is due
+            // immediately.
             KeptUntil = renewal > now ? default : now + Spread,
         };
     }

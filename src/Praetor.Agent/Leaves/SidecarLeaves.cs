@@ -9,9 +9,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// Has a leaf signed when a sidecar is registered, with the token of that registration, and keeps it renewed, as Consul
-/// does. It also keeps the roots in the agent's cache. So a proxy that starts while the servers are away still gets its
-/// certificates.
+/// Requests a leaf certificate when a sidecar is registered, with the registration's token, and renews it, as Consul
+/// does. It also keeps the CA roots in the agent's cache. A proxy that starts while the servers are down therefore
+/// still gets its certificates.
 /// </summary>
 internal sealed partial class SidecarLeaves(
     LocalState local,
@@ -24,7 +24,7 @@ internal sealed partial class SidecarLeaves(
     ILogger<SidecarLeaves> logger
 )
 {
-    /// <summary>Waits for the next leaf of each sidecar's service, until stopping.</summary>
+    /// <summary>Watches the leaf certificate of each sidecar's service until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var wake = new WakeSignal(time);
@@ -35,7 +35,7 @@ internal sealed partial class SidecarLeaves(
             time,
             jitter
         );
-        // A failure is that of the leaves too, which is logged.
+        // Failures are not logged here, because the watches for the leaf certificates fail too, and log the error.
         var roots = new QueryWatches<string, IndexedCARoots>(
             FetchRootsAsync,
             wake.Raise,

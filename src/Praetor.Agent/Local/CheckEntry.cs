@@ -10,16 +10,15 @@ public sealed record CheckEntry
     /// <summary>The check with its latest result.</summary>
     public required HealthCheck Check { get; init; }
 
-    /// <summary>How it is done; null for maintenance checks and for those that only the catalog has.</summary>
+    /// <summary>The check's definition; null for maintenance checks and checks that only the catalog has.</summary>
     public CheckType? Type { get; init; }
 
-    /// <summary>Whether it takes over the health of a service or node.</summary>
+    /// <summary>Whether the check mirrors the health of a service or node.</summary>
     public bool IsAlias => Type is { } type && CheckKinds.Of(type) == CheckKind.Alias;
 
     /// <summary>The token it was registered with; empty for the agent's own.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Where it comes from.</summary>
     public EntrySource Source { get; init; } = EntrySource.Api;
 
     /// <summary>
@@ -29,8 +28,9 @@ public sealed record CheckEntry
     public long Registration { get; init; }
 
     /// <summary>
-    /// When a result made it critical, as time since the agent's start; null while the latest result is another one,
-    /// and after a registration until the first result. <c>deregister_critical_service_after</c> counts from it.
+    /// When a result made the check critical, as time since the agent's start. Null if the latest result is not
+    /// critical, or there has been no result since the registration. <c>deregister_critical_service_after</c> counts
+    /// from this time.
     /// </summary>
     public TimeSpan? CriticalSince { get; init; }
 
@@ -42,7 +42,7 @@ public sealed record CheckEntry
     /// <summary>Whether the check has had a result since the agent's start, or since its definition changed.</summary>
     public bool HasResult { get; init; }
 
-    /// <summary>Whether the catalog has the same.</summary>
+    /// <summary>False while the entry must be written to the catalog.</summary>
     public bool IsInSync { get; init; }
 
     /// <summary>

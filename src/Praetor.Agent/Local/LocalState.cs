@@ -20,9 +20,7 @@ public sealed class LocalState
     /// <summary>The current services and checks.</summary>
     public LocalView View => _view;
 
-    /// <summary>
-    /// Whether nothing may be written to the catalog at the moment, because a group of changes is not complete.
-    /// </summary>
+    /// <summary>Whether catalog writes are paused, for example because a group of changes is incomplete.</summary>
     public bool IsPaused => Volatile.Read(ref _pauses) > 0;
 
     /// <summary>
@@ -57,10 +55,9 @@ public sealed class LocalState
         return view;
     }
 
-    /// <summary>Waits until the view is another than the one with a known version, or for a time.</summary>
+    /// <summary>Waits until the view's version changes or the timeout expires.</summary>
     /// <param name="seen">The known version.</param>
     /// <param name="max">How long to wait.</param>
-    /// <param name="time">The clock for that.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The view after the wait.</returns>
     public async ValueTask<LocalView> WaitForChangeAsync(

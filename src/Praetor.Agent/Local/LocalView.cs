@@ -25,8 +25,8 @@ public sealed record LocalView
     public ImmutableSortedDictionary<string, CheckEntry> Checks { get; private init; } =
         ImmutableSortedDictionary.Create<string, CheckEntry>(StringComparer.Ordinal);
 
-    // The IDs of the checks of each service, and of the node under the empty ID: an agent may have ten thousand of
-    // either, and each step of anti-entropy asks for those of one.
+    // The check IDs of each service, with the node's checks under the empty ID. An agent may have ten thousand services
+    // or checks, and each anti-entropy step needs the checks of one service.
     private ImmutableSortedDictionary<string, ImmutableSortedSet<string>> CheckIds { get; init; } =
         ImmutableSortedDictionary.Create<string, ImmutableSortedSet<string>>(StringComparer.Ordinal);
 
@@ -36,8 +36,8 @@ public sealed record LocalView
     /// <summary>The IDs of the checks that have to be written to the catalog or removed from it.</summary>
     public ImmutableSortedSet<string> UnsyncedChecks { get; private init; } = NoIds;
 
-    // The checks that have an OutputDue, the next one first: an agent may have thousands of them, and asks after every
-    // change.
+    // The checks that have an OutputDue, earliest first. There may be thousands, and the agent needs the earliest after
+    // every change.
     private ImmutableSortedSet<(TimeSpan Due, string Id)> DeferredOutputs { get; init; } =
         ImmutableSortedSet.Create<(TimeSpan, string)>(
             Comparer<(TimeSpan Due, string Id)>.Create(
@@ -49,7 +49,7 @@ public sealed record LocalView
     // The IDs of the alias checks, which are computed again after every change.
     private ImmutableSortedSet<string> AliasIds { get; init; } = NoIds;
 
-    /// <summary>The IDs of the services whose proxies configuration entries may say something about.</summary>
+    /// <summary>The IDs of the proxies and gateways to which central config entries may apply.</summary>
     public ImmutableSortedSet<string> ProxyIds { get; private init; } = NoIds;
 
     /// <summary>The IDs of the sidecars that expose the checks of their services.</summary>
@@ -62,21 +62,19 @@ public sealed record LocalView
     /// <summary>Whether the configuration entries for a proxy are not known yet.</summary>
     public bool AwaitsCentralConfig => ProxyIds.Any(id => Services[id].AwaitsCentralConfig);
 
-    /// <summary>Counts the registrations and removals of such services.</summary>
+    /// <summary>Counts the registrations and removals of the services in <c>ProxyIds</c>.</summary>
     public long ProxyVersion { get; private init; }
 
     /// <summary>Whether the catalog has the node's addresses and metadata as they are here.</summary>
     public bool IsNodeInSync { get; init; }
 
     /// <summary>
-    /// Counts the changes that alias checks may depend on: services that come or go, and statuses and outputs of checks
-    /// that do not pass. Most changes are outputs of checks that pass.
+    /// Counts the changes that can affect alias checks: added and removed services, check statuses, and the outputs of
+    /// failing checks. It ignores the most common change, the output of a passing check.
     /// </summary>
     public long HealthVersion { get; private init; }
 
-    /// <summary>
-    /// The view after a token of the agent has changed: alias checks and proxies ask the servers again.
-    /// </summary>
+    /// <summary>Makes alias checks and proxies query the servers again after an agent token has changed.</summary>
     internal LocalView WithOtherTokens() =>
         this with
         {
@@ -109,7 +107,7 @@ public sealed record LocalView
             ? ids.Select(id => Checks[id]).Where(static entry => !entry.IsDeleted)
             : [];
 
-    /// <summary>The checks that decide about the health of a service: its own and the node's.</summary>
+    /// <summary>The checks that determine a service's health: its own checks and the node's checks.</summary>
     public IEnumerable<CheckEntry> ChecksFor(string serviceId) => ChecksOf(serviceId).Concat(ChecksOf(""));
 
     /// <summary>The view with a service added, or replaced if there is one with its ID.</summary>
@@ -221,7 +219,7 @@ public sealed record LocalView
 
     /// <summary>The view with the latest result of a check.</summary>
     /// <param name="id">The check.</param>
-    /// <param name="registration">Which registration the result belongs to; null for whichever there is.</param>
+    /// <param name="registration">The registration to which the result belongs; null for the current one.</param>
     /// <param name="status">See <see cref="HealthStatus"/>.</param>
     /// <param name="output">Its output.</param>
     /// <param name="now">Time since the agent's start.</param>
@@ -241,7 +239,8 @@ public sealed record LocalView
             return this;
         }
 
-        // A check that was registered as critical has no such time before its first result, which may be the same.
+        // A check that was registered as critical gets CriticalSince from its first result, even if that result changes
+        // neither the status nor the output.
         TimeSpan? criticalSince = status == HealthStatus.Critical ? entry.CriticalSince ?? now : null;
         if (entry.Check.Status == status && entry.Check.Output == output)
         {
@@ -256,8 +255,8 @@ public sealed record LocalView
             CriticalSince = criticalSince,
             HasResult = true,
         };
-        // The first result does not wait: a check that fails from its start keeps the status it was registered with,
-        // and its output says why.
+        // The first result is never deferred. A check that fails from the start keeps its initial status, and only its
+        // output shows the cause.
         return With(
             entry.HasResult && entry.Check.Status == status && outputDelay > TimeSpan.Zero
                 ? changed with
@@ -281,7 +280,7 @@ public sealed record LocalView
                 static (view, it) => view.With(view.Checks[it.Id] with { IsInSync = false, OutputDue = null })
             );
 
-    /// <summary>When the delay of the next changed output has passed; null if there is none.</summary>
+    /// <summary>When the next deferred output is due; null if there is none.</summary>
     public TimeSpan? NextOutputDue => DeferredOutputs.IsEmpty ? null : DeferredOutputs.Min.Due;
 
     /// <summary>Whether something has to be written to the catalog.</summary>
@@ -320,7 +319,7 @@ public sealed record LocalView
             .Aggregate(view, static (rest, check) => rest.With(check with { IsInSync = false }));
     }
 
-    /// <summary>A registration makes a new record, even if it says the same.</summary>
+    /// <summary>Compares by reference, because each registration creates a new record even for equal content.</summary>
     private static bool IsSameProxy(ServiceEntry? before, ServiceEntry after) =>
         ReferenceEquals(before?.RegisteredProxy, after.RegisteredProxy)
         && (after.RegisteredProxy is null || before?.IsDeleted == after.IsDeleted);

@@ -6,28 +6,27 @@ namespace Praetor.Agent.Local;
 /// <summary>A service of this agent, and whether the catalog has it.</summary>
 public sealed record ServiceEntry
 {
-    /// <summary>The service, with what configuration entries say about its proxy.</summary>
+    /// <summary>The service, with the central configuration merged into its proxy settings.</summary>
     public required NodeService Service { get; init; }
 
     /// <summary>
-    /// The proxy as it was registered; null for a service that configuration entries say nothing about, and where
+    /// The proxy settings as registered. Null if config entries do not apply to the service, or if
     /// <c>enable_central_service_config</c> is off.
     /// </summary>
     public ConnectProxyConfig? RegisteredProxy { get; init; }
 
     /// <summary>
-    /// Whether it is not known yet what configuration entries say about the proxy. It is not written to the catalog
-    /// then: without them a proxy would lose its configuration each time that its agent starts.
+    /// Whether the proxy's central configuration is still unknown. The service is not synced meanwhile, because the
+    /// proxy would otherwise lose its configuration whenever its agent starts.
     /// </summary>
     public bool AwaitsCentralConfig { get; init; }
 
     /// <summary>The token it was registered with; empty for the agent's own.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Where it comes from.</summary>
     public EntrySource Source { get; init; } = EntrySource.Api;
 
-    /// <summary>Whether the catalog has the same.</summary>
+    /// <summary>False while the entry must be written to the catalog.</summary>
     public bool IsInSync { get; init; }
 
     /// <summary>

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Loops;
 
-/// <summary>Follows what the servers answer about one thing, with queries that wait for a change.</summary>
+/// <summary>Repeats a blocking query for one key, and keeps the latest response.</summary>
 internal sealed class QueryWatch<TKey, TResponse>(
     TKey thing,
     WatchedQuery<TKey, TResponse> query,
@@ -21,16 +21,16 @@ internal sealed class QueryWatch<TKey, TResponse>(
     private volatile TResponse? _response;
     private volatile RpcError? _error;
 
-    /// <summary>The latest answer; null before the first one.</summary>
+    /// <summary>The latest response; null before the first one.</summary>
     public TResponse? Response => _response;
 
     /// <summary>Why the last query failed; null if it did not.</summary>
     public RpcError? Error => _error;
 
-    /// <summary>Ends the watch soon; does not wait.</summary>
+    /// <summary>Cancels the watch without waiting for it to finish.</summary>
     public void End() => _ended.Cancel();
 
-    /// <summary>Asks until the end. After an error it asks again, after a pause that grows.</summary>
+    /// <summary>Repeats the query until the watch is cancelled, with a backoff after errors.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_ended.Token, stopping);
@@ -40,11 +40,11 @@ internal sealed class QueryWatch<TKey, TResponse>(
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
-            // The answer is no longer needed, or the agent stops.
+            // The response is no longer needed, or the agent is stopping.
         }
     }
 
-    /// <summary>Only when the watch has ended.</summary>
+    /// <summary>Call this only after <c>RunAsync</c> has finished.</summary>
     public void Dispose() => _ended.Dispose();
 
     private async ValueTask<RpcResult<ulong>> FetchAsync(ulong index, CancellationToken cancellationToken)

@@ -5,14 +5,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Loops;
 
 /// <summary>
-/// Knows what the servers answer about a changing set of things, such as the health of other nodes. There is one
-/// waiting query for each thing. For one loop alone.
+/// Runs one blocking query for each key of a changing set, for example for the health of other nodes. Only one loop may
+/// use an instance.
 /// </summary>
 /// <param name="query">Runs the blocking query for one key.</param>
-/// <param name="changed">Called when there is an answer or an error. Must not wait.</param>
-/// <param name="failed">Called when a query failed, with the reason; it is repeated.</param>
+/// <param name="changed">Called for each response and each error. Must not block.</param>
+/// <param name="failed">Called with the error of a failed query, which is then retried.</param>
 /// <param name="time">The clock for retries.</param>
-/// <param name="jitter">Varies the pauses before retries.</param>
+/// <param name="jitter">Randomizes the retry delays.</param>
 internal sealed class QueryWatches<TKey, TResponse>(
     WatchedQuery<TKey, TResponse> query,
     Action changed,
@@ -28,11 +28,11 @@ internal sealed class QueryWatches<TKey, TResponse>(
     private long _version;
     private volatile ExceptionDispatchInfo? _failure;
 
-    /// <summary>Counts the answers and errors about all things.</summary>
+    /// <summary>Counts the responses and errors of all watches.</summary>
     public long Version => Interlocked.Read(ref _version);
 
-    /// <summary>Watches these things from now on, and no others.</summary>
-    /// <exception cref="Exception">A watch failed with it.</exception>
+    /// <summary>Starts and stops watches so that exactly these keys are watched.</summary>
+    /// <exception cref="Exception">A watch has thrown an unexpected exception.</exception>
     public void Follow(IReadOnlySet<TKey> things, CancellationToken stopping)
     {
         _failure?.Throw();
@@ -56,10 +56,10 @@ internal sealed class QueryWatches<TKey, TResponse>(
         }
     }
 
-    /// <summary>The latest answer about a thing; null before the first one.</summary>
+    /// <summary>The latest response for a key; null before the first one.</summary>
     public TResponse? Find(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Response;
 
-    /// <summary>Why the last query about a thing failed; null if it did not.</summary>
+    /// <summary>The error of the last query for a key; null if there was none.</summary>
     public RpcError? ErrorOf(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Error;
 
     /// <summary>Ends all watches and waits for them.</summary>
@@ -85,7 +85,8 @@ internal sealed class QueryWatches<TKey, TResponse>(
         }
         catch (Exception unexpected)
         {
-            // The loop is woken and gets it from Follow: it must not go on with an answer that is no longer updated.
+            // Wake the loop, so that Follow rethrows the exception. The loop must not keep using a response that is no
+            // longer updated.
             _failure = ExceptionDispatchInfo.Capture(unexpected);
             OnChanged();
         }
@@ -100,7 +101,7 @@ internal sealed class QueryWatches<TKey, TResponse>(
     private sealed record RunningWatch(QueryWatch<TKey, TResponse> Watch, Task Ended);
 }
 
-/// <summary>Waits until the index of the answer about a thing is above a known one.</summary>
+/// <summary>Runs a blocking query for one key, which waits for an index above the given one.</summary>
 internal delegate ValueTask<RpcResult<WatchResult<TResponse>>> WatchedQuery<TKey, TResponse>(
     TKey thing,
     ulong index,

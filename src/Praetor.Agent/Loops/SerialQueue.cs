@@ -3,17 +3,17 @@ using System.Threading.Channels;
 namespace Praetor.Agent.Loops;
 
 /// <summary>
-/// Runs jobs one after another, in the order in which they were added, so that they need no locks for what only they
-/// change. The caller waits for the end of its job.
+/// Runs jobs one at a time in the order of arrival, so state that only the jobs change needs no lock. Each caller waits
+/// for its job to finish.
 /// </summary>
 internal sealed class SerialQueue
 {
-    // A job is a registration with its writes to the disk, some milliseconds. With more than this waiting, clients time
-    // out anyway; further callers wait until there is room.
+    // A registration with its disk writes takes a few milliseconds. With a longer queue, clients would time out anyway.
+    // Further callers wait for space in the queue.
     private const int WaitingMax = 4096;
 
-    // As many as anti-entropy sends at once. The first caller waits for the whole batch; further items are for the next
-    // one.
+    // Matches the concurrency of anti-entropy. The first caller waits for the whole batch. Further items go into the
+    // next batch.
     private const int BatchMax = 64;
 
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(
@@ -21,7 +21,7 @@ internal sealed class SerialQueue
     );
 
     /// <summary>
-    /// Runs a job and returns its result, or throws its exception. From any thread, but not from within a job.
+    /// Runs a job and returns its result, or throws its exception. Thread-safe, but a job must not call it.
     /// </summary>
     /// <param name="job">What to run.</param>
     /// <param name="cancellationToken">Ends the wait for room in the queue. A job in the queue is always run.</param>
@@ -31,13 +31,11 @@ internal sealed class SerialQueue
     public ValueTask<T> EnqueueAsync<T>(Func<ValueTask<T>> job, CancellationToken cancellationToken) =>
         EnqueueAsync<Func<ValueTask<T>>, T>(job, async _ => [await job()], cancellationToken);
 
-    /// <summary>
-    /// Likewise, but items that wait directly behind each other with an equal delegate are given to it together.
-    /// </summary>
+    /// <summary>Queues an item. Consecutive items with an equal delegate are passed to it as one batch.</summary>
     /// <param name="item">What the caller contributes to the batch.</param>
     /// <param name="run">
-    /// Returns the results of the first items, of at least one, and is called again with the others. If it throws, it
-    /// is called for each item alone, so that one item does not fail the others.
+    /// Returns the results for one or more leading items, and is called again with the remaining items. If it throws,
+    /// it is called for each item separately, so that one item does not fail the others.
     /// </param>
     /// <param name="cancellationToken">Ends the wait for room in the queue.</param>
     public async ValueTask<T> EnqueueAsync<TItem, T>(
@@ -60,7 +58,8 @@ internal sealed class SerialQueue
     }
 
     /// <summary>
-    /// Runs the jobs until stopping, and then those that still wait: their callers are loops that the agent waits for.
+    /// Runs jobs until the agent stops. It then drains the queue, because the agent waits for the loops that have
+    /// queued those jobs.
     /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {

@@ -11,7 +11,7 @@ internal sealed class WakeSignal(TimeProvider time)
     private bool _isRaised;
     private TaskCompletionSource? _waiter;
 
-    /// <summary>Wakes the loop. From any thread.</summary>
+    /// <summary>Wakes the loop. Thread-safe.</summary>
     public void Raise()
     {
         TaskCompletionSource? waiter;
@@ -24,7 +24,7 @@ internal sealed class WakeSignal(TimeProvider time)
         waiter?.TrySetResult();
     }
 
-    /// <summary>Waits for the signal or until the time is up. For the one loop alone.</summary>
+    /// <summary>Waits for the signal or the timeout. Only one loop may call it.</summary>
     public async ValueTask WaitAsync(TimeSpan max, CancellationToken stopping)
     {
         var waiter = Waiting.NewSignal();

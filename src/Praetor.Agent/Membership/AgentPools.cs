@@ -26,7 +26,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     private const string WanKeyring = "serf/remote.keyring";
 
     /// <summary>Opens the sockets and reads keys and snapshots; nothing runs yet.</summary>
-    /// <exception cref="TransportException">An address is in use, or not one of this machine.</exception>
+    /// <exception cref="TransportException">An address is in use, or does not belong to this host.</exception>
     /// <exception cref="StorageException">The disk fails, or a file is corrupt.</exception>
     public static async ValueTask<AgentPools> OpenAsync(AgentConfig config, string nodeId, PoolWorld world)
     {
@@ -125,7 +125,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         );
 
     /// <summary>
-    /// Whether one of them is Consul's, which logs an error for each call of a method that only Praetor has.
+    /// Whether a live server runs Consul, which logs an error for each call of a method that only Praetor has.
     /// </summary>
     public bool HasConsulServer =>
         Lan.View.Members.Any(static member =>
@@ -134,9 +134,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
             && !MemberVersion.IsPraetor(member.Tags)
         );
 
-    /// <summary>
-    /// The datacenters with servers in the pool between datacenters, and this agent's own, ordered by name.
-    /// </summary>
+    /// <summary>This agent's datacenter and those with servers in the WAN pool, ordered by name.</summary>
     public IReadOnlyList<string> Datacenters() =>
         [
             .. (Wan ?? Lan)
@@ -149,7 +147,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
 
     /// <summary>Joins the pool of another agent.</summary>
     /// <param name="address">Its address.</param>
-    /// <param name="isWan">Whether to join the pool between datacenters.</param>
+    /// <param name="isWan">Whether to join the WAN pool.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The errors in Consul's format; null if it joined.</returns>
     public async ValueTask<string?> JoinAsync(string address, bool isWan, CancellationToken cancellationToken)
@@ -163,10 +161,10 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         return result.Joined > 0 ? null : MultiError.Format(result.Errors);
     }
 
-    /// <summary>Marks a failed member as left: in both pools, or only in the one between datacenters.</summary>
-    /// <param name="name">Its name; for the pool between datacenters with or without the datacenter after it.</param>
+    /// <summary>Marks a failed member as left, in both pools or only in the WAN pool.</summary>
+    /// <param name="name">The member's name. For the WAN pool, the datacenter suffix is optional.</param>
     /// <param name="prunes">Whether it is removed from the list of members at once.</param>
-    /// <param name="isWanOnly">Whether only the pool between datacenters is changed.</param>
+    /// <param name="isWanOnly">Whether only the WAN pool is changed.</param>
     /// <param name="datacenter">This agent's datacenter.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>Whether there is such a member.</returns>
@@ -197,7 +195,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         return !isWanOnly;
     }
 
-    /// <summary>Starts the pools' loops; they run until stopping.</summary>
+    /// <summary>Starts the pools' loops, which run until the agent stops.</summary>
     public void Run(Background background, CancellationToken stopping)
     {
         Lan.Run(background, stopping);
@@ -260,11 +258,11 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         KeyDisk(config, world) is { } disk ? keys => KeyringFile.SaveAsync(disk, path, keys) : null;
 }
 
-/// <summary>What the pools need from outside.</summary>
+/// <summary>The external dependencies of the gossip pools.</summary>
 public sealed record PoolWorld
 {
     /// <summary>Opens the sockets of an address.</summary>
-    /// <exception cref="TransportException">The address is in use, or not one of this machine.</exception>
+    /// <exception cref="TransportException">The address is in use, or does not belong to this host.</exception>
     public required Func<IPEndPoint, ITransport> Bind { get; init; }
 
     /// <summary>Resolves names in addresses to join.</summary>
@@ -275,7 +273,7 @@ public sealed record PoolWorld
 
     public required TimeProvider Time { get; init; }
 
-    /// <summary>For probes and their answers, which a busy thread pool must not delay.</summary>
+    /// <summary>Dedicated threads for probes and acks, which a busy thread pool must not delay.</summary>
     public required ILoopThreads Threads { get; init; }
 
     /// <summary>For the pools' random choices.</summary>
@@ -286,6 +284,6 @@ public sealed record PoolWorld
 
     public required ILoggerFactory Loggers { get; init; }
 
-    /// <summary>Where measurements go; null if none are reported.</summary>
+    /// <summary>Null if no metrics are reported.</summary>
     public IMeterFactory? Meters { get; init; }
 }

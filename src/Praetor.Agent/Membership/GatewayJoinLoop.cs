@@ -9,11 +9,11 @@ using Praetor.Gossip.Serf;
 namespace Praetor.Agent.Membership;
 
 /// <summary>
-/// Joins the WAN pool through mesh gateways. It tries each datacenter that has no living server in the pool: the
-/// primary one, and those whose gateways are known. So servers find each other again after a restart, when their
-/// gateways only work some time after them.
+/// Joins the WAN pool through mesh gateways. It tries the primary datacenter and each datacenter with known gateways,
+/// as long as that datacenter has no live server in the pool. Servers therefore find each other again after a restart,
+/// even if their gateways come up later.
 /// </summary>
-/// <param name="wan">The pool, which has tunnels.</param>
+/// <param name="wan">The WAN pool, which tunnels through the gateways.</param>
 /// <param name="config">Names the primary datacenter and its gateways.</param>
 /// <param name="seams">The server's knowledge of gateways.</param>
 /// <param name="time">For the pauses.</param>
@@ -26,20 +26,20 @@ public sealed partial class GatewayJoinLoop(
     ILogger<GatewayJoinLoop> logger
 )
 {
-    // That of `connect envoy -gateway=mesh`.
+    // The default port of `connect envoy -gateway=mesh`.
     private const int DefaultPort = 8443;
 
-    // A join needs an address. This one, of RFC 5737, is never dialed.
+    // A join needs an address. This documentation address (RFC 5737) is never dialed.
     private const string NoAddress = "192.0.2.2";
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
 
-    // Comparing costs no call; more often would only wake an idle server.
+    // The check needs no RPC, but a shorter interval would wake an idle server for nothing.
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(3);
 
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromSeconds(30));
 
-    /// <summary>Compares and joins until stopping.</summary>
+    /// <summary>Joins the missing datacenters until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var interval = config.Join.PrimaryGatewaysInterval.ToTimeout();
@@ -58,7 +58,9 @@ public sealed partial class GatewayJoinLoop(
         }
     }
 
-    /// <summary>Reads <c>host</c>, <c>host:port</c> and the forms of IPv6; null if the text is none of them.</summary>
+    /// <summary>
+    /// Parses <c>host</c> or <c>host:port</c>, including IPv6 addresses. Returns null for invalid text.
+    /// </summary>
     internal static DnsEndPoint? AddressOf(string text)
     {
         if (IPEndPoint.TryParse(text, out var literal))
@@ -91,7 +93,7 @@ public sealed partial class GatewayJoinLoop(
             LogNoAddress(logger, text);
         }
 
-        // A provider that fails for a while must not take away what it found before.
+        // Keep the previous addresses while a provider is failing.
         if (found.Length > 0)
         {
             seams.UsePrimaryGateways([.. found.Select(AddressOf).OfType<DnsEndPoint>()]);
@@ -154,9 +156,9 @@ public sealed partial class GatewayJoinLoop(
     private static partial void LogNoAddress(ILogger logger, string entry);
 }
 
-/// <summary>What <see cref="GatewayJoinLoop"/> needs of the server in its process, and of the world.</summary>
+/// <summary>The dependencies of <see cref="GatewayJoinLoop"/> on the local server and on discovery.</summary>
 /// <param name="Datacenters">The other datacenters whose gateways are known.</param>
-/// <param name="UsePrimaryGateways">Takes the addresses that <c>primary_gateways</c> stands for.</param>
+/// <param name="UsePrimaryGateways">Receives the resolved addresses of <c>primary_gateways</c>.</param>
 /// <param name="Discover">
 /// Finds the addresses for an entry that names a provider. Throws <see cref="IOException"/> if it cannot.
 /// </param>

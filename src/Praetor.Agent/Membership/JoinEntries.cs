@@ -2,15 +2,17 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Agent.Membership;
 
-/// <summary>The entries of <c>retry_join</c> and its like: addresses, and providers that find addresses.</summary>
+/// <summary>
+/// Resolves the entries of <c>retry_join</c> and similar settings, which are addresses or discovery providers.
+/// </summary>
 internal static partial class JoinEntries
 {
-    /// <summary>What stands in entries that name a provider and no address.</summary>
+    /// <summary>Marks an entry that names a provider instead of an address.</summary>
     private const string Discovery = "provider=";
 
     /// <summary>
-    /// All addresses to try now: machines come and go, so providers are asked before each attempt. One that fails is
-    /// logged.
+    /// Returns the addresses to try, and logs the providers that fail. Call it before each attempt, because the set of
+    /// hosts changes.
     /// </summary>
     public static async Task<string[]> ResolveAsync(
         IReadOnlyList<string> entries,

@@ -5,7 +5,7 @@ using Praetor.Gossip.Serf;
 
 namespace Praetor.Agent.Membership;
 
-/// <summary>Joins the configured addresses, again and again until one answers (<c>retry_join</c>).</summary>
+/// <summary>Tries to join the addresses in <c>retry_join</c> until one responds.</summary>
 /// <param name="pool">The pool to join.</param>
 /// <param name="label">The pool's name in logs: LAN or WAN.</param>
 /// <param name="settings">The addresses, and how often to retry.</param>
@@ -29,7 +29,7 @@ public sealed partial class JoinLoop(
     // Without a minimum, a retry_interval of zero would keep a healthy agent busy.
     private static readonly GoDuration RejoinPauseMin = GoDuration.FromSeconds(1);
 
-    /// <summary>Retries until an address answers, the attempts are used up, or the agent stops.</summary>
+    /// <summary>Retries until an address responds, the attempts are used up, or the agent stops.</summary>
     /// <returns>
     /// False if the attempts are used up; true if the pool is joined, or there is no address to join.
     /// </returns>

@@ -10,21 +10,21 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Membership;
 
 /// <summary>
-/// Keeps the gossip addresses of the servers in the data directory, for a start at which all those in <c>retry_join</c>
-/// are gone. Gossip's own snapshot does not say which members are servers, and a client of <c>auto_encrypt</c> needs
-/// one before it gossips.
+/// Saves the servers' gossip addresses in the data directory, so that the agent can start after all servers in
+/// <c>retry_join</c> are gone. Serf's snapshot does not say which members are servers, and an <c>auto_encrypt</c>
+/// client needs a server before it gossips.
 /// </summary>
 public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<KnownServers> logger)
 {
     private const string FileName = "known-servers";
 
-    // More than a group has. Each that is gone can delay a start by the timeout of a connection.
+    // More servers than a cluster has. Each dead address can delay a start by one connection timeout.
     private const int CountMax = 16;
     private const int LineLengthMax = 64;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The configuration, with the servers of the last run in <c>retry_join</c> if it asks for that.</summary>
+    /// <summary>Adds the saved servers to <c>retry_join</c>, if the configuration enables that.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public AgentConfig AddTo(AgentConfig config)
     {
@@ -45,7 +45,7 @@ public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<
         };
     }
 
-    /// <summary>Writes the file whenever the servers have changed, until stopping.</summary>
+    /// <summary>Rewrites the file whenever the servers change, until the agent stops.</summary>
     public async Task RunAsync(GossipPool lan, CancellationToken stopping)
     {
         var written = "";

@@ -5,8 +5,8 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Membership;
 
 /// <summary>
-/// Decides which members the pool of a datacenter accepts: agents of this datacenter, each with its own node ID. Other
-/// Serf members are accepted too; the leader does not register them.
+/// Decides which members the LAN pool accepts. An agent must belong to this datacenter and have a unique node ID. Other
+/// Serf members are accepted too, but the leader does not register them.
 /// </summary>
 /// <param name="datacenter">This agent's datacenter.</param>
 /// <param name="nodeName">This agent's name.</param>
@@ -43,7 +43,7 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
         return null;
     }
 
-    /// <summary>The node ID of a member, in lower case; null if it has none that lasts.</summary>
+    /// <summary>The node ID of a member, in lower case; null if it has no stable ID.</summary>
     public static string? IdOf(SerfMember member) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id && HasLastingId(member)
             ? NameCase.Lower(id)

@@ -17,7 +17,7 @@ public sealed record Member : IFilterRecord<Member>
     /// <summary>Its tags: role, datacenter, versions and so on.</summary>
     public required IReadOnlyDictionary<string, string> Tags { get; init; }
 
-    /// <summary>1 while it is alive; see Serf's states.</summary>
+    /// <summary>Serf's member status, where 1 means alive.</summary>
     public required int Status { get; init; }
 
     /// <summary>The oldest, newest and used version of memberlist's protocol.</summary>

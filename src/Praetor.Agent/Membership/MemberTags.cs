@@ -10,7 +10,7 @@ namespace Praetor.Agent.Membership;
 /// </summary>
 public static class MemberTags
 {
-    /// <summary>The tags of an agent in the pool of its datacenter.</summary>
+    /// <summary>The tags of an agent in the LAN pool.</summary>
     public static SortedList<string, string> InDatacenter(AgentConfig config, string nodeId)
     {
         var tags = config.Node.Server
@@ -30,7 +30,7 @@ public static class MemberTags
         return tags;
     }
 
-    /// <summary>The tags of a server in the pool of all datacenters.</summary>
+    /// <summary>The tags of a server in the WAN pool.</summary>
     public static SortedList<string, string> BetweenDatacenters(AgentConfig config, string nodeId)
     {
         var tags = OfEveryAgent(config, nodeId, MemberRoles.Server);
@@ -59,7 +59,7 @@ public static class MemberTags
 
         if (config.Node.ReadReplica)
         {
-            // The second name is that of Consul's older versions.
+            // Older versions of Consul use the name "nonvoter".
             tags["read_replica"] = "1";
             tags["nonvoter"] = "1";
         }

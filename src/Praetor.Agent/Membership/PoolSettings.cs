@@ -14,7 +14,6 @@ internal static class PoolSettings
     /// <summary>How long failed members are remembered by default: Serf's 72 hours.</summary>
     private static readonly TimeSpan ReconnectDefault = TimeSpan.FromHours(72);
 
-    /// <summary>The pool of the datacenter.</summary>
     public static PoolOptions Lan(AgentConfig config, string nodeId, Keyring? keys)
     {
         var admission = new LanAdmission(config.Node.Datacenter, config.Node.Name, nodeId);
@@ -52,7 +51,6 @@ internal static class PoolSettings
         };
     }
 
-    /// <summary>The pool of the servers of all datacenters.</summary>
     public static PoolOptions Wan(AgentConfig config, string nodeId, Keyring? keys)
     {
         var gossip = config.Gossip;

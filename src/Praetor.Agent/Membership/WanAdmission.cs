@@ -3,7 +3,7 @@ using Praetor.Model.Membership;
 
 namespace Praetor.Agent.Membership;
 
-/// <summary>Decides which members the pool between datacenters accepts: servers.</summary>
+/// <summary>Admits only servers to the WAN pool.</summary>
 internal static class WanAdmission
 {
     private static readonly string[] NumbersOfServers = ["port", "vsn"];

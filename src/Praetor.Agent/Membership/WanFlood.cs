@@ -8,11 +8,9 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Membership;
 
 /// <summary>
-/// Joins the servers of this datacenter to the pool between datacenters, so that it is enough for an operator to join
-/// one. Compares both pools whenever members of the datacenter changed, and once a minute.
+/// Joins the servers of this datacenter to the WAN pool, so that an operator needs to join only one of them. It
+/// compares the two pools whenever the LAN members change, and once a minute.
 /// </summary>
-/// <param name="lan">The pool of the datacenter.</param>
-/// <param name="wan">The pool of all datacenters.</param>
 /// <param name="datacenter">This datacenter.</param>
 /// <param name="time">The clock for the interval.</param>
 /// <param name="logger">For the attempts.</param>
@@ -29,10 +27,10 @@ public sealed partial class WanFlood(
 
     private readonly WakeSignal _changed = new(time);
 
-    /// <summary>Members of the datacenter's pool changed. From any thread; does not wait.</summary>
+    /// <summary>Called when the members of the LAN pool change. Thread-safe and non-blocking.</summary>
     public void MembersChanged() => _changed.Raise();
 
-    /// <summary>Compares and joins until stopping.</summary>
+    /// <summary>Joins the missing servers until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -69,7 +67,7 @@ public sealed partial class WanFlood(
             )
         )
         {
-            // A server without this tag is not in the pool between datacenters.
+            // A server without this tag is not in the WAN pool.
             return;
         }
 

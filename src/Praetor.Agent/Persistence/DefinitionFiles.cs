@@ -10,12 +10,12 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Persistence;
 
 /// <summary>
-/// Persists the services and checks that clients registered, in the same files as Consul, so that they are registered
-/// again after a restart. For the registrar alone: one call after another.
+/// Persists the services and checks that clients registered, in the same files as Consul, so that they survive a
+/// restart. Not thread-safe: only the registrar calls it.
 /// </summary>
 /// <remarks>
-/// A file is replaced as a whole, by a <see cref="FileBatch"/>. The last report of a TTL check is written
-/// without waiting for the disk: it is worth one report, and a file that a crash left empty is ignored.
+/// A <see cref="FileBatch"/> replaces each file atomically. The last report of a TTL check is written without fsync. A
+/// crash costs only that report, because an empty file is ignored.
 /// </remarks>
 internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFiles> logger)
 {
@@ -23,10 +23,10 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     private const string CheckFolder = "checks";
     private const string StateFolder = "checks/state";
 
-    // A definition is at most what the API takes in a body.
+    // A definition is limited by the API's maximum body size.
     private const int FileLengthMax = 4 * 1024 * 1024 + 64 * 1024;
 
-    /// <summary>Creates the folders for the definitions if they do not exist.</summary>
+    /// <summary>Creates the directories for the definitions if they do not exist.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public void Open()
     {
@@ -49,10 +49,10 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             ? state
             : null;
 
-    /// <summary>Persists those of the entries that clients registered; durable when this completes.</summary>
+    /// <summary>Durably persists the entries that were registered through the API.</summary>
     /// <remarks>
-    /// The services last: after a crash in between there are checks without a service, which are deleted at the next
-    /// start, and not a service that passes because it has no checks.
+    /// The services are written last. A crash then leaves checks without a service, which the next start deletes. In
+    /// the other order, it could leave a service that passes because it has no checks.
     /// </remarks>
     /// <exception cref="StorageException">The disk fails, and none is persisted.</exception>
     public ValueTask SaveAsync(IEnumerable<ServiceEntry> services, IEnumerable<CheckEntry> checks) =>
@@ -137,7 +137,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             var path = $"{folder}/{name}";
             if (name.EndsWith(ReplacedFile.TemporarySuffix, StringComparison.Ordinal))
             {
-                // Left by a crash before the rename, so that the registration was not acknowledged.
+                // A crash before the rename left this file, so the registration was never acknowledged.
                 disk.Delete(path);
             }
             else if (TryRead<T>(path) is { } record)
@@ -150,7 +150,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     private T? TryRead<T>(string path)
         where T : class, IJsonRecord<T>
     {
-        // Folders of later versions may lie beside the files: Consul has services/configs.
+        // The path may be a subdirectory from a later version. For example, Consul has services/configs.
         if (!disk.FileExists(path))
         {
             return null;

@@ -4,24 +4,24 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Agent.Persistence;
 
 /// <summary>
-/// <see cref="ReplacedFile"/> for several files, with fewer waits for the disk. A crash leaves each file whole, old or
-/// new; after a failure all are as before. For one caller and one commit.
+/// Works like <see cref="ReplacedFile"/> for several files, with fewer waits for the disk. After a crash, each file is
+/// completely old or completely new. After a failure, all files are rolled back. Use an instance for only one commit.
 /// </summary>
-/// <param name="lengthMax">A longer file is no valid one, and is not restored after a failure.</param>
+/// <param name="lengthMax">In bytes. A longer file is invalid, and is not restored after a failure.</param>
 internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logger)
 {
     private readonly OrderedDictionary<string, string> _folderByPath = new(StringComparer.Ordinal);
     private readonly Stack<(string Path, byte[]? Before)> _renamed = [];
 
     /// <param name="files">
-    /// Folders become durable in the order in which they appear. Of two files with one path the last counts.
+    /// Directories become durable in the order in which they appear. If a path appears twice, the last content wins.
     /// </param>
     /// <exception cref="StorageException">The disk fails.</exception>
     public async ValueTask CommitAsync(IEnumerable<(string Path, byte[] Content)> files)
     {
         try
         {
-            // 1. The disk writes all contents at once.
+            // 1. Start the write-back of all files, so that the disk writes them together.
             foreach (var (path, content) in files)
             {
                 _folderByPath[path] = path[..path.LastIndexOf('/')];
@@ -30,16 +30,16 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
                 file.StartWriteBack();
             }
 
-            // 2. Wait for them. Kept open, they could use up the spare descriptors that the Raft log needs. Linux 4.17
-            //    and later report a failed write-back to the first sync, also of a descriptor that was opened
-            //    afterwards.
+            // 2. Reopen and sync each file. Keeping them open could use up the file descriptors that the Raft log
+            // needs. Linux 4.17 and later report a failed write-back to the first sync, even on a descriptor that was
+            // opened later.
             foreach (var path in _folderByPath.Keys)
             {
                 using var file = disk.OpenAppend(ReplacedFile.TemporaryOf(path));
                 await file.SyncAsync();
             }
 
-            // 3. Give them their names, with one sync for each folder.
+            // 3. Rename the files, with one sync for each directory.
             foreach (var folder in _folderByPath.GroupBy(static it => it.Value, StringComparer.Ordinal))
             {
                 foreach (var (path, _) in folder)

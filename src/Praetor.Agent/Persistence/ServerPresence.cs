@@ -8,9 +8,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Agent.Persistence;
 
 /// <summary>
-/// When this server last ran, in Consul's file <c>server_metadata.json</c>. A server that was switched off, replaced
-/// and forgotten must not return by itself years later: with its old log it could disturb the group, and its old
-/// members would be known again.
+/// Records when this server last ran, in Consul's file <c>server_metadata.json</c>. A server that was replaced long ago
+/// must not rejoin automatically. Its old log could disturb the cluster, and it would bring back old members.
 /// </summary>
 public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogger<ServerPresence> logger)
 {
@@ -20,7 +19,7 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
     // As in Consul. The shortest absence that can be configured is six hours.
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
-    /// <summary>Why the server must not start, in Consul's words with a way out; null if it may.</summary>
+    /// <summary>Returns Consul's error text and a remedy if the server must not start; otherwise null.</summary>
     /// <param name="absenceMax">The longest time for which a server may be absent.</param>
     /// <exception cref="StorageException">The disk fails.</exception>
     public string? FaultOfAbsence(GoDuration absenceMax)
@@ -42,7 +41,7 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
                 + $"state, delete {disk.Description}/{FileName}";
     }
 
-    /// <summary>Writes the time each hour, until stopping.</summary>
+    /// <summary>Writes the timestamp every hour until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -53,7 +52,8 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
             }
             catch (StorageException failure)
             {
-                // The time is then older, by less than what may be configured; the log's own writes report the disk.
+                // One missed write ages the timestamp by less than any configurable limit. The writes of the Raft log
+                // report a failing disk.
                 LogNotWritten(logger, failure.Message);
             }
 
@@ -61,7 +61,7 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
         }
     }
 
-    /// <summary>In seconds since 1970; null if the file says something else.</summary>
+    /// <summary>In Unix seconds; null if the file is malformed.</summary>
     private uint? LastSeen()
     {
         using var file = disk.OpenRead(FileName);

@@ -4,21 +4,22 @@ using Praetor.Agent.Loops;
 namespace Praetor.Agent.Proxies;
 
 /// <summary>
-/// Keeps <see cref="LocalView.Exposed"/> as the sidecars and checks need it. Config entries can turn
-/// <c>Expose.Checks</c> on at any time.
+/// Keeps <see cref="LocalView.Exposed"/> in step with the sidecars and checks. Config entries can enable
+/// <c>Expose.Checks</c> at any time.
 /// </summary>
 internal sealed class ExposedCheckLoop(LocalState local, (int Min, int Max) ports, TimeProvider time)
 {
     /// <summary>
-    /// Updates it once, so that a registration is answered with the ports of its checks. From any thread.
+    /// Updates the exposed checks now, so that they have their ports when a registration returns. Thread-safe.
     /// </summary>
     /// <remarks>
-    /// Not during a reload, which removes checks before it adds them again: they would get other ports.
+    /// Does nothing during a reload, which removes checks and adds them again. The checks would otherwise get new
+    /// ports.
     /// </remarks>
     public void Update() =>
         local.Change(view => IsNeeded(view) && !local.IsPaused ? ExposedChecks.Update(view, ports) : view);
 
-    /// <summary>Updates it after each change, until stopping. It sleeps while no sidecar exposes checks.</summary>
+    /// <summary>Updates the exposed checks after each change. It sleeps while no sidecar exposes checks.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var wake = new WakeSignal(time);

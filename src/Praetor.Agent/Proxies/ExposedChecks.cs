@@ -43,19 +43,17 @@ public sealed record ExposedCheck(string ProxyId, string Host, ExposePath Path)
     }
 }
 
-/// <summary>
-/// Decides which checks are exposed (<c>Expose.Checks</c>), and at which ports of the range for that. Pure.
-/// </summary>
+/// <summary>Decides which checks are exposed (<c>Expose.Checks</c>), and assigns their ports. Pure.</summary>
 internal static class ExposedChecks
 {
     /// <summary>
-    /// The view in which exactly the checks of such sidecars' services are exposed. A check keeps its port; one that
-    /// finds none is not exposed.
+    /// Exposes the checks of the services whose sidecars set <c>Expose.Checks</c>, and no others. A check keeps its
+    /// port. If no port is free, the check is not exposed.
     /// </summary>
     /// <returns>The same view if nothing changes.</returns>
     public static LocalView Update(LocalView view, (int Min, int Max) ports)
     {
-        // A sidecar that is registered again lacks for a moment what config entries add to it.
+        // A sidecar that is registered again briefly lacks its central configuration, and keeps its ports meanwhile.
         var wanted = view
             .ExposingIds.Union(
                 view.Exposed.Values.Select(static it => it.ProxyId)
@@ -93,7 +91,8 @@ internal static class ExposedChecks
     }
 
     /// <summary>
-    /// Where a check without TLS connects to; null for any other. Envoy cannot look into TLS that the application ends.
+    /// The target of a plaintext HTTP or gRPC check; null for other checks. Envoy cannot inspect TLS that the
+    /// application terminates.
     /// </summary>
     public static Uri? TargetOf(CheckType type) =>
         CheckKinds.Of(type) switch
@@ -110,8 +109,8 @@ internal static class ExposedChecks
         };
 
     /// <summary>
-    /// Only if the instance is of the destination: the sidecar's token may write no other service, and must not decide
-    /// its health.
+    /// Returns checks only if the instance belongs to the sidecar's destination service. The sidecar's token may not
+    /// write other services, so it must not control their health.
     /// </summary>
     private static IEnumerable<(string Id, ExposedCheck Check)> ChecksOf(LocalView view, NodeService sidecar) =>
         from entry in view.ChecksOf(sidecar.Proxy.DestinationServiceID)

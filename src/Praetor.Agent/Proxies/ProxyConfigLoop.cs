@@ -13,15 +13,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Proxies;
 
 /// <summary>
-/// Merges what configuration entries say into the agent's proxies and gateways, and follows changes of these entries.
-/// Anti-entropy writes the result to the catalog, where servers and proxies read it.
+/// Merges central config entries into the agent's proxies and gateways, and watches those entries. Anti-entropy writes
+/// the result to the catalog, where servers and proxies read it.
 /// </summary>
 /// <param name="local">The agent's services.</param>
-/// <param name="link">The way to a server.</param>
 /// <param name="datacenter">The agent's datacenter.</param>
-/// <param name="tokenOf">The token with which the servers are asked for a service.</param>
+/// <param name="tokenOf">Returns the token for a service's queries to the servers.</param>
 /// <param name="time">The clock for retries.</param>
-/// <param name="jitter">Varies the pauses before retries.</param>
+/// <param name="jitter">Randomizes the retry delays.</param>
 /// <param name="logger">For failures.</param>
 internal sealed partial class ProxyConfigLoop(
     LocalState local,
@@ -33,16 +32,16 @@ internal sealed partial class ProxyConfigLoop(
     ILogger<ProxyConfigLoop> logger
 )
 {
-    // As Consul's agents; the servers end the wait earlier if they are configured so.
+    // As in Consul. The servers may be configured with a shorter maximum.
     private static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
     private readonly WakeSignal _wake = new(time);
 
-    // What each merged proxy was made of. A merge may make thousands of upstreams, and each change of one proxy visits
-    // all.
+    // Remembers the inputs of each merge, to avoid repeating it. A merge may create thousands of upstreams, and a
+    // change of one proxy makes the loop visit all proxies.
     private readonly ConditionalWeakTable<ConnectProxyConfig, MergeSources> _merged = [];
 
-    /// <summary>Updates the proxies until stopping.</summary>
+    /// <summary>Updates the proxies until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var responses = new QueryWatches<ProxyQuery, ServiceConfigResponse>(
@@ -90,8 +89,8 @@ internal sealed partial class ProxyConfigLoop(
     }
 
     /// <summary>
-    /// Completes when it is known for every proxy what configuration entries say about it; without a leader after a
-    /// time, and the proxies are registered later.
+    /// Waits until the central configuration of every proxy is known. Without a leader, it returns at the timeout, and
+    /// the proxies are registered later.
     /// </summary>
     /// <param name="max">How long to wait.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -106,8 +105,8 @@ internal sealed partial class ProxyConfigLoop(
     }
 
     /// <summary>
-    /// A proxy is registered without central configuration if the servers refuse to answer, for lack of rights for
-    /// example. While they cannot answer, it waits: the catalog cannot be written either.
+    /// If the servers reject the query, for example because of ACLs, the proxy is registered without central
+    /// configuration. If they are unavailable, the proxy waits, because the catalog cannot be written either.
     /// </summary>
     private static ServiceConfigResponse? WithoutResponse(RpcError? error) =>
         error?.Kind is null or RpcErrorKind.LeaderUnavailable or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited
@@ -125,9 +124,7 @@ internal sealed partial class ProxyConfigLoop(
             }
         );
 
-    /// <summary>
-    /// The view with an answer merged into a proxy, unless it was registered in another way meanwhile.
-    /// </summary>
+    /// <summary>Merges a response into a proxy, unless a new registration has changed the proxy's query.</summary>
     private LocalView Merge(LocalView view, string id, ProxyQuery query, ServiceConfigResponse central)
     {
         if (view.Service(id) is not { RegisteredProxy: { } registered } entry || !QueryOf(entry).Equals(query))
@@ -192,8 +189,8 @@ internal sealed partial class ProxyConfigLoop(
 }
 
 /// <summary>
-/// What the servers are asked about a proxy. Equal if it says the same: proxies with equal registrations share one
-/// query.
+/// The query for a proxy's central configuration. It is compared by content, so proxies with equal registrations share
+/// one query.
 /// </summary>
 public sealed class ProxyQuery(ServiceConfigRequest request) : IEquatable<ProxyQuery>
 {

@@ -8,10 +8,10 @@ namespace Praetor.Agent.Registration;
 /// <summary>Converts definitions to checks, with Consul's defaults.</summary>
 internal static class CheckDefinitions
 {
-    /// <summary>How a standalone check is done, with the ID under which it is registered.</summary>
+    /// <summary>The definition of a standalone check, with its effective ID.</summary>
     public static CheckType TypeOf(CheckDefinition definition) => definition.Type with { CheckID = IdOf(definition) };
 
-    /// <summary>The ID of a standalone check: its name, if it has none.</summary>
+    /// <summary>The ID of a standalone check, which defaults to its name.</summary>
     public static string IdOf(CheckDefinition definition) =>
         definition.ID.Length > 0 ? definition.ID : definition.Type.Name;
 
@@ -20,7 +20,7 @@ internal static class CheckDefinitions
     /// </summary>
     /// <param name="definition">What was registered.</param>
     /// <param name="node">The agent's node.</param>
-    /// <param name="service">The service it is about; null for the node.</param>
+    /// <param name="service">The check's service; null for a node-level check.</param>
     public static HealthCheck CheckOf(CheckDefinition definition, string node, NodeService? service) =>
         new()
         {
@@ -42,7 +42,7 @@ internal static class CheckDefinitions
     /// <param name="type">What was registered.</param>
     /// <param name="node">The agent's node.</param>
     /// <param name="service">The service.</param>
-    /// <param name="number">Which of the service's checks it is, from 1; 0 for the only one.</param>
+    /// <param name="number">The check's position in its service, from 1. It is 0 if the service has one check.</param>
     public static HealthCheck CheckOf(CheckType type, string node, NodeService service, int number) =>
         new()
         {

@@ -7,7 +7,7 @@ using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;
 
-/// <summary>Adds and removes checks. For the registrar alone: one call after another.</summary>
+/// <summary>Adds and removes checks. Not thread-safe: only the registrar calls it.</summary>
 internal sealed class CheckRegistrations(
     LocalState local,
     CheckRunner runner,
@@ -35,7 +35,8 @@ internal sealed class CheckRegistrations(
             );
         }
 
-        // Only a machine without a service manager lacks a probe. Consul has none outside of Windows, and says this.
+        // A probe is missing only on a host without a service manager. Consul returns this text for such checks outside
+        // of Windows.
         return runner.Supports(CheckKinds.Of(type)) ? null : RegistrationFault.Refused("not implemented");
     }
 
@@ -50,7 +51,7 @@ internal sealed class CheckRegistrations(
 
     /// <summary>Makes the local state's entry for a new registration.</summary>
     /// <param name="check">The check.</param>
-    /// <param name="type">How it is done.</param>
+    /// <param name="type">The check's definition; null for a maintenance check.</param>
     /// <param name="token">The token it is registered with.</param>
     /// <param name="source">Where it comes from.</param>
     /// <param name="previous">
@@ -82,13 +83,13 @@ internal sealed class CheckRegistrations(
             HasResult =
                 previous is { HasResult: true, Type: { } before } && type is not null && type.SameContent(before),
             IsInSync = isInSync,
-            // What is not in sync is written at once, with its output.
+            // An entry that is out of sync is written immediately, together with its output.
             OutputDue = isInSync ? previous?.OutputDue : null,
         };
     }
 
     /// <summary>Adds a standalone check.</summary>
-    /// <returns>Why it was refused; null if it was added.</returns>
+    /// <returns>Why the check was rejected; null if it was added.</returns>
     public async ValueTask<RegistrationFault?> AddAsync(
         CheckDefinition definition,
         EntrySource source,
@@ -98,7 +99,7 @@ internal sealed class CheckRegistrations(
         var type = CheckDefinitions.TypeOf(definition);
         if (FaultOf(type, source) is { } fault)
         {
-            // As in Consul: if the new definition cannot be run, the old one is not continued.
+            // As in Consul, the old check is removed if the new definition cannot be run.
             if (local.View.Check(type.CheckID) is not null)
             {
                 Remove(type.CheckID);
@@ -176,7 +177,7 @@ internal sealed class CheckRegistrations(
     }
 
     /// <summary>Sets the result of a TTL check, and persists it with its expiry.</summary>
-    /// <returns>Why it was refused; null if it was accepted.</returns>
+    /// <returns>Why the report was rejected; null if it was accepted.</returns>
     public RegistrationFault? Report(string id, string status, string output)
     {
         if (local.View.Check(id) is not { } entry)

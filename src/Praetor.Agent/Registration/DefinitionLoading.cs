@@ -4,7 +4,9 @@ using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;
 
-/// <summary>Registers what configuration files define and what is persisted. For the registrar alone.</summary>
+/// <summary>
+/// Registers the definitions from configuration files and from the data directory. Only the registrar calls it.
+/// </summary>
 internal sealed class DefinitionLoading(
     LocalState local,
     ServiceRegistrations services,
@@ -13,10 +15,11 @@ internal sealed class DefinitionLoading(
 )
 {
     /// <summary>
-    /// At the agent's start: registers what is persisted and what files define; a file replaces what is persisted under
-    /// its ID. Persisted services come first, so that a sidecar of a file does not take the port of one.
+    /// Registers all definitions when the agent starts. A configuration file overrides a persisted definition with the
+    /// same ID. Persisted services are loaded first, so that a sidecar from a configuration file cannot take their
+    /// ports.
     /// </summary>
-    /// <returns>Why one of them was refused; null if all are registered.</returns>
+    /// <returns>Why a definition was rejected; null if all are registered.</returns>
     public async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)
     {
         files?.Open();
@@ -36,14 +39,14 @@ internal sealed class DefinitionLoading(
     }
 
     /// <summary>
-    /// Replaces the services and checks of files; those that clients registered stay. If one is refused, nothing
-    /// changes: all are validated against a view first.
+    /// Replaces the services and checks from configuration files, and keeps those from the API. All definitions are
+    /// validated first, so nothing changes if one is rejected.
     /// </summary>
-    /// <returns>Why one of them was refused; null if all are registered.</returns>
+    /// <returns>Why a definition was rejected; null if all are registered.</returns>
     public async ValueTask<RegistrationFault?> ReloadAsync(FileDefinitions defined)
     {
-        // 1. Find what is not defined any more. Services that still are get overwritten, so that checks which clients
-        //    added stay, and sidecars keep their ports.
+        // 1. Find the entries to remove. Services that are still defined are overwritten instead, so that they keep the
+        // checks that clients added, and sidecars keep their ports.
         var before = local.View;
         var stay = defined.Services.SelectMany(IdsOf).ToHashSet();
         var goneChecks = before
@@ -55,7 +58,7 @@ internal sealed class DefinitionLoading(
             .Select(static it => it.Service.ID)
             .ToList();
 
-        // 2. Validate the new definitions against what stays.
+        // 2. Validate the new definitions against the remaining entries.
         var rest = goneChecks.Aggregate(before, static (view, id) => view.WithoutCheck(id));
         rest = goneServices.Aggregate(rest, WithoutService);
         if (FaultOf(defined, rest) is { } fault)
@@ -63,7 +66,7 @@ internal sealed class DefinitionLoading(
             return fault;
         }
 
-        // 3. Apply. No other request changes the state meanwhile: the registrar runs one after another.
+        // 3. Apply the changes. The registrar runs one request at a time, so no other request interferes.
         foreach (var id in goneChecks)
         {
             checks.Remove(id);
@@ -149,7 +152,7 @@ internal sealed class DefinitionLoading(
         return null;
     }
 
-    /// <returns>Their IDs.</returns>
+    /// <returns>The IDs of the loaded services.</returns>
     private List<string> LoadServices(DefinitionFiles persisted)
     {
         var ids = new List<string>();

@@ -43,7 +43,7 @@ public static partial class Maintenance
             Type = "maintenance",
         };
 
-    /// <summary>Logs, in Consul's words, that the mode that a check represents has begun or ended.</summary>
+    /// <summary>Logs the start or the end of maintenance mode, with Consul's messages.</summary>
     internal static void Log(ILogger logger, HealthCheck check, bool isEnabled)
     {
         switch (check.CheckID == NodeCheckId, isEnabled)

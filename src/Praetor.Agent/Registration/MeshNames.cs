@@ -5,7 +5,8 @@ using Praetor.Model.Catalog;
 namespace Praetor.Agent.Registration;
 
 /// <summary>
-/// Warns of names that the built-in proxy cannot call. Consul and Envoy take them, so the registration is not refused.
+/// Warns of service names that the built-in proxy cannot call. Consul and Envoy accept them, so the registration is not
+/// rejected.
 /// </summary>
 internal static partial class MeshNames
 {

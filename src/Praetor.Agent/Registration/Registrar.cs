@@ -10,14 +10,13 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Registration;
 
 /// <summary>
-/// Registers and deregisters services and checks, one request after another: validates the definition, persists it,
-/// changes the local state and starts the checks. Then it waits until the catalog has the change, since clients look
-/// there next. May be called from any thread. Each call returns why it was refused, or null.
+/// Registers and deregisters services and checks, one request at a time. It validates and persists the definition,
+/// changes the local state, and starts the checks. It then waits until the catalog has the change, because clients
+/// often read the catalog next. Each call returns an error, or null on success. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Registrations of services that wait behind each other are persisted together.
-/// Without a leader a call returns after <c>rpc_hold_timeout</c>, with success: the change is persisted, and
-/// anti-entropy writes it to the catalog later.
+/// Consecutive service registrations in the queue are persisted together. Without a leader, a call succeeds after
+/// <c>rpc_hold_timeout</c>. The change is persisted, and anti-entropy writes it to the catalog later.
 /// </remarks>
 public sealed class Registrar
 {
@@ -49,11 +48,11 @@ public sealed class Registrar
         _loading = new DefinitionLoading(local, _services, _checks, files);
     }
 
-    /// <summary>Registers a service of a client with its checks.</summary>
+    /// <summary>Registers a service and its checks for an API client.</summary>
     /// <param name="definition">The service.</param>
     /// <param name="token">The client's token, unless the definition has its own.</param>
     /// <param name="replaceChecks">Whether to deregister checks of the service that are not in the definition.</param>
-    /// <param name="cancellationToken">The client disconnected. Ends the wait; what has begun is completed.</param>
+    /// <param name="cancellationToken">Cancels the wait. A queued registration is still completed.</param>
     public ValueTask<RegistrationFault?> RegisterServiceAsync(
         ServiceDefinition definition,
         string token,
@@ -74,7 +73,7 @@ public sealed class Registrar
         );
     }
 
-    /// <summary>Registers a check of a client that stands alone.</summary>
+    /// <summary>Registers a standalone check for an API client.</summary>
     public ValueTask<RegistrationFault?> RegisterCheckAsync(
         CheckDefinition definition,
         string token,
@@ -109,8 +108,8 @@ public sealed class Registrar
             () => ValueTask.FromResult(_checks.Report(checkId, status, output)),
             cancellationToken
         );
-        // Most reports only renew the TTL. They must not wait for changes of other clients: without a leader that takes
-        // so long that the TTLs would expire.
+        // Most reports only renew the TTL, and must not wait for other clients' changes. Without a leader, that wait
+        // would be long enough for TTLs to expire.
         if (_local.View.Check(checkId) is { IsInSync: false })
         {
             await _flush(cancellationToken);
@@ -158,17 +157,17 @@ public sealed class Registrar
         CancellationToken cancellationToken
     ) => ChangeAsync(() => _services.SetWeightsAsync(id, weights), cancellationToken);
 
-    /// <summary>Removes a service if a condition holds when the requests before this one are done.</summary>
+    /// <summary>Removes a service if the condition still holds after all earlier requests have finished.</summary>
     internal ValueTask<RegistrationFault?> DeregisterServiceIfAsync(
         string id,
         Func<bool> condition,
         CancellationToken cancellationToken
     ) => ChangeAsync(() => ValueTask.FromResult(condition() ? _services.Remove(id) : null), cancellationToken);
 
-    /// <summary>Processes requests until stopping.</summary>
+    /// <summary>Processes requests until the agent stops.</summary>
     internal Task RunAsync(CancellationToken stopping) => _queue.RunAsync(stopping);
 
-    /// <summary>Registers what configuration files define and what is persisted. Called before the loop runs.</summary>
+    /// <summary>Registers the configured and the persisted definitions. Call it before the loop starts.</summary>
     internal async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)
     {
         using var pause = _local.Pause();
@@ -176,7 +175,7 @@ public sealed class Registrar
     }
 
     /// <summary>
-    /// Replaces the services and checks of configuration files. If one of them is refused, nothing changes.
+    /// Replaces the services and checks from configuration files. If one is rejected, nothing changes.
     /// </summary>
     /// <param name="defined">The new services and checks.</param>
     /// <param name="applied">

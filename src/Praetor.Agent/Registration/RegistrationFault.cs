@@ -1,6 +1,6 @@
 namespace Praetor.Agent.Registration;
 
-/// <summary>Why the agent refused a request, with Consul's error text.</summary>
+/// <summary>Why the agent rejected a request, with Consul's error text.</summary>
 /// <param name="Kind">Decides the HTTP status.</param>
 /// <param name="Text">The error text, which clients see.</param>
 public sealed record RegistrationFault(RegistrationFaultKind Kind, string Text)
@@ -27,13 +27,13 @@ public sealed record RegistrationFault(RegistrationFaultKind Kind, string Text)
     internal static RegistrationFault Refused(string text) => new(RegistrationFaultKind.Refused, text);
 }
 
-/// <summary>The kinds of refusals, by HTTP status.</summary>
+/// <summary>The kinds of registration errors, by HTTP status.</summary>
 public enum RegistrationFaultKind
 {
     /// <summary>The definition is not valid: 400.</summary>
     Invalid,
 
-    /// <summary>The token lacks a right: 403.</summary>
+    /// <summary>The token lacks a permission: 403.</summary>
     Denied,
 
     /// <summary>The service or check does not exist: 404.</summary>

@@ -70,7 +70,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             ? Denied(permissions.RequireWrite(entry.Check))
             : RegistrationFault.UnknownCheck(id);
 
-    /// <summary>Any port gives the sidecar's default checks the IDs and types that they will have.</summary>
+    /// <summary>Uses a dummy port, which is enough to give the sidecar's default checks their IDs and types.</summary>
     private static ServiceDefinition Completed(ServiceDefinition owner, ServiceDefinition sidecar) =>
         Sidecars.DefinitionOf(owner, sidecar, port: 1);
 
@@ -142,8 +142,8 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     }
 
     /// <summary>
-    /// IDs that differ in case are one ID in the catalog, and the leader maintains entries there that the agent does
-    /// not hold. Registering and deregistering such an ID would have the agent remove the other entry with its own
+    /// The catalog ignores the case of IDs, and also has entries that the leader maintains. Without this check, a
+    /// client could register and deregister a colliding ID, and the agent would remove the other entry with the agent
     /// token.
     /// </summary>
     private RpcError? DenialOfReplacingService(string id)

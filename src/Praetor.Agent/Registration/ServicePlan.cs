@@ -6,7 +6,7 @@ namespace Praetor.Agent.Registration;
 /// <param name="ReplacesChecks">Whether to remove checks of the service that are not in the definition.</param>
 internal sealed record ServiceRequest(ServiceDefinition Definition, EntrySource Source, bool ReplacesChecks);
 
-/// <summary>What a <see cref="ServiceRequest"/> will change: nothing if it has a fault.</summary>
+/// <summary>The changes that a <see cref="ServiceRequest"/> will make. A rejected request makes none.</summary>
 internal sealed record ServicePlan
 {
     public RegistrationFault? Fault { get; init; }

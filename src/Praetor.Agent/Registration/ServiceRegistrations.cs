@@ -10,7 +10,7 @@ using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;
 
-/// <summary>Adds and removes services with their checks. For the registrar alone: one call after another.</summary>
+/// <summary>Adds and removes services with their checks. Not thread-safe: only the registrar calls it.</summary>
 internal sealed class ServiceRegistrations(
     LocalState local,
     CheckRunner runner,
@@ -21,12 +21,12 @@ internal sealed class ServiceRegistrations(
 )
 {
     /// <summary>
-    /// Adds services with their sidecars and checks, up to the first request that changes the same service or check as
-    /// an earlier one.
+    /// Adds services with their sidecars and checks. It stops before the first request that changes the same service or
+    /// check as an earlier request.
     /// </summary>
     /// <param name="requests">In the order of their arrival.</param>
-    /// <param name="before">The view whose checks' results are kept.</param>
-    /// <returns>For each request that is done, at least the first: why it was refused, or null.</returns>
+    /// <param name="before">The view from which existing check results are carried over.</param>
+    /// <returns>The error or null for each processed request. At least the first request is processed.</returns>
     /// <exception cref="StorageException">The disk fails, and none was added.</exception>
     public async ValueTask<IReadOnlyList<RegistrationFault?>> AddAsync(
         IReadOnlyList<ServiceRequest> requests,
@@ -37,7 +37,7 @@ internal sealed class ServiceRegistrations(
         var addedServices = plans.SelectMany(static it => it.Services).ToList();
         var addedChecks = plans.SelectMany(static it => it.Checks).ToList();
 
-        // 1. Persist them before anybody sees them.
+        // 1. Persist the entries before they become visible.
         await (files?.SaveAsync(addedServices, addedChecks) ?? ValueTask.CompletedTask);
 
         // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its
@@ -51,12 +51,10 @@ internal sealed class ServiceRegistrations(
         return plans.ConvertAll(plan => plan.Fault ?? RemoveChecks(plan));
     }
 
-    /// <summary>The view that adding a service of a configuration file would result in. Changes nothing.</summary>
+    /// <summary>Validates a service from a configuration file, and computes the new view without applying it.</summary>
     /// <param name="definition">The service.</param>
     /// <param name="view">The view before.</param>
-    /// <returns>
-    /// Why the service would be refused, or null; and the view with it and its sidecar, but without their checks.
-    /// </returns>
+    /// <returns>The error or null, and the view with the service and its sidecar, but without their checks.</returns>
     public (RegistrationFault? Fault, LocalView View) Preview(ServiceDefinition definition, LocalView view)
     {
         var (fault, sidecar) = Validate(definition, EntrySource.File, view);
@@ -72,8 +70,8 @@ internal sealed class ServiceRegistrations(
     /// <summary>Adds a service that was read from disk.</summary>
     public void AddPersisted(ServiceEntry entry) => local.Change(view => view.With(WithProxy(entry)));
 
-    /// <summary>Sets the weights of a service and of its sidecar, by which the mesh balances.</summary>
-    /// <returns>Why it was refused; null if the weights are set.</returns>
+    /// <summary>Sets the weights of a service and of its sidecar. The mesh balances by the sidecar's weights.</summary>
+    /// <returns>Why the change was rejected; null if the weights are set.</returns>
     public async ValueTask<RegistrationFault?> SetWeightsAsync(string id, Weights? weights)
     {
         if (weights?.FaultOfRange() is { } fault)
@@ -101,7 +99,7 @@ internal sealed class ServiceRegistrations(
     }
 
     /// <summary>Removes a service with its checks and its sidecar.</summary>
-    /// <returns>Why it was refused; null if it was removed.</returns>
+    /// <returns>An error if the service does not exist; otherwise null.</returns>
     public RegistrationFault? Remove(string id)
     {
         if (local.View.Service(id) is null)
@@ -118,9 +116,7 @@ internal sealed class ServiceRegistrations(
         return null;
     }
 
-    /// <summary>
-    /// Validates a service against a view. Returns why it is refused, or null and its sidecar, if it has one.
-    /// </summary>
+    /// <summary>Validates a service against a view. Returns either an error or the service's sidecar, if any.</summary>
     private (RegistrationFault? Fault, ServiceDefinition? Sidecar) Validate(
         ServiceDefinition definition,
         EntrySource source,
@@ -144,7 +140,8 @@ internal sealed class ServiceRegistrations(
             }
 
             sidecar = Sidecars.DefinitionOf(definition, wanted, port);
-            // As in Consul, an agent starts with a proxy of its files that the servers will refuse.
+            // Only API requests are checked here. As in Consul, an agent starts even if the servers will reject a proxy
+            // from its configuration files.
             if (
                 source == EntrySource.Api
                 && ServiceKindRules.FaultsOf(ServiceDefinitions.ServiceOf(sidecar)) is { Count: > 0 } faults
@@ -251,15 +248,12 @@ internal sealed class ServiceRegistrations(
     private LocalView With(LocalView view, List<ServiceEntry> services) =>
         services.Aggregate(view, (rest, entry) => rest.With(WithProxy(entry)));
 
-    /// <summary>
-    /// The entry of a proxy or gateway waits until it is known what configuration entries say about it.
-    /// </summary>
+    /// <summary>Holds back the sync of a proxy or gateway until its central configuration is known.</summary>
     private ServiceEntry WithProxy(ServiceEntry entry) =>
         settings.MergesCentralConfig && CentralConfig.AppliesTo(entry.Service.Kind)
             ? entry with
             {
-                // A copy, because LocalView recognizes a new registration by another object, even if its content is
-                // equal.
+                // Make a copy, because LocalView detects a new registration by reference.
                 RegisteredProxy = entry.Service.Proxy with
                 { },
                 AwaitsCentralConfig = true,
@@ -295,7 +289,7 @@ internal sealed class ServiceRegistrations(
 
     private void RemoveAlone(string id)
     {
-        // The service first, for the reason for which it is persisted last.
+        // Delete the service first, so that a crash cannot leave a service that passes because it has no checks.
         files?.DeleteService(id);
         foreach (var check in local.View.ChecksOf(id))
         {

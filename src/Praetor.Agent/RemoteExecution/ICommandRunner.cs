@@ -2,13 +2,13 @@ using Praetor.Model.RemoteExecution;
 
 namespace Praetor.Agent.RemoteExecution;
 
-/// <summary>Runs commands on this machine, as the agent's user.</summary>
+/// <summary>Runs commands on this host, as the agent's user.</summary>
 public interface ICommandRunner
 {
-    /// <summary>Runs a job to its end. Cancellation ends the command with all its descendants.</summary>
+    /// <summary>Runs a job to completion. Cancellation terminates the command and all its descendants.</summary>
     /// <param name="job">What to run.</param>
-    /// <param name="output">Receives standard output and error, in pieces; waited for before more is read.</param>
-    /// <param name="cancellationToken">Ends the command.</param>
+    /// <param name="output">Receives chunks of stdout and stderr. Each call is awaited before more is read.</param>
+    /// <param name="cancellationToken">Terminates the command.</param>
     /// <returns>The exit code.</returns>
     /// <exception cref="IOException">The command cannot be started; the message is for the operator.</exception>
     Task<int> RunAsync(

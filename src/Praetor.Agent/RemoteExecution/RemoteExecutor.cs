@@ -13,7 +13,7 @@ namespace Praetor.Agent.RemoteExecution;
 /// </summary>
 /// <param name="isEnabled">Whether remote execution is allowed.</param>
 /// <param name="reports">Reads jobs and writes reports.</param>
-/// <param name="commands">Runs them.</param>
+/// <param name="commands">Runs the jobs.</param>
 /// <param name="time">For the pauses between reports.</param>
 /// <param name="logger">Receives a line for each request.</param>
 internal sealed partial class RemoteExecutor(
@@ -24,14 +24,15 @@ internal sealed partial class RemoteExecutor(
     ILogger<RemoteExecutor> logger
 )
 {
-    // Each is a process. An operator runs one or two at a time; more than these are refused.
+    // Each job is a process, and an operator typically runs one or two. This many jobs can run, and as many can queue.
+    // Further jobs are rejected.
     private const int JobsMax = 32;
 
     private readonly Channel<RemoteExecRequest> _requests = Channel.CreateBounded<RemoteExecRequest>(
         new BoundedChannelOptions(JobsMax) { SingleReader = true }
     );
 
-    /// <summary>An event asks for a command to be run.</summary>
+    /// <summary>Queues the job that an event announces.</summary>
     public void Requested(UserEvent it)
     {
         if (!isEnabled)
@@ -53,7 +54,7 @@ internal sealed partial class RemoteExecutor(
         }
     }
 
-    /// <summary>Runs the requested commands side by side until stopping, which ends them.</summary>
+    /// <summary>Runs the requested commands concurrently, and terminates them when the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var running = new List<Task>();
@@ -64,8 +65,7 @@ internal sealed partial class RemoteExecutor(
                 running.RemoveAll(static job => job.IsCompletedSuccessfully);
                 if (running.Count == JobsMax)
                 {
-                    // Awaited twice: a job that was cancelled by stopping must end the loop, not this wait again and
-                    // again.
+                    // The second await propagates a job's cancellation at shutdown. Without it, the loop would spin.
                     await await Task.WhenAny(running);
                 }
                 else if (_requests.Reader.TryRead(out var request))
@@ -109,7 +109,7 @@ internal sealed partial class RemoteExecutor(
         }
         catch (Exception unexpected) when (unexpected is not OperationCanceledException)
         {
-            // The boundary of a request: one job goes to all agents, and must not end them.
+            // This is the boundary of a request. A job goes to all agents, and must not crash them.
             LogJobFailed(logger, request.Session, unexpected);
         }
     }
@@ -122,7 +122,7 @@ internal sealed partial class RemoteExecutor(
         }
         catch (IOException failure)
         {
-            // As a shell reports a command that it cannot run.
+            // A shell also returns 127 for a command that it cannot find.
             LogNotStarted(logger, failure.Message);
             return 127;
         }

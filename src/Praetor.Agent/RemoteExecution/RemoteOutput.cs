@@ -5,9 +5,8 @@ using Praetor.Model.RemoteExecution;
 namespace Praetor.Agent.RemoteExecution;
 
 /// <summary>
-/// The output of one command, on its way to the key/value store: gathered for half a second or up to 4 KiB, and written
-/// in numbered entries. A command without output writes an empty entry now and then, by which <c>consul exec</c> sees
-/// that it still runs.
+/// Buffers the output of one command for half a second or up to 4 KiB, and writes it to numbered KV entries. While
+/// there is no output, periodic empty entries show <c>consul exec</c> that the command is still running.
 /// </summary>
 internal sealed class RemoteOutput : IAsyncDisposable
 {
@@ -44,7 +43,7 @@ internal sealed class RemoteOutput : IAsyncDisposable
     /// <summary>Cancelled when output cannot be written any more: the command must end too.</summary>
     public CancellationToken Ended => _ended.Token;
 
-    /// <summary>Adds output; waits while a full piece is written, so that a command cannot fill the memory.</summary>
+    /// <summary>Adds output. It waits while a full chunk is written, so that a command cannot exhaust memory.</summary>
     public async ValueTask AddAsync(ReadOnlyMemory<byte> output, CancellationToken cancellationToken)
     {
         await _writing.AcquireAsync(cancellationToken);
@@ -67,7 +66,7 @@ internal sealed class RemoteOutput : IAsyncDisposable
         }
     }
 
-    /// <summary>Writes what is left; the command has ended.</summary>
+    /// <summary>Flushes the remaining output after the command has exited.</summary>
     public async ValueTask EndAsync()
     {
         await _writing.AcquireAsync(Ended);
@@ -120,7 +119,7 @@ internal sealed class RemoteOutput : IAsyncDisposable
         }
     }
 
-    /// <summary>Writes what was gathered, even if that is nothing. The caller holds the slot.</summary>
+    /// <summary>Writes the buffer, even if it is empty. The caller must hold <c>_writing</c>.</summary>
     private async ValueTask WriteLockedAsync()
     {
         var report = string.Create(CultureInfo.InvariantCulture, $"out/{_number++:x5}");

@@ -19,7 +19,8 @@ internal sealed class RemoteReports(string node, string datacenter, Func<string>
     /// <summary>The job of a request; null if there is none.</summary>
     public async Task<RemoteExecJob?> ReadJobAsync(RemoteExecRequest request, CancellationToken cancellationToken)
     {
-        // Any server first, so that a thousand agents do not ask the leader. One that lags does not have the job yet.
+        // Try a stale read first, so that a thousand agents do not all call the leader. A lagging follower may not have
+        // the job yet.
         var value =
             await ReadAsync(request.JobKey, allowStale: true, cancellationToken)
             ?? await ReadAsync(request.JobKey, allowStale: false, cancellationToken);
@@ -33,8 +34,8 @@ internal sealed class RemoteReports(string node, string datacenter, Func<string>
         }
     }
 
-    /// <summary>Writes a report of this node, which the request's session holds.</summary>
-    /// <returns>False if that was impossible, mostly because the session has ended.</returns>
+    /// <summary>Writes a report for this node, as a KV entry that the request's session locks.</summary>
+    /// <returns>False if the write failed, usually because the session no longer exists.</returns>
     public async Task<bool> WriteAsync(
         RemoteExecRequest request,
         string report,

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Agent.Servers;
 
-/// <summary>Counts what a client agent asks of servers. From any thread.</summary>
+/// <summary>Counts the RPCs that a client agent sends to servers. Thread-safe.</summary>
 internal sealed class CallMetrics : IDisposable
 {
     private readonly Meter _meter;

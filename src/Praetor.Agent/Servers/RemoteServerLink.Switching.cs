@@ -6,15 +6,15 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Servers;
 
-// Taking another server although no call has failed at the current one.
+// This part switches to another server even though no call to the current server has failed.
 public sealed partial class RemoteServerLink
 {
-    // Consul's: connections move over the servers about this often, less often in large pools.
+    // As in Consul, an agent picks a new server about this often, and less often in large pools.
     private static readonly TimeSpan RebalanceMin = TimeSpan.FromMinutes(2);
     private const double RebalancesPerSecond = 64;
 
-    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits
-    // this much longer for each server that hangs.
+    // A server in the same datacenter reports its leader within milliseconds. Each hanging server adds this delay to a
+    // request that has already been held.
     private static readonly TimeSpan LeaderSearchMax = TimeSpan.FromSeconds(1);
 
     // Long enough for every subscription to notice and move, which takes a second.
@@ -38,8 +38,8 @@ public sealed partial class RemoteServerLink
     private (ServerAddress Server, long Since)? _avoided;
 
     /// <summary>
-    /// <see cref="Servers"/> without one that was just found to be behind, or to have no leader while another has: its
-    /// state no longer changes.
+    /// <see cref="Servers"/> without a server whose state has stopped changing. That is a server that was recently
+    /// found to lag, or to have no leader while another server had one.
     /// </summary>
     public IReadOnlyList<ServerAddress> ServersForSubscriptions
     {
@@ -55,8 +55,8 @@ public sealed partial class RemoteServerLink
     }
 
     /// <summary>
-    /// Chooses another server from time to time, and when calls are slow because the current one has no leader. Until
-    /// stopping.
+    /// Switches servers periodically, and when calls are slow because the current server has no leader. Runs until the
+    /// agent stops.
     /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -78,8 +78,8 @@ public sealed partial class RemoteServerLink
     }
 
     /// <summary>
-    /// A server without a leader holds requests for longer than many callers wait, and one that hangs never answers. So
-    /// their calls end with no error that would show the fault.
+    /// Checks the server of a slow call. A server without a leader holds requests for longer than many clients wait,
+    /// and a hanging server never responds. Such calls are cancelled before an error can reveal the fault.
     /// </summary>
     private async ValueTask CheckSlowServerAsync(CancellationToken stopping)
     {
@@ -97,12 +97,15 @@ public sealed partial class RemoteServerLink
             await TryChooseServerWithLeaderAsync(server, fault, stopping);
         }
 
-        // However many calls are slow, the servers are asked once in this time.
+        // Check the servers at most once per interval, however many calls are slow.
         await Task.Delay(LeaderSearchMax, time, stopping);
         _slow = null;
     }
 
-    /// <summary>A call has taken a second, or its caller has given up. That is usual for a blocking query.</summary>
+    /// <summary>
+    /// Records that a call has taken a second or was cancelled. Both are normal for blocking queries, which are
+    /// ignored.
+    /// </summary>
     private void NoteSlow<TRequest>(ServerAddress server, TRequest request)
     {
         if (request is not QueryOptions { MinQueryIndex: > 0 })
@@ -136,7 +139,7 @@ public sealed partial class RemoteServerLink
         Report(server, Behind);
     }
 
-    /// <summary>Asks the other servers for their leader, and takes the first that has one.</summary>
+    /// <summary>Switches to the first other server that knows a leader.</summary>
     private async ValueTask<bool> TryChooseServerWithLeaderAsync(
         ServerAddress leaderless,
         RpcError fault,
@@ -162,7 +165,7 @@ public sealed partial class RemoteServerLink
         return false;
     }
 
-    /// <summary>Null if the server names a leader in time; otherwise why not.</summary>
+    /// <summary>Returns null if the server reports a leader in time, and an error otherwise.</summary>
     private async ValueTask<RpcError?> QueryLeaderAsync(ServerAddress server, CancellationToken cancellationToken)
     {
         var leader = await CallDeadline.RunAsync(

@@ -12,16 +12,15 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Sends the requests of a client agent to the servers of its datacenter, which gossip knows. When a server does not
-/// answer or has no leader, the next one is called; while none can, requests are held for up to
-/// <c>performance.rpc_hold_timeout</c>. Where gossip knows no live server they fail at once.
+/// Sends a client agent's requests to the servers of its datacenter, which it learns from gossip. If a server does not
+/// respond or has no leader, the next server is called. A request that no server can serve is held for up to
+/// <c>performance.rpc_hold_timeout</c>. If gossip knows no live server, requests fail immediately.
 /// </summary>
-/// <param name="lan">The pool of the datacenter.</param>
 /// <param name="remote">Calls servers.</param>
 /// <param name="holdTimeout">How long a request waits for a server and for a leader.</param>
 /// <param name="random">For the choice of servers and the pauses.</param>
 /// <param name="time">For the pauses.</param>
-/// <param name="meters">Where measurements go; null if none are reported.</param>
+/// <param name="meters">Null if no metrics are reported.</param>
 /// <param name="logger">Receives a line when another server is chosen.</param>
 public sealed partial class RemoteServerLink(
     GossipPool lan,
@@ -33,7 +32,7 @@ public sealed partial class RemoteServerLink(
     ILogger<RemoteServerLink> logger
 ) : IServerLink, IDisposable
 {
-    // A request that is held is tried many times a second, and all requests fail alike. The debug log has every
+    // A held request is retried many times a second, and all requests fail in the same way. The debug log has every
     // failure.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(10);
 
@@ -80,10 +79,11 @@ public sealed partial class RemoteServerLink(
         }
     }
 
-    /// <summary>Updates the list of live servers from the LAN pool. From any thread; does not wait.</summary>
+    /// <summary>Updates the list of live servers from the LAN pool. Thread-safe and non-blocking.</summary>
     public void MembersChanged()
     {
-        // A server that is leaving answers until it has left. No event follows if it stays after all.
+        // Keep a leaving server, because it responds until it has left. If it stays after all, no event would add it
+        // back.
         var alive = (
             from member in lan.View.Members
             where member.Status is MemberStatus.Alive or MemberStatus.Leaving
@@ -97,9 +97,7 @@ public sealed partial class RemoteServerLink(
         }
     }
 
-    /// <summary>
-    /// Sets how many requests may be sent in a second, and at once. Those above are refused. From any thread.
-    /// </summary>
+    /// <summary>Sets the rate limit and the burst size. Excess requests are rejected. Thread-safe.</summary>
     public void LimitCalls(double perSecond, int burst) => _rate = new TokenBucket(perSecond, burst, time);
 
     /// <summary>Ends every blocking query with an error: the agent is about to stop.</summary>
@@ -158,8 +156,8 @@ public sealed partial class RemoteServerLink(
             }
         }
 
-        // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in
-        // an outage.
+        // A server without a leader has used up the whole hold time. Retry only at a server that has a leader, because
+        // trying every server would multiply the delay during an outage.
         if (
             fault?.Code == RpcErrorCode.NoLeader
             && Servers is [.., var last]
@@ -231,7 +229,7 @@ public sealed partial class RemoteServerLink(
             _choice.Failed(server);
         }
 
-        // While the datacenter has no leader, every server answers so, and none is at fault.
+        // While the datacenter has no leader, every server returns this error, and none is at fault.
         if (error.Code != RpcErrorCode.NoLeader)
         {
             Report(server, error);

@@ -3,8 +3,8 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Decides which server a client agent calls: one at a time, so that an agent needs one connection, in an order that is
-/// random for each agent, so that agents spread over the servers. Pure.
+/// Chooses the server that a client agent calls. An agent uses one server at a time, so it needs only one connection.
+/// Each agent orders the servers randomly, which spreads the load. Pure.
 /// </summary>
 public sealed class ServerChoice(Random random)
 {
@@ -20,19 +20,20 @@ public sealed class ServerChoice(Random random)
     public int Count => _order.Count;
 
     /// <summary>
-    /// Updates the list of live servers. The current one stays if it is among them; new ones join in random places.
+    /// Updates the list of live servers. The current server stays current if it is alive. New servers get random
+    /// positions.
     /// </summary>
     public void Update(IReadOnlyCollection<ServerAddress> alive)
     {
         _order.RemoveAll(server => !alive.Contains(server));
         foreach (var server in alive.Where(server => !_order.Contains(server)))
         {
-            // Behind the current one: a server that comes must not move all agents to itself.
+            // Insert after the current server, so that a new server does not attract all agents.
             _order.Insert(_order.Count == 0 ? 0 : random.Next(1, _order.Count + 1), server);
         }
     }
 
-    /// <summary>Takes the next server, because this one did not answer.</summary>
+    /// <summary>Moves on to the next server if the failed server is the current one.</summary>
     public void Failed(ServerAddress server)
     {
         if (_order.Count > 1 && _order[0] == server)
@@ -42,7 +43,7 @@ public sealed class ServerChoice(Random random)
         }
     }
 
-    /// <summary>Takes this server, unless it is no longer alive.</summary>
+    /// <summary>Makes this server the current one, unless it is no longer alive.</summary>
     public void Choose(ServerAddress server)
     {
         if (_order.Remove(server))

@@ -10,25 +10,19 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Lets equal reads of one token share a call to the servers. A read takes only the result of a call that began after
-/// the read arrived, so that result is one which a call of its own could have had. From any thread.
+/// Lets identical reads with the same token share one call to the servers. A read uses only the result of a call that
+/// began after the read arrived, so sharing does not weaken consistency. Thread-safe.
 /// </summary>
 /// <remarks>
-/// <list type="number">
-/// <item>A read that finds no equal call under way makes the call itself.</item>
-/// <item>Otherwise it waits for the end of that call, and takes the result if the call began after it arrived.</item>
-/// <item>
-/// If the call began earlier or was cancelled, all that waited continue with 1: the first makes the next call, and the
-/// others share it.
-/// </item>
-/// </list>
+/// 1. If no identical call is in progress, the read makes the call itself.
+/// 2. Otherwise the read waits for that call, and uses the result if the call began after the read arrived.
+/// 3. If the call began earlier or was cancelled, the waiting reads return to step 1. The first read makes the next
+/// call, and the others share it.
 /// </remarks>
 /// <param name="inner">Makes the calls.</param>
-/// <param name="currentServer">
-/// The server that would be called. No read waits for a call to a server that the agent has left.
-/// </param>
+/// <param name="currentServer">Returns the current server. New reads do not join calls to a previous server.</param>
 /// <param name="waits">How long blocking queries wait.</param>
-/// <param name="jitter">Spreads the ends of their waits.</param>
+/// <param name="jitter">Randomizes the timeouts of blocking queries.</param>
 /// <param name="metrics">Counts the reads that made no call.</param>
 /// <param name="time">For the waits.</param>
 public sealed class SharedCalls(
@@ -40,11 +34,12 @@ public sealed class SharedCalls(
     TimeProvider time
 ) : IServerLink
 {
-    // A usual request has 400 bytes. A larger one than this is not shared, because its bytes would be kept during the
-    // call.
+    // A typical request has 400 bytes. Requests above the limit are not shared, because their bytes would stay in
+    // memory during the call.
     private const int RequestBytesMax = 2048;
 
-    // The longest that an earlier call delays a read which does not block: many round trips within a datacenter.
+    // The maximum time for which an earlier call delays a non-blocking read. It covers many round trips within a
+    // datacenter.
     private static readonly TimeSpan DelayMax = TimeSpan.FromMilliseconds(20);
 
     // Guards the fields below, and the waiters of all calls.
@@ -151,7 +146,8 @@ public sealed class SharedCalls(
     }
 
     /// <summary>
-    /// The call under way with a signal for its end, or a new call without one, which the caller must run.
+    /// Returns the call in progress and a signal for its completion. A null signal means that the call is new, and that
+    /// the caller must run it.
     /// </summary>
     private (Call Call, TaskCompletionSource? Signal) Join(CallKey key, long skipsUpTo, TimeSpan wait)
     {
@@ -179,7 +175,7 @@ public sealed class SharedCalls(
         {
             var began = time.GetTimestamp();
             var result = await inner.CallAsync(method, request, cancellationToken);
-            // A little less than the wait, because a timer of the server may be early by this clock.
+            // Allow a margin, because the server's timer may fire early by this agent's clock.
             call.End = new CallEnd(result, IsTimeout: time.GetElapsedTime(began) >= call.Wait - DelayMax);
             return result;
         }
@@ -220,7 +216,7 @@ public sealed class SharedCalls(
         }
     }
 
-    // The copy of a record has its type.
+    // The cast is safe, because a `with` expression preserves the record's runtime type.
     private static TRequest As<TRequest>(QueryOptions request) => (TRequest)(object)request;
 
     private readonly record struct CallKey(RpcMethod Method, ServerAddress? Server, ByteString Request);
@@ -235,10 +231,10 @@ public sealed class SharedCalls(
 
         public HashSet<TaskCompletionSource> Waiters { get; } = [];
 
-        /// <summary>Null while it is under way, and if its caller has cancelled it.</summary>
+        /// <summary>Null while the call is in progress, and if it was cancelled.</summary>
         public CallEnd? End { get; set; }
 
-        /// <param name="begun">How many calls had begun at some moment.</param>
+        /// <param name="begun">An earlier value of <c>_begun</c>.</param>
         public bool BeganAfter(long begun) => number > begun;
     }
 }

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Agent.Servers;
 
-/// <summary>Measures the reads that a client agent answers without a call of their own. From any thread.</summary>
+/// <summary>Measures the reads that a client agent serves without an RPC of their own. Thread-safe.</summary>
 public sealed class SharingMetrics : IDisposable
 {
     private readonly Meter _meter;

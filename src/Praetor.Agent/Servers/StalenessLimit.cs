@@ -4,9 +4,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// The link to the servers with the rule of <c>max_stale</c>: an answer of a server that has not heard from the leader
-/// for longer than the caller accepts is not used, and the leader is asked. As in Consul, the agent sees to it, so that
-/// it holds with servers of either.
+/// A link that enforces <c>max_stale</c>. If a server's last contact with the leader is older than the client accepts,
+/// the read is repeated at the leader. As in Consul, the agent does this, so it works with both Consul and Praetor
+/// servers.
 /// </summary>
 public sealed class StalenessLimit(IServerLink inner) : IServerLink
 {

@@ -4,13 +4,13 @@ using Praetor.Model.Catalog;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Lets views keep one object for equal instances. Each token has its own view of a service, so a large service with a
-/// hundred callers could otherwise exhaust the agent's memory. A view gets only what equals the instance that it has
-/// received. From any thread.
+/// Lets views share one object for equal instances. Each token has its own view of a service, so a large service with a
+/// hundred clients could otherwise exhaust the agent's memory. A view only ever gets an object equal to the instance
+/// that it received. Thread-safe.
 /// </summary>
 internal sealed class InstancePool
 {
-    // Guards the fields below. Of two instances with one hash, the later is kept.
+    // Guards the fields below. If two instances have the same hash, the later one is kept.
     private readonly Lock _gate = new();
     private readonly Dictionary<int, WeakReference<CheckServiceNode>> _byHash = [];
     private int _countAfterSweep;
@@ -46,7 +46,7 @@ internal sealed class InstancePool
     private static bool AreEqual(CheckServiceNode one, CheckServiceNode other) =>
         one.SameContent(other) && IndexesOf(one).SequenceEqual(IndexesOf(other));
 
-    /// <summary><see cref="IContentRecord{TSelf}.SameContent"/> ignores them.</summary>
+    /// <summary>The Raft indexes, which <see cref="IContentRecord{TSelf}.SameContent"/> ignores.</summary>
     private static IEnumerable<(ulong?, ulong?)> IndexesOf(CheckServiceNode instance)
     {
         yield return (instance.Node?.CreateIndex, instance.Node?.ModifyIndex);

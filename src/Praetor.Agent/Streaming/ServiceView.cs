@@ -11,12 +11,14 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Which subscription answers a query. The token is part of it: the server leaves out what the token may not read.
+/// Identifies the subscription that serves a query. It includes the token, because the server filters the events by
+/// ACLs.
 /// </summary>
 internal readonly record struct ViewKey(string Datacenter, string Service, bool IsConnect, string Token, string Peer)
 {
     /// <summary>
-    /// The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.
+    /// Limits the total length of a view's names and token, which both the agent and a server keep in memory. Longer
+    /// queries block at a server instead.
     /// </summary>
     public const int LengthMax = 1024;
 
@@ -38,16 +40,15 @@ internal readonly record struct ViewKey(string Datacenter, string Service, bool 
 internal sealed record Confirmation(long RequestedAt, QueryMeta Reply);
 
 /// <summary>
-/// The instances of a service as a subscription delivers them, for all queries that wait for them. Its loop subscribes
-/// again when the subscription ends, at the next server if the connection broke or the server is lost.
+/// Holds the instances of a service from one subscription, for all blocking queries on that service. Its loop
+/// resubscribes when the subscription closes, and uses the next server if the connection broke or the server is gone.
 /// </summary>
-/// <param name="key">What it is a view of.</param>
-/// <param name="servers">The servers that can be asked, in the order in which they are tried.</param>
+/// <param name="servers">Returns the available servers, in the order in which they are tried.</param>
 /// <param name="remote">Subscribes.</param>
-/// <param name="unusedViews">What the views that no client uses may hold together.</param>
+/// <param name="unusedViews">The memory budget that all unused views share.</param>
 /// <param name="pool">The instances of all views.</param>
-/// <param name="time">For pauses and for the end of unused views.</param>
-/// <param name="jitter">Varies the pauses: all agents lose a server at the same moment.</param>
+/// <param name="time">The clock for retries and for the expiry of unused views.</param>
+/// <param name="jitter">Randomizes the retry delays, because all agents lose a server at the same time.</param>
 /// <param name="logger">Receives a line when the view ends because no server serves it.</param>
 internal sealed partial class ServiceView(
     ViewKey key,
@@ -63,7 +64,7 @@ internal sealed partial class ServiceView(
     // As in Consul.
     private static readonly TimeSpan UnusedMax = TimeSpan.FromMinutes(20);
 
-    // For a view that is not worth keeping: long enough for a client that asks again as soon as it has its answer.
+    // For a view that is not worth keeping. It is long enough for a client that repeats its query immediately.
     private static readonly TimeSpan UnusedBriefly = TimeSpan.FromSeconds(2);
 
     // A working subscription reaches the index of a client within milliseconds.
@@ -100,9 +101,7 @@ internal sealed partial class ServiceView(
         }
     }
 
-    /// <summary>
-    /// Follows the service until stopping, until no client has asked for a while, or until a server does not serve it.
-    /// </summary>
+    /// <summary>Keeps the subscription until the agent stops, the view expires or a server cannot serve it.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, _unused.Token);
@@ -112,7 +111,7 @@ internal sealed partial class ServiceView(
             var status = CallStatus.Ok;
             while (IsServed(status))
             {
-                // A server that demands a new subscription gets it at once, unless it has sent nothing but that demand.
+                // Resubscribe immediately after a reset by the server, unless the subscription delivered no events.
                 var isReset = status.Code == CallCode.Aborted;
                 if (failures > (isReset ? 1 : 0))
                 {
@@ -137,7 +136,8 @@ internal sealed partial class ServiceView(
     }
 
     /// <summary>
-    /// Begins to use the view; false if it has ended. A caller that entered must <see cref="Leave"/>.
+    /// Starts using the view, or returns false if it is closed. After a success, the caller must call
+    /// <see cref="Leave"/>.
     /// </summary>
     public bool TryEnter()
     {
@@ -155,14 +155,15 @@ internal sealed partial class ServiceView(
         }
     }
 
-    /// <param name="mayBeKept">False if the view is to end soon unless another caller uses it.</param>
+    /// <param name="mayBeKept">False makes the view expire soon, unless another caller uses it.</param>
     public void Leave(bool mayBeKept = true)
     {
         lock (_gate)
         {
             if (--_callers == 0 && !_isOver)
             {
-                // The view of a caller that may not read the service is empty, like that of a name which was made up.
+                // Empty views are not kept. Any client can create them, for services that do not exist or that it may
+                // not read.
                 var isKept = mayBeKept && _content.Bytes > 0 && _kept.TryResize(_content.Bytes);
                 _unused.Restart(isKept ? UnusedMax : UnusedBriefly);
             }
@@ -170,8 +171,8 @@ internal sealed partial class ServiceView(
     }
 
     /// <summary>
-    /// The instances, once their index is above the caller's or the wait is over. Null if there is nothing to answer
-    /// with: then a server must be asked.
+    /// Returns the instances when their index exceeds the client's index, or at the timeout. Null means that the view
+    /// cannot serve the query, and the caller must send it to a server.
     /// </summary>
     public async ValueTask<IndexedCheckServiceNodes?> ReadAsync(ulong minIndex, CancellationToken waitOver)
     {
@@ -183,7 +184,7 @@ internal sealed partial class ServiceView(
             lock (_gate)
             {
                 restores ??= _content.Restores;
-                // As a server does: those who wait while the state is restored get the restored one.
+                // As on a server, a snapshot restore wakes the blocking queries.
                 var isResponse =
                     _content.Index > minIndex || _content.Restores > restores || waitOver.IsCancellationRequested;
                 if (_isOver || isResponse)
@@ -214,7 +215,7 @@ internal sealed partial class ServiceView(
             }
             catch (OperationCanceledException)
             {
-                // The wait is over: the next round answers with what is there.
+                // The wait has timed out. The next iteration returns the current content.
             }
         }
     }
@@ -244,9 +245,8 @@ internal sealed partial class ServiceView(
     public void Dispose() => _unused.Dispose();
 
     /// <summary>
-    /// Whether it makes sense to subscribe again. Before the first snapshot any failure ends the view: its callers then
-    /// ask by RPC, which has retries of its own and the right errors. A token that is no longer valid ends it at any
-    /// time.
+    /// Whether to subscribe again. Before the first snapshot, any failure closes the view. Its callers then fall back
+    /// to RPC, which has its own retries and the correct errors. An invalid token closes the view at any time.
     /// </summary>
     private bool IsServed(CallStatus status)
     {
@@ -311,7 +311,7 @@ internal sealed partial class ServiceView(
                 PeerName = key.Peer,
                 Datacenter = key.Datacenter,
                 Token = key.Token,
-                // The token's rights may have changed while there was no subscription.
+                // Request a new snapshot for a token, whose permissions may have changed between subscriptions.
                 Index = _content.Begin(isReset || key.Token.Length > 0),
             };
         }

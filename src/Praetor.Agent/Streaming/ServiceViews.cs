@@ -11,16 +11,16 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Answers the waiting health queries of a client agent, so that a thousand clients which wait for a service cost the
-/// servers one subscription.
+/// Serves the blocking health queries of a client agent. A thousand clients that watch a service with the same token
+/// cost the servers one subscription.
 /// </summary>
-/// <param name="link">Answers what no subscription can.</param>
+/// <param name="link">Serves the queries that no subscription can.</param>
 /// <param name="servers">
-/// The servers that can be asked, in the order in which they are called. A subscription at any other is ended.
+/// Returns the available servers, in the order in which they are called. A subscription at any other server is closed.
 /// </param>
 /// <param name="remote">Subscribes.</param>
 /// <param name="settings">How long queries wait.</param>
-/// <param name="random">Spreads the ends of waits, and retries.</param>
+/// <param name="random">Randomizes the timeouts and the retry delays.</param>
 /// <param name="time">For the waits.</param>
 /// <param name="logger">For the views.</param>
 public sealed class ServiceViews(
@@ -34,12 +34,12 @@ public sealed class ServiceViews(
 ) : IDisposable
 {
     /// <summary>
-    /// As many streams as a server allows on a connection; queries for further services wait at a server.
+    /// The number of streams that a server allows on one connection. Queries for further services block at a server.
     /// </summary>
     private const int ViewsMax = 8000;
 
     /// <summary>
-    /// Some 30,000 instances of 2 KiB. A view that does not fit is dropped soon after its last client has its answer.
+    /// About 30,000 instances of 2 KiB. A view that does not fit is dropped soon after its last query returns.
     /// </summary>
     private const long UnusedBytesMax = 64 * 1024 * 1024;
 
@@ -53,21 +53,21 @@ public sealed class ServiceViews(
     private readonly Lock _gate = new();
     private readonly Dictionary<ViewKey, ServiceView> _views = [];
 
-    /// <summary>Runs the views until stopping.</summary>
+    /// <summary>Runs the views until the agent stops.</summary>
     public Task RunAsync(CancellationToken stopping) => _followers.RunAsync(stopping);
 
-    /// <summary>Answers a query when the index is above the client's, or when its wait is over.</summary>
+    /// <summary>Responds when the service's index exceeds the client's index, or at the timeout.</summary>
     public ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitAsync(
         ServiceSpecificRequest request,
         CancellationToken cancellationToken
     ) =>
         !RecordFilter.TryRead<CheckServiceNode>(request.Filter, cancellationToken, out var filter, out var error)
             ? ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.Invalid(error.Message))
-        // It would be kept during the wait. A server keeps only its text.
+        // A large parsed filter would stay in memory during the wait. A server keeps only its text.
         : filter.IsLarge ? link.CallAsync(HealthMethods.ServiceNodes, request, cancellationToken)
         : WaitAsync(request, filter, cancellationToken);
 
-    /// <summary>Answers every query with what is there: the agent is about to stop.</summary>
+    /// <summary>Completes every blocking query with the current content before the agent stops.</summary>
     public void EndWaits() => _leaving.Cancel();
 
     public void Dispose() => _leaving.Dispose();
@@ -142,7 +142,9 @@ public sealed class ServiceViews(
         }
     }
 
-    /// <summary>The view that answers, entered; null if there are too many, or if the key is too long.</summary>
+    /// <summary>
+    /// Finds or creates a view, and enters it. Returns null if there are too many views or the key is too long.
+    /// </summary>
     internal ServiceView? Enter(ViewKey key)
     {
         lock (_gate)

@@ -10,8 +10,8 @@ using Praetor.Model.Transactions;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Answers frequent stale reads of a service's health, such as those of DNS, from its <see cref="ServiceView"/>. From
-/// any thread.
+/// Serves frequent stale reads of a service's health, such as DNS queries, from its <see cref="ServiceView"/>.
+/// Thread-safe.
 /// </summary>
 /// <remarks>
 /// A silent subscription may be idle or dead. So a view responds only after a server has confirmed it: once a second,
@@ -19,10 +19,10 @@ namespace Praetor.Agent.Streaming;
 /// the server is behind its leader. While confirmations fail, the view keeps responding and reports its growing age.
 /// Sending its reads to a server that is already too slow to confirm would keep that server overloaded.
 /// </remarks>
-/// <param name="inner">Answers everything else, and confirms.</param>
+/// <param name="inner">Handles all other calls, and the confirmations.</param>
 /// <param name="views">Has the subscriptions.</param>
-/// <param name="datacenter">The agent's own. Reads for another one are passed on.</param>
-/// <param name="metrics">Gets the age of each answer.</param>
+/// <param name="datacenter">The agent's datacenter. Reads for other datacenters are passed on.</param>
+/// <param name="metrics">Records the age of each response.</param>
 /// <param name="time">For the ages and the rounds.</param>
 public sealed class StaleReads(
     IServerLink inner,
@@ -32,15 +32,15 @@ public sealed class StaleReads(
     TimeProvider time
 ) : IServerLink
 {
-    // A service is followed while it has this many reads in as many rounds. Fewer reads cost the servers less than the
-    // rounds would.
+    // A service has a view while it gets this many reads within this many rounds. Fewer reads cost the servers less
+    // than the confirmations would.
     private const int ReadsMin = 10;
 
-    // Services whose reads are counted. A further one gets its place when one that is seldom read is dropped.
+    // Limits the services whose reads are counted. A slot becomes free when a rarely read service is dropped.
     private const int CountedMax = 4 * ServiceVersionsRequest.ServicesMax;
 
-    // Some 30,000 instances of 2 KiB. A view that no longer fits is left in the next round, and its reads go to the
-    // servers.
+    // About 30,000 instances of 2 KiB. A view that no longer fits is released in the next round, and its reads go to
+    // the servers.
     private const long BytesMax = 64 * 1024 * 1024;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -95,7 +95,7 @@ public sealed class StaleReads(
             : CountAsync(key, inner.CallAsync(method, request, cancellationToken));
     }
 
-    /// <summary>Follows and confirms the services that are read often, until stopping.</summary>
+    /// <summary>Subscribes to the frequently read services and confirms their views, until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -138,7 +138,8 @@ public sealed class StaleReads(
         );
 
     /// <summary>
-    /// A client that registers and then looks up must not overtake the event, so earlier confirmations no longer count.
+    /// Invalidates the earlier confirmations after a write. A client that registers a service and then looks it up must
+    /// see its write, even if the subscription's event has not arrived yet.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> WriteAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
@@ -201,7 +202,7 @@ public sealed class StaleReads(
         };
     }
 
-    /// <summary>Nothing is kept for a caller that may read no instance, or for a name that was made up.</summary>
+    /// <summary>Starts counting a service's reads, unless the reply is empty or was filtered by ACLs.</summary>
     private async ValueTask<RpcResult<TReply>> CountAsync<TReply>(ViewKey key, ValueTask<RpcResult<TReply>> call)
     {
         var result = await call;
@@ -237,7 +238,7 @@ public sealed class StaleReads(
         }
 
         var (followed, bytes) = (new List<Service>(), 0L);
-        // Those with a view first, so that they keep their places.
+        // Services with a view come first, so that they keep their slots.
         foreach (var (service, isFrequent) in counted.OrderBy(static it => it.Service.View is null))
         {
             service.Bytes = service.View?.Bytes is > 0 and var held ? held : service.Bytes;
@@ -280,7 +281,7 @@ public sealed class StaleReads(
             time,
             stopping
         );
-        // The subscriptions stay while the servers are in trouble: new ones would add to it.
+        // Keep the subscriptions while the servers are failing, because resubscribing would add load.
         if (!result.TryGet(out var reply, out var error) && error.Kind != RpcErrorKind.PermissionDenied)
         {
             return error;
@@ -328,7 +329,7 @@ public sealed class StaleReads(
         /// <summary>Entered while the service is followed. Set by the loop only.</summary>
         public ServiceView? View { get; set; }
 
-        /// <summary>The encoded size of its instances when they were last seen.</summary>
+        /// <summary>The memory of the service's instances when they were last seen, in bytes.</summary>
         public long Bytes { get; set; }
 
         public void LeaveView()

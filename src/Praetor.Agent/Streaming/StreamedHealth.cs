@@ -4,26 +4,26 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Streaming;
 
-/// <summary>Answers a query that waits for the health of a service.</summary>
+/// <summary>Serves a blocking query for the health of a service.</summary>
 public delegate ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitForHealth(
     ServiceSpecificRequest request,
     CancellationToken cancellationToken
 );
 
 /// <summary>
-/// The link to the servers for the interfaces of an agent. Queries that wait for the health of a service are answered
-/// as Consul's agents answer them, from a subscription; everything else goes to a server.
+/// A link that serves blocking queries for a service's health from a subscription, as Consul's agents do. It passes on
+/// all other calls.
 /// </summary>
 /// <param name="inner">The link for everything else.</param>
-/// <param name="wait">Answers the queries that wait.</param>
+/// <param name="wait">Serves the blocking queries.</param>
 public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : IServerLink
 {
-    /// <summary>What <see cref="QueryMeta.Backend"/> says of an answer from a subscription.</summary>
+    /// <summary>The value of <see cref="QueryMeta.Backend"/> in a response from a subscription.</summary>
     public const int Streaming = 1;
 
     /// <summary>
-    /// The link of an agent that is a server. It has the state itself and needs no subscription: such queries wait for
-    /// the state, and their answers have the headers of a subscription's.
+    /// Creates the link for a server agent, which needs no subscription. Its queries block on the state store, and the
+    /// responses get the same headers as those from a subscription.
     /// </summary>
     public static StreamedHealth OfServer(IServerLink server) =>
         new(
@@ -51,13 +51,13 @@ public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : ISer
             ? WaitAsync<TReply>(health, cancellationToken)
             : inner.CallAsync(method, request, cancellationToken);
 
-    /// <summary>Queries that wait, and those of the cache, which follows the service.</summary>
+    /// <summary>Streams blocking queries, and the queries with which the cache watches a service.</summary>
     private static bool IsStreamed(ServiceSpecificRequest request) =>
         (request.MinQueryIndex > 0 || request.UseCache) && FitsView(request);
 
     /// <summary>
-    /// Queries that a subscription cannot answer go to the servers: distances, gateways' services and merged
-    /// configuration.
+    /// A subscription cannot serve sorting by distance, ingress queries, merged central configuration or sameness
+    /// groups.
     /// </summary>
     internal static bool FitsView(ServiceSpecificRequest request) =>
         request is { Ingress: false, MergeCentralConfig: false }

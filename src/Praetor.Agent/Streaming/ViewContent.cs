@@ -19,22 +19,22 @@ internal sealed class ViewContent(InstancePool pool)
 
     private SortedDictionary<InstanceKey, Measured> _instances = new(ServerOrder);
 
-    // Null after a change, until it is asked for.
+    // Built on demand, and reset to null by each change.
     private InstanceList? _list;
 
-    // What a snapshot under way has brought so far; null when there is none.
+    // The instances of the snapshot that is being received; null if there is none.
     private SortedDictionary<InstanceKey, Measured>? _next;
 
     /// <summary>The index of the last event; 0 before the first snapshot is complete.</summary>
     public ulong Index { get; private set; }
 
     /// <summary>
-    /// How often the content changed without a higher index: an older state was restored, or the token's rights
-    /// changed.
+    /// Counts the changes without a higher index, which come from a snapshot restore or a change of the token's
+    /// permissions.
     /// </summary>
     public int Restores { get; private set; }
 
-    /// <summary>The instances by node and ID, in the order in which a server answers.</summary>
+    /// <summary>The instances, sorted by node and ID as in a server's reply.</summary>
     public InstanceList Instances =>
         _list ??= new InstanceList([.. _instances.Values.Select(static it => it.Instance)]);
 
@@ -44,9 +44,9 @@ internal sealed class ViewContent(InstancePool pool)
     /// <summary>The memory of the instances; 0 if there are none.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>Begins with another subscription, and returns the index that it is to continue at.</summary>
+    /// <summary>Prepares for a new subscription, and returns the index from which it resumes.</summary>
     /// <param name="isReset">
-    /// Whether the server has demanded a new subscription. What is there stays until the new snapshot is complete.
+    /// Whether a new snapshot is needed. The current content stays until that snapshot is complete.
     /// </param>
     public ulong Begin(bool isReset)
     {
@@ -54,7 +54,7 @@ internal sealed class ViewContent(InstancePool pool)
         return _next is null ? Index : 0;
     }
 
-    /// <summary>Takes an event in; true if the content is another one now.</summary>
+    /// <summary>Applies an event, and returns true if it updated the visible content.</summary>
     public bool Apply(SubscriptionEvent it)
     {
         switch (it)

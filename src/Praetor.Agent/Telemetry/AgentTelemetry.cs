@@ -5,21 +5,21 @@ using Praetor.Model.Diagnosis;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// What the agent measures of itself. Its parts make their meters here; the API asks for reports. From any thread.
+/// Collects the agent's metrics. Components create their meters here, and the API reads the reports. Thread-safe.
 /// </summary>
 /// <remarks>See docs/internals/telemetry.md.</remarks>
 public sealed class AgentTelemetry : IMeterFactory
 {
     /// <summary>
-    /// The meter of metrics that all programs have: only Prometheus gets them, and their names get no prefix.
+    /// The meter for the standard process metrics. Only Prometheus gets them, and their names have no prefix.
     /// </summary>
     public const string ProcessMeter = "process";
 
-    /// <summary>Consul's: reports are about ten seconds each.</summary>
+    /// <summary>Each report covers ten seconds, as in Consul.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    // Labels of services that were removed should not fill the agent's memory, and a graph should not end because a
-    // service was idle.
+    // An idle series is kept for at least this long, so that its graph continues. It is then removed, so that the
+    // labels of deleted services do not fill the memory.
     private static readonly TimeSpan IdleMin = TimeSpan.FromMinutes(10);
 
     private readonly TelemetryConfig _config;
@@ -38,7 +38,6 @@ public sealed class AgentTelemetry : IMeterFactory
     private MetricReport? _last;
 
     /// <param name="config">The configuration; only its filter can change later.</param>
-    /// <param name="hostName">The name of this machine.</param>
     /// <param name="time">The clock.</param>
     public AgentTelemetry(TelemetryConfig config, string hostName, TimeProvider time)
     {
@@ -61,7 +60,8 @@ public sealed class AgentTelemetry : IMeterFactory
     public Meter Create(MeterOptions options) => _registry.Create(options);
 
     /// <summary>
-    /// Lists the names that no part of the agent measures. Called when all parts have made their meters.
+    /// Declares the Consul metrics that this agent does not measure. Call it after all components have created their
+    /// meters.
     /// </summary>
     public void DeclareUnmeasured()
     {
@@ -69,7 +69,7 @@ public sealed class AgentTelemetry : IMeterFactory
         UnmeasuredMetrics.Declare(Create(new MeterOptions("praetor.unmeasured")), measured.Contains);
     }
 
-    /// <summary>Replaces the filter of a reloaded configuration.</summary>
+    /// <summary>Applies the metrics filter of a reloaded configuration.</summary>
     public void Apply(TelemetryConfig config)
     {
         _names = new MetricNames(
@@ -83,7 +83,7 @@ public sealed class AgentTelemetry : IMeterFactory
         _registry.ReportingChanged();
     }
 
-    /// <summary>The last interval that has ended; before there is one, what was measured until now.</summary>
+    /// <summary>The report for the last complete interval, or a partial report during the first interval.</summary>
     public MetricReport Latest()
     {
         _registry.Observe();
@@ -99,7 +99,7 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    /// <summary>The intervals of the last hour, under the name of the agent's node.</summary>
+    /// <summary>Returns this agent's load samples from the last hour.</summary>
     public AgentLoad LoadOf(NodeConfig node)
     {
         lock (_gate)
@@ -129,8 +129,8 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    /// <summary>All metrics as a request to a collector of OpenTelemetry.</summary>
-    /// <param name="resource">What they are of: attributes by name.</param>
+    /// <summary>Encodes all metrics as an OpenTelemetry (OTLP) export request.</summary>
+    /// <param name="resource">The OpenTelemetry resource attributes.</param>
     public byte[] OtlpRequest(IReadOnlyDictionary<string, string> resource)
     {
         _registry.Observe();
@@ -143,7 +143,7 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    /// <summary>What was measured since the last call. One caller.</summary>
+    /// <summary>Returns the measurements since the last call, so there must be only one caller.</summary>
     internal IReadOnlyList<MetricChange> TakeChanges()
     {
         _registry.Observe();
@@ -154,7 +154,7 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    /// <summary>The whole names of a metric; none if it is not reported.</summary>
+    /// <summary>The full names of a metric; empty if it is not reported.</summary>
     internal IEnumerable<string> NamesOf(MetricFamily metric, bool withHost) => _names.Of(metric, withHost);
 
     /// <summary>Waits until the current interval has ended; null if the agent stops before.</summary>
@@ -175,7 +175,7 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    /// <summary>Ends the intervals, until stopping.</summary>
+    /// <summary>Completes one interval after another until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -190,7 +190,7 @@ public sealed class AgentTelemetry : IMeterFactory
 
     private void EndInterval()
     {
-        // Outside the lock: it calls the functions that know the levels.
+        // This runs outside the lock, because it invokes the callbacks of observable instruments.
         _registry.Observe();
         var machine = MeasureMachine();
         lock (_gate)
@@ -199,7 +199,7 @@ public sealed class AgentTelemetry : IMeterFactory
             var report = _collector.Report(_names, _began, Interval);
             _load.Add(machine with { Time = (_began + Interval).ToUnixTimeSeconds() });
             _collector.BeginInterval((int)(Max(IdleMin, _config.PrometheusRetention) / Interval));
-            // A timer may be due a moment early, which must not repeat the interval.
+            // The timer may fire slightly early, which must not repeat the interval.
             (_last, _began) = (report, BeginOf(_time.GetUtcNow() + TimeSpan.FromSeconds(1)));
             if (_next.TrySetResult(report))
             {
@@ -208,13 +208,13 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    /// <summary>How long the current interval still takes.</summary>
+    /// <summary>The time that remains in the current interval.</summary>
     private TimeSpan Rest()
     {
         lock (_gate)
         {
             var rest = _began + Interval - _time.GetUtcNow();
-            // After the machine's clock was set back: one interval, and the next begins by the new clock.
+            // If the clock was set back, wait for one interval. The next interval follows the new clock.
             return rest > Interval ? Interval : Max(rest, TimeSpan.Zero);
         }
     }

@@ -1,6 +1,6 @@
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>What the collector has read of one series, for each of its readers. Not thread-safe.</summary>
+/// <summary>The collected measurements of one series, kept separately for each consumer. Not thread-safe.</summary>
 internal sealed class IntervalReading
 {
     // The distributions of this interval and of the one before.
@@ -46,7 +46,7 @@ internal sealed class IntervalReading
         return recent;
     }
 
-    /// <summary>What was measured since the last call, for those to whom the agent sends its metrics.</summary>
+    /// <summary>Returns the measurements since the last call, for the statsd-style sinks.</summary>
     public (Tally Tally, ValueCounts Values) TakeUnsent()
     {
         var taken = (_unsent, _unsentValues);

@@ -2,7 +2,7 @@ using Praetor.Model.Diagnosis;
 
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>A few figures of each interval, for the charts of the console. Not thread-safe.</summary>
+/// <summary>Keeps a few figures from each interval for the charts of the web UI. Not thread-safe.</summary>
 internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
 {
     // 360 samples, about 35 KB.
@@ -12,8 +12,8 @@ internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
 
     public IReadOnlyList<LoadSample> Copy() => [.. _samples];
 
-    /// <summary>Adds what the collector has read of the interval that ends now.</summary>
-    /// <param name="machine">Has the time, the memory and the disk.</param>
+    /// <summary>Adds a sample for the interval that is ending.</summary>
+    /// <param name="machine">Provides the timestamp, and the memory and disk usage.</param>
     public void Add(LoadSample machine)
     {
         if (_samples.Count >= Length / interval)

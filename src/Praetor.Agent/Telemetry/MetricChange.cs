@@ -1,11 +1,10 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>What was measured since the last time it was sent.</summary>
-/// <param name="Metric">The metric.</param>
 /// <param name="Labels">The labels of the series.</param>
-/// <param name="Level">Of a gauge: its level.</param>
-/// <param name="Tally">Of the others: the numbers.</param>
-/// <param name="Values">Of a sample: its distribution.</param>
+/// <param name="Level">The value of a gauge.</param>
+/// <param name="Tally">The statistics of a counter or a sample.</param>
+/// <param name="Values">The distribution of a sample.</param>
 internal sealed record MetricChange(
     MetricFamily Metric,
     IReadOnlyList<KeyValuePair<string, string>> Labels,

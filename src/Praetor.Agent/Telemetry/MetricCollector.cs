@@ -1,8 +1,8 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Reads the metrics and adds up what they measured in an interval. One caller at a time. It has no clock: the caller
-/// says when an interval ends.
+/// Aggregates the measurements of each interval. Not thread-safe. It has no clock, so the caller decides when an
+/// interval ends.
 /// </summary>
 internal sealed class MetricCollector(MetricRegistry registry)
 {
@@ -45,7 +45,7 @@ internal sealed class MetricCollector(MetricRegistry registry)
             }
         }
 
-        // Old names stand beside the new ones until here.
+        // Sort by name, because each legacy name was added next to its current name.
         return new MetricReport(
             began,
             length,
@@ -84,7 +84,10 @@ internal sealed class MetricCollector(MetricRegistry registry)
         return text.ToString();
     }
 
-    /// <summary>Adds what OpenTelemetry gets: all series with a value. Its resource names the machine.</summary>
+    /// <summary>
+    /// Adds all series that have a value to an OTLP request. The names omit the host, which the OTLP resource
+    /// identifies.
+    /// </summary>
     public void AddTo(OtlpMetrics metrics, MetricNames names)
     {
         foreach (var metric in registry.Families)

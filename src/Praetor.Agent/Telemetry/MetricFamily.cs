@@ -3,33 +3,31 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// A metric: what one instrument has measured, in a series for each combination of labels. From any thread.
+/// A metric: what one instrument has measured, in a series for each combination of labels. Thread-safe.
 /// </summary>
 internal sealed class MetricFamily
 {
-    // Labels are names of services, paths and the like. An agent with more of them reports those that came first; a
-    // series that was idle for long makes room.
+    // Labels are values such as service names and paths. At the limit, new series are dropped until an idle series
+    // expires.
     private const int SeriesMax = 2048;
 
-    // Clients choose some labels, up to the length of a URL. Measurements with more characters than a packet of statsd
-    // holds are dropped.
+    // Clients choose some labels, which can be as long as a URL. Measurements whose labels are too long for a statsd
+    // packet are dropped.
     private const int LabelsLengthMax = 1024;
 
     private static readonly MetricLabels.Comparer ByContent = new();
 
     private readonly double _scale;
 
-    // Whether measurements are totals since the start, and not what is new.
+    // Whether measurements are cumulative totals instead of increments.
     private readonly bool _isTotal;
     private readonly bool _keepsDistribution;
     private readonly MetricSeries _plain;
 
-    // Guards replacing _series, which itself never changes: measurements read it without a lock.
+    // Guards the replacement of _series. The dictionary is never modified, so readers need no lock.
     private readonly Lock _gate = new();
     private volatile Dictionary<MetricLabels, MetricSeries> _series = new(ByContent);
 
-    /// <param name="instrument">What measures.</param>
-    /// <param name="kind">What it measures.</param>
     /// <param name="keepsDistribution">Whether a reader of the agent's metrics asks for quantiles.</param>
     public MetricFamily(Instrument instrument, MetricKind kind, bool keepsDistribution)
     {
@@ -42,7 +40,7 @@ internal sealed class MetricFamily
         _plain = NewSeries(MetricLabels.None);
         if (instrument is UpDownCounter<long>)
         {
-            // It counts what there is, and at first there is nothing.
+            // An up-down counter starts at zero.
             _plain.Shift(0);
         }
     }
@@ -54,9 +52,7 @@ internal sealed class MetricFamily
 
     public MetricKind Kind { get; }
 
-    /// <summary>
-    /// Whether it is one of those that all programs have, which only Prometheus gets, and without our prefix.
-    /// </summary>
+    /// <summary>Whether this is a standard process metric, which only Prometheus gets, without a prefix.</summary>
     public bool IsOfProcess { get; }
 
     /// <summary>The series that have measurements; the one without labels if there is none.</summary>
@@ -71,7 +67,7 @@ internal sealed class MetricFamily
         }
     }
 
-    /// <summary>Takes a measurement of a counter or a sample, or the level of a gauge.</summary>
+    /// <summary>Records a measurement of a counter or a sample, or the value of a gauge.</summary>
     public void Record(double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
         if (Find(tags) is not { } series)
@@ -89,13 +85,11 @@ internal sealed class MetricFamily
         }
     }
 
-    /// <summary>Takes a change of a gauge that counts what there is.</summary>
+    /// <summary>Records a change of an up-down counter.</summary>
     public void Shift(double difference, ReadOnlySpan<KeyValuePair<string, object?>> tags) =>
         Find(tags)?.Shift(difference);
 
-    /// <summary>
-    /// Removes series with labels, so that others get room. A measurement that comes at this moment is lost.
-    /// </summary>
+    /// <summary>Removes labeled series to make room for others. A concurrent measurement for them is lost.</summary>
     public void Remove(IReadOnlySet<MetricSeries> idle)
     {
         lock (_gate)

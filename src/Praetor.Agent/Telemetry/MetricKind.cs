@@ -3,12 +3,12 @@ namespace Praetor.Agent.Telemetry;
 /// <summary>What the values of a metric mean, which decides how they are reported.</summary>
 public enum MetricKind
 {
-    /// <summary>A level; the last value counts.</summary>
+    /// <summary>A current value. Only the last measurement is reported.</summary>
     Gauge,
 
-    /// <summary>Something that happened, and how much of it; values add up.</summary>
+    /// <summary>A count or an amount. The measurements are summed.</summary>
     Counter,
 
-    /// <summary>A measurement, mostly a duration in milliseconds; its distribution counts.</summary>
+    /// <summary>Usually a duration in milliseconds. The distribution of the measurements is reported.</summary>
     Sample,
 }

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The labels of a series, in the order in which the instrument's user gives them. A measurement finds its series by
-/// its tags, without making a key of them first.
+/// The labels of a series, in the order in which they were passed to the instrument. A measurement looks up its series
+/// directly by its tags, without allocating a key.
 /// </summary>
 internal sealed class MetricLabels
 {
@@ -76,7 +76,7 @@ internal sealed class MetricLabels
         }
 
         /// <summary>
-        /// A fraction of the cost of a string's own hash. Clients could make labels collide, but a metric has a bounded
+        /// Much cheaper than the default string hash. Clients could cause collisions, but each metric has a limited
         /// number of series.
         /// </summary>
         private static int Combine(int hash, string text)

@@ -2,10 +2,10 @@ using Praetor.Configuration;
 
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>The names under which metrics are reported, and which are not reported.</summary>
+/// <summary>Builds the full names of metrics, and applies the prefix filter.</summary>
 internal sealed class MetricNames
 {
-    // Consul reports these a second time, under the names of old versions: with another "consul." before them.
+    // Consul also reports the metrics below under their legacy names, which have a second "consul." prefix.
     private const string OldPrefix = "consul.";
     private static readonly string[] Renamed =
     [
@@ -23,11 +23,10 @@ internal sealed class MetricNames
     private readonly PrefixFilter _filter;
 
     /// <param name="config">The configuration.</param>
-    /// <param name="hostName">The name of this machine.</param>
     public MetricNames(TelemetryConfig config, string hostName)
     {
         _prefix = config.Prefix.Length > 0 ? config.Prefix + "." : "";
-        // As in Consul: only where a server collects the metrics of many agents does it need the name.
+        // As in Consul, the host name is needed only if a sink collects the metrics of many agents.
         _gaugePrefix =
             config is { NamesHost: true, HasReader: true } && hostName.Length > 0 ? $"{_prefix}{hostName}." : _prefix;
         _filter = new PrefixFilter(
@@ -37,12 +36,12 @@ internal sealed class MetricNames
         );
     }
 
-    /// <summary>Whether the configuration lets a metric with this whole name be reported.</summary>
+    /// <summary>Whether the prefix filter allows this full metric name.</summary>
     public bool Allows(string name) => _filter.Allows(name);
 
-    /// <summary>The whole names of a metric that are reported.</summary>
+    /// <summary>The full names of a metric that the filter allows.</summary>
     /// <param name="metric">The metric.</param>
-    /// <param name="withHost">Whether the reader needs the machine's name; the filter always sees it.</param>
+    /// <param name="withHost">Whether gauge names keep the host name. The filter always sees the host name.</param>
     public IEnumerable<string> Of(MetricFamily metric, bool withHost = true)
     {
         var length = metric.Kind == MetricKind.Gauge ? _gaugePrefix.Length : _prefix.Length;
@@ -50,8 +49,8 @@ internal sealed class MetricNames
     }
 
     /// <summary>
-    /// The whole names of a metric, whether they are reported or not; none for the one that must be asked for, unless
-    /// it is.
+    /// The full names of a metric before filtering. Empty for process metrics, and for the opt-in per-method metric
+    /// unless it is enabled.
     /// </summary>
     public IReadOnlyList<string> All(MetricFamily metric)
     {

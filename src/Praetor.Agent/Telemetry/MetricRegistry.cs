@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The metrics of one agent. Its parts make their meters here, and every measurement of their instruments is recorded,
-/// from any thread. Meters that others make, such as those of the .NET libraries, are ignored.
+/// Records the measurements of all meters that the agent's components create here. Other meters, such as those of the
+/// .NET libraries, are ignored. Thread-safe.
 /// </summary>
 internal sealed class MetricRegistry : IMeterFactory
 {
@@ -19,9 +19,7 @@ internal sealed class MetricRegistry : IMeterFactory
     private readonly List<(Instrument Instrument, MetricFamily Family)> _samples = [];
 
     /// <param name="keepsDistributions">Whether a reader asks for quantiles. They cost 3 KiB for each series.</param>
-    /// <param name="isReported">
-    /// Whether the configuration has a metric reported. Samples that are not reported are not measured.
-    /// </param>
+    /// <param name="isReported">Whether the filter allows a metric. Filtered samples are not measured.</param>
     public MetricRegistry(bool keepsDistributions, Func<MetricFamily, bool> isReported)
     {
         (_keepsDistributions, _isReported) = (keepsDistributions, isReported);
@@ -60,7 +58,7 @@ internal sealed class MetricRegistry : IMeterFactory
         return meter;
     }
 
-    /// <summary>Follows a change of what is reported.</summary>
+    /// <summary>Enables or disables the samples after the filter has changed.</summary>
     public void ReportingChanged()
     {
         (Instrument, MetricFamily)[] samples;
@@ -75,7 +73,7 @@ internal sealed class MetricRegistry : IMeterFactory
         }
     }
 
-    /// <summary>Reads the gauges that are asked for their level.</summary>
+    /// <summary>Polls all observable instruments.</summary>
     public void Observe() => _listener.RecordObservableInstruments();
 
     public void Dispose()
@@ -103,7 +101,7 @@ internal sealed class MetricRegistry : IMeterFactory
         MetricFamily? family;
         lock (_gate)
         {
-            // Several meters may have an instrument of one name: both gossip pools count the same.
+            // Instruments with the same name share a family, for example those of the two gossip pools.
             if (!_families.TryGetValue(instrument.Name, out family))
             {
                 family = new MetricFamily(instrument, KindOf(instrument), _keepsDistributions);
@@ -122,7 +120,7 @@ internal sealed class MetricRegistry : IMeterFactory
         }
         else
         {
-            // Totals and levels must be right also if they are reported later.
+            // Always measure counters and gauges, so that they are correct if a reload enables them.
             listener.EnableMeasurementEvents(instrument, family);
         }
     }

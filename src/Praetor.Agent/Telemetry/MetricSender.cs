@@ -4,8 +4,8 @@ using Praetor.Foundation.Logging;
 
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>Sends bytes to a server of metrics.</summary>
-/// <exception cref="IOException">It cannot be reached. What was to be sent is lost.</exception>
+/// <summary>Sends a packet to a metrics server.</summary>
+/// <exception cref="IOException">The server is unreachable, and the packet is lost.</exception>
 public delegate ValueTask SendMetrics(ReadOnlyMemory<byte> packet, CancellationToken cancellationToken);
 
 /// <summary>Where metrics are sent; null where nothing is configured.</summary>
@@ -15,12 +15,12 @@ public delegate ValueTask SendMetrics(ReadOnlyMemory<byte> packet, CancellationT
 public sealed record MetricServers(SendMetrics? Statsd, SendMetrics? Statsite, SendMetrics? Dogstatsd);
 
 /// <summary>
-/// Sends what the agent measured to the configured servers, once a second. What a server does not get is lost, as with
-/// statsd over UDP: the agent does not wait for it and keeps nothing.
+/// Sends the agent's metrics to the configured servers once a second. Delivery is best effort, as with statsd over UDP.
+/// The agent neither buffers nor retries.
 /// </summary>
 public sealed partial class MetricSender
 {
-    // The servers add up what they get in intervals of mostly ten seconds; in fewer, larger parts the sums would jump.
+    // The servers usually aggregate over ten seconds. Fewer, larger batches would make their sums fluctuate.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     // A server that is slow or gone must not hold up the others for long.
@@ -77,7 +77,7 @@ public sealed partial class MetricSender
         var packets = new StatsdPackets(destination.Tags);
         foreach (var change in changes)
         {
-            // DogStatsD knows the machine that a metric comes from.
+            // DogStatsD already knows the host that a metric comes from.
             foreach (var name in _telemetry.NamesOf(change.Metric, withHost: destination.Tags is null))
             {
                 packets.Add(name, change);

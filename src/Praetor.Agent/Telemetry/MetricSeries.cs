@@ -1,12 +1,12 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The measurements of one metric with one combination of labels. Any thread records, without a lock and without
-/// allocation; only the collector takes what was recorded.
+/// The measurements of one metric with one combination of labels. Any thread may record, without locking or allocating.
+/// Only the collector consumes the measurements.
 /// </summary>
 /// <remarks>
-/// Each number is exact, but they change one after another: what is recorded while the collector reads may have its
-/// count in this reading and its sum in the next.
+/// The fields are updated atomically, but separately. The count and the sum of a concurrent measurement may therefore
+/// appear in different readings.
 /// </remarks>
 /// <param name="labels">The labels.</param>
 /// <param name="distribution">
@@ -24,7 +24,7 @@ internal sealed class MetricSeries(MetricLabels labels, ValueDistribution? distr
     // Whether a gauge was set since the collector's last reading.
     private bool _isSet;
 
-    // What the collector has taken before. Only the collector uses it.
+    // The totals at the previous reading. Only the collector uses them.
     private (long Count, double Sum, double SumOfSquares) _taken;
 
     public IReadOnlyList<KeyValuePair<string, string>> Labels => labels.Pairs;
@@ -32,7 +32,7 @@ internal sealed class MetricSeries(MetricLabels labels, ValueDistribution? distr
     /// <summary>What the collector has read in the current interval. Only the collector uses it.</summary>
     public IntervalReading Interval { get; } = new();
 
-    /// <summary>The value of a gauge; not a number before it is set.</summary>
+    /// <summary>The value of a gauge; NaN until it is set.</summary>
     public double Level => Volatile.Read(ref _level);
 
     /// <summary>How many measurements there were since the start.</summary>
@@ -47,7 +47,7 @@ internal sealed class MetricSeries(MetricLabels labels, ValueDistribution? distr
         Volatile.Write(ref _isSet, true);
     }
 
-    /// <summary>Changes a gauge that counts what there is at the moment.</summary>
+    /// <summary>Adds a difference to the value of an up-down counter.</summary>
     public void Shift(double difference)
     {
         var seen = Level;
@@ -76,7 +76,7 @@ internal sealed class MetricSeries(MetricLabels labels, ValueDistribution? distr
         }
 
         distribution?.Count(value);
-        // Last: the collector skips a series without new measurements.
+        // Update the count last, because the collector skips a series whose count has not changed.
         Interlocked.Increment(ref _count);
     }
 

@@ -1,14 +1,14 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Where a collector of OpenTelemetry takes metrics and traces. Consul's configuration has no keys for it: the agent
-/// reads the variables that all programs with OpenTelemetry read.
+/// The OpenTelemetry collector's endpoints for metrics and traces. Consul's configuration has no keys for them, so the
+/// agent reads OpenTelemetry's standard environment variables.
 /// </summary>
 /// <param name="Metrics">The address for metrics; null if none are sent.</param>
 /// <param name="Traces">The address for traces; null if none are recorded.</param>
 public sealed record OtlpConfig(Uri? Metrics, Uri? Traces)
 {
-    /// <summary>Reads the variables. A value that is no address is ignored.</summary>
+    /// <summary>Reads the environment variables. A value that is not an HTTP or HTTPS URL is ignored.</summary>
     /// <param name="variable">The value of a variable; null or empty if it is not set.</param>
     public static OtlpConfig Read(Func<string, string?> variable) =>
         new(AddressOf(variable, "METRICS", "/v1/metrics"), AddressOf(variable, "TRACES", "/v1/traces"));
@@ -17,7 +17,7 @@ public sealed record OtlpConfig(Uri? Metrics, Uri? Traces)
     public static bool IsTurnedOff(Func<string, string?> variable, string signal) =>
         variable($"OTEL_{signal}_EXPORTER") == "none" || variable("OTEL_SDK_DISABLED") == "true";
 
-    /// <summary>The address for a signal, or else the one for everything with the standard path.</summary>
+    /// <summary>The signal's own endpoint, or else the common endpoint with the standard path.</summary>
     private static Uri? AddressOf(Func<string, string?> variable, string signal, string path)
     {
         if (IsTurnedOff(variable, signal))

@@ -3,9 +3,7 @@ using Praetor.Foundation.Logging;
 
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>
-/// Logs the requests that a collector of OpenTelemetry did not take, at most one a minute. From any thread.
-/// </summary>
+/// <summary>Logs failed requests to the OpenTelemetry collector, at most once a minute. Thread-safe.</summary>
 public sealed partial class OtlpFailures(TimeProvider time, ILogger<OtlpFailures> logger)
 {
     private readonly RateLimitedLog _lines = new(time, TimeSpan.FromMinutes(1));

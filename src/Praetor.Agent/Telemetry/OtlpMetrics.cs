@@ -19,7 +19,7 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
         _metrics.Add((name, metric, series));
 
     /// <summary>Encodes the metrics as the body of an OTLP export request.</summary>
-    /// <param name="resource">What the metrics are of: attributes by name.</param>
+    /// <param name="resource">The OpenTelemetry resource attributes.</param>
     public byte[] ToRequest(IReadOnlyDictionary<string, string> resource)
     {
         var scope = new Otlp.ScopeMetrics

@@ -1,16 +1,16 @@
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>Sends metrics to a collector of OpenTelemetry. A request that fails is not repeated.</summary>
+/// <summary>Sends metrics to an OpenTelemetry collector. A failed request is not retried.</summary>
 /// <param name="take">The next request.</param>
 /// <param name="send">Sends a request.</param>
 /// <param name="time">The clock.</param>
 /// <param name="failures">Gets the reason when a request fails.</param>
 public sealed class OtlpSender(Func<byte[]> take, SendMetrics send, TimeProvider time, OtlpFailures failures)
 {
-    // Metrics are totals, which graphs need no more often.
+    // The metrics are cumulative, and graphs need no finer resolution.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    // That of OpenTelemetry's own libraries.
+    // The default timeout of OpenTelemetry's own libraries.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     public async Task RunAsync(CancellationToken stopping)

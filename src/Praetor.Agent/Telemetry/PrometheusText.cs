@@ -6,7 +6,7 @@ namespace Praetor.Agent.Telemetry;
 /// <summary>Writes metrics in the text format of Prometheus, version 0.0.4.</summary>
 internal sealed class PrometheusText
 {
-    /// <summary>Those that Consul reports.</summary>
+    /// <summary>The quantiles that Consul reports.</summary>
     private static readonly double[] Quantiles = [0.5, 0.9, 0.99];
 
     private readonly StringBuilder _text = new();
@@ -14,7 +14,7 @@ internal sealed class PrometheusText
     /// <summary>Appends a metric with its series.</summary>
     /// <param name="name">The whole name, with dots.</param>
     /// <param name="metric">The metric.</param>
-    /// <param name="series">Those that are reported.</param>
+    /// <param name="series">The series to report.</param>
     public void Add(string name, MetricFamily metric, IEnumerable<MetricSeries> series)
     {
         var flat = NameOf(name);
@@ -95,7 +95,9 @@ internal sealed class PrometheusText
             _ => "gauge",
         };
 
-    /// <summary>Consul replaces these characters; a colon, as in names of events, is allowed.</summary>
+    /// <summary>
+    /// Replaces invalid characters with underscores, as Consul does. Colons, which occur in event names, are valid.
+    /// </summary>
     private static string NameOf(string name) =>
         string.Create(
             name.Length,

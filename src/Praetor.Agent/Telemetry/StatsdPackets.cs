@@ -4,22 +4,21 @@ using System.Text;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Writes metrics in the format of statsd, a line each, in packets that fit any network. Each kind of server wants the
-/// labels elsewhere.
+/// Formats metrics as statsd lines, in packets that fit the usual MTU. The position of the labels depends on the kind
+/// of server.
 /// </summary>
 /// <param name="tags">
-/// Null for statsd and statsite, which know no tags: labels become parts of the name. For DogStatsD the tags of every
-/// line.
+/// The DogStatsD tags for every line. Null for statsd and statsite, which have no tags, so labels become part of the
+/// name.
 /// </param>
 internal sealed class StatsdPackets(IReadOnlyList<string>? tags)
 {
-    /// <summary>Consul's: below the MTU of Ethernet.</summary>
+    /// <summary>Consul's limit, which is below the Ethernet MTU.</summary>
     private const int PacketBytesMax = 1400;
 
     /// <summary>
-    /// The most values of a sample that are sent for an interval. If there were more, quantiles of their distribution
-    /// are sent with statsd's sampling rate. An agent that answers ten thousand requests a second would otherwise send
-    /// as many packets.
+    /// Limits the values that are sent for a sample in each interval. Above the limit, quantiles are sent with statsd's
+    /// sampling rate. An agent that serves ten thousand requests a second would otherwise send a line for each request.
     /// </summary>
     private const int ValuesMax = 32;
 

@@ -1,11 +1,9 @@
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>What a counter or a sample has measured in some time.</summary>
+/// <summary>The statistics of a counter or a sample over a period.</summary>
 /// <param name="Count">How many measurements there were.</param>
-/// <param name="Sum">The sum of them.</param>
-/// <param name="SumOfSquares">The sum of their squares.</param>
-/// <param name="Min">The smallest.</param>
-/// <param name="Max">The largest.</param>
+/// <param name="Min">Positive infinity if there is no measurement.</param>
+/// <param name="Max">Negative infinity if there is no measurement.</param>
 public readonly record struct Tally(long Count, double Sum, double SumOfSquares, double Min, double Max)
 {
     /// <summary>The tally before the first measurement.</summary>
@@ -21,8 +19,8 @@ public readonly record struct Tally(long Count, double Sum, double SumOfSquares,
             : Math.Sqrt(Math.Max(0, (Count * SumOfSquares) - (Sum * Sum)) / ((double)Count * (Count - 1)));
 
     /// <summary>
-    /// The same with extremes in any case: those of a measurement that was under way may be in the reading before the
-    /// one that has its count.
+    /// Uses the mean if the minimum and maximum are missing. The extremes of a concurrent measurement can land in an
+    /// earlier reading than its count.
     /// </summary>
     public Tally WithExtremes() => Min <= Max ? this : this with { Min = Mean, Max = Mean };
 

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The names that every agent of Consul lists for Prometheus from its start, used or not. Dashboards and alerts name
-/// them, so that those which this agent does not measure are listed too: counters at 0, gauges as "not a number".
+/// The metrics that every Consul agent lists for Prometheus, even if they are unused. Dashboards and alerts refer to
+/// them, so this agent also lists those that it does not measure, with counters at 0 and gauges at NaN.
 /// </summary>
 internal static class UnmeasuredMetrics
 {
@@ -69,7 +69,7 @@ internal static class UnmeasuredMetrics
         "catalog.service.query",
         "catalog.service.query-tag",
         "catalog.service.query-tags",
-        // Consul counts these errors under client.rpc.error too, as those of the other requests.
+        // Consul also counts these errors under client.rpc.error, like the errors of other requests.
         "client.api.error.catalog_service_nodes",
         "client.rpc",
         "client.rpc.exceeded",
@@ -149,8 +149,7 @@ internal static class UnmeasuredMetrics
         "txn.read",
     ];
 
-    /// <summary>Makes an instrument, which stays unused, for each name that has none.</summary>
-    /// <param name="meter">Makes them.</param>
+    /// <summary>Creates a placeholder instrument for each metric that has no instrument.</summary>
     /// <param name="isMeasured">Whether a part of this agent has an instrument of the name.</param>
     public static void Declare(Meter meter, Func<string, bool> isMeasured)
     {

@@ -22,7 +22,7 @@ internal sealed class ValueCounts
         }
     }
 
-    /// <summary>The value that a part of all values does not exceed; not a number if there is none.</summary>
+    /// <summary>The quantile for a fraction from 0 to 1; NaN if there are no values.</summary>
     public double Quantile(double part)
     {
         var rank = part * Total;

@@ -1,12 +1,12 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Counts values in buckets, sixteen between a power of two and the next, so that quantiles are known to 4 %. Any
-/// thread counts; only the collector takes.
+/// A histogram with sixteen buckets for each power of two, so quantiles are accurate to 4%. Any thread may add values,
+/// but only the collector may take them.
 /// </summary>
 /// <remarks>
-/// A list of the values would be exact, and grow with the load. Values below 2^-10 ms, a microsecond, or above 2^34,
-/// seventeen seconds in ns, are in the first and the last bucket.
+/// A list of the values would be exact, but would grow with the load. Values below 2^-10 (a microsecond in ms) go to
+/// the first bucket. Values above 2^34 (seventeen seconds in ns) go to the last bucket.
 /// </remarks>
 internal sealed class ValueDistribution
 {

@@ -8,18 +8,17 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Agent.Tokens;
 
 /// <summary>
-/// Decides the agent's tokens, from the configuration and from the API. A token that was set through the API wins over
-/// the configuration:
-/// with <c>acl.enable_token_persistence</c> for good, and otherwise until a restart or a reload. From any thread.
+/// Manages the agent's ACL tokens. A token from the API overrides the configuration until the next restart or reload,
+/// or permanently with <c>acl.enable_token_persistence</c>. Thread-safe.
 /// </summary>
 /// <param name="tokens">Where the other parts of the process read the tokens.</param>
-/// <param name="disk">Where tokens are persisted; null for nowhere.</param>
+/// <param name="disk">Where tokens are persisted. Null disables persistence.</param>
 /// <param name="logger">Gets the kinds of tokens, never their secrets.</param>
 public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILogger<AgentTokenStore> logger)
 {
     private readonly SerialQueue _queue = new();
 
-    // Changed by the jobs of the queue, and before it runs.
+    // Only the queue's jobs change this field once the queue is running.
     private SortedList<AgentTokenKind, string> _fromApi = [];
     private volatile string _clusterDns = "";
 
@@ -31,7 +30,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         Array.Find([tokens[AgentTokenKind.Dns], _clusterDns], static it => it.Length > 0)
         ?? tokens[AgentTokenKind.Default];
 
-    /// <summary>The token with which the agent asks for itself.</summary>
+    /// <summary>The token for the agent's own requests.</summary>
     internal string OwnToken =>
         tokens[AgentTokenKind.Agent] is { Length: > 0 } own ? own : tokens[AgentTokenKind.Default];
 
@@ -52,7 +51,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         return store.OwnToken;
     }
 
-    /// <summary>Takes the tokens of the configuration and of the disk. Called before the loop runs.</summary>
+    /// <summary>Loads the configured and the persisted tokens. Call it before the loop starts.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     internal void Load(AclConfig config)
     {
@@ -66,7 +65,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         Configure(config);
     }
 
-    /// <summary>Takes the tokens of a reloaded configuration.</summary>
+    /// <summary>Applies the tokens of a reloaded configuration.</summary>
     internal async ValueTask ReloadAsync(AclConfig config) =>
         await _queue.EnqueueAsync(
             () =>
@@ -78,8 +77,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         );
 
     /// <summary>
-    /// Uses a new secret instead of an old one that <c>auto_config</c> has given. One from a file or from the API
-    /// stays.
+    /// Replaces a secret that came from <c>auto_config</c>. A token from a file or from the API is kept.
     /// </summary>
     internal async ValueTask ReplaceAsync(
         AgentTokenKind kind,
@@ -95,7 +93,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
             cancellationToken
         );
 
-    /// <summary>Takes the DNS token that the servers have given; an empty secret if the cluster has none.</summary>
+    /// <summary>Sets the DNS token from the servers. The secret is empty if the cluster has no such token.</summary>
     internal async ValueTask UseClusterDnsAsync(string secret, CancellationToken cancellationToken) =>
         await _queue.EnqueueAsync(
             () =>
@@ -107,7 +105,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
             cancellationToken
         );
 
-    /// <summary>Applies changes one after another, until stopping.</summary>
+    /// <summary>Applies changes one at a time until the agent stops.</summary>
     internal Task RunAsync(CancellationToken stopping) => _queue.RunAsync(stopping);
 
     private async ValueTask<string?> PersistAndUseAsync(AgentTokenKind kind, string secret)

@@ -49,7 +49,7 @@ public sealed partial class ClusterDnsToken(
         }
     }
 
-    /// <summary>Takes each new token from the servers, until stopping.</summary>
+    /// <summary>Watches the servers for a new token until the agent stops.</summary>
     public Task RunAsync(Jitter jitter, TimeProvider time, CancellationToken stopping) =>
         new QueryFollower(Retries, jitter, time).RunAsync(FetchAsync, stopping);
 
