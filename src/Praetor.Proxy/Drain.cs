@@ -4,22 +4,20 @@ using Praetor.Proxy.Listeners;
 
 namespace Praetor.Proxy;
 
-/// <summary>
-/// Lets the traffic of a process that is to stop come to its end, and leaves the ports to a process that replaces it.
-/// </summary>
+/// <summary>Drains the connections of a stopping process, and hands its ports to a successor process.</summary>
 /// <remarks>
-/// A port stays open until another process listens on it too, or until the connections from before the signal have
-/// ended. So the new process may start before the signal or after it, and no connection is refused in between.
+/// A port stays open until another process also listens on it, or until the connections from before the signal have
+/// closed. The new process may therefore start before or after the signal, and no connection is refused in between.
 /// </remarks>
 /// <param name="pages">
-/// The ports of the admin pages. They stay open to the end, unless another process can answer in the place of this one.
+/// The admin ports. They stay open until the exit, unless another process also listens on them.
 /// </param>
 internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<ListeningPort> pages, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
-    // A busy connection of HTTP/1.1 ends with an answer that says so. One that is idle for this long is closed, and
-    // seldom meets a request on its way.
+    // A busy HTTP/1.1 connection gets "Connection: close" in its next response. A connection that is idle for this long
+    // is closed, which rarely races with a new request.
     private static readonly TimeSpan IdleGrace = TimeSpan.FromSeconds(2);
 
     /// <summary>Completes when no port and no connection is open.</summary>
@@ -44,8 +42,7 @@ internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<L
             pages.Where(port => shared.Contains(port.Address)).ToList().ForEach(static port => port.Close());
             if (time.GetElapsedTime(graceBegan) > IdleGrace)
             {
-                // Connections that were accepted meanwhile get a grace of their own: their first request may be on its
-                // way.
+                // Newly accepted connections get their own grace period, because their first request may be in flight.
                 retiring.ForEach(static it => it.Retire());
                 (retiring, graceBegan) = (
                     [.. proxies.SelectMany(static it => it.Connections.All)],

@@ -13,13 +13,13 @@ using Praetor.Proxy.Tracing;
 
 namespace Praetor.Proxy;
 
-/// <summary>What one process of <c>connect proxy</c> runs.</summary>
+/// <summary>The options of one <c>connect proxy</c> process.</summary>
 public sealed record ProxyOptions
 {
     /// <summary>One for each sidecar or gateway. They share no key, no token and no connection.</summary>
     public required IReadOnlyList<ProxySource> Sources { get; init; }
 
-    /// <summary>How long open connections may go on after the signal to stop.</summary>
+    /// <summary>How long connections may stay open after the signal to stop.</summary>
     public required TimeSpan DrainTime { get; init; }
 
     /// <summary>The loopback address of all admin pages; null for none.</summary>
@@ -41,8 +41,7 @@ public sealed record ProxyOptions
     public Func<Func<string?>, CancellationToken, Task>? Handover { get; init; }
 }
 
-/// <summary>Runs the built-in proxy; docs/internals/proxy.md has its parts.</summary>
-/// <param name="loggers">Where it logs.</param>
+/// <summary>Runs the built-in proxy. See docs/internals/proxy.md for its structure.</summary>
 /// <param name="time">The clock of all timeouts.</param>
 public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider time)
 {
@@ -68,9 +67,11 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         }
     }
 
-    /// <summary>Serves traffic until it has drained. False if a loop has failed, which is logged.</summary>
+    /// <summary>
+    /// Serves traffic until the drain completes. Returns false if a loop has failed, and logs that failure.
+    /// </summary>
     /// <param name="draining">Begins the drain.</param>
-    /// <param name="stopping">Ends it, and closes all connections.</param>
+    /// <param name="stopping">Aborts the drain, and closes all connections.</param>
     public async Task<bool> RunAsync(ProxyOptions plan, CancellationToken draining, CancellationToken stopping)
     {
         OpenFileLimit.Raise();
@@ -98,7 +99,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         ];
         var (visitors, pages) = (new AcceptedConnections(descriptors, log), new AdminPages(proxies, services.Metrics));
 
-        // It outlives the connections, whose last lines it writes.
+        // The access log writer outlives the connections, so that it writes their last lines.
         using var logged = new CancellationTokenSource();
         var writing = services.AccessLogs.RunAsync(logged.Token);
         proxies.ForEach(it => it.Start(loops, ended.Token));

@@ -25,7 +25,7 @@ internal sealed class RunningProxy : IDisposable
     private readonly RequestHandler _requests;
     private readonly ConnectionHandler _handler;
 
-    // Only the loop of the listeners changes it.
+    // Only FollowListenersAsync changes this dictionary.
     private readonly ConcurrentDictionary<EndPoint, ListeningPort> _ports = [];
     private volatile bool _isDraining;
 
@@ -62,7 +62,7 @@ internal sealed class RunningProxy : IDisposable
     }
 
     /// <summary>
-    /// Opens no more ports, and has clients of HTTP/1.1 use new connections. The configuration is still followed.
+    /// Stops opening ports, and tells HTTP/1.1 clients to reconnect. Configuration updates still apply.
     /// </summary>
     public void Drain()
     {

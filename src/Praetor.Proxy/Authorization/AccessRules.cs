@@ -8,17 +8,17 @@ using Condition = System.Func<Praetor.Proxy.Matching.RequestAttributes, bool>;
 
 namespace Praetor.Proxy.Authorization;
 
-/// <summary>Envoy's RBAC rules, the form in which intentions arrive. From any thread.</summary>
+/// <summary>Evaluates Envoy's RBAC rules, which carry the intentions. Thread-safe.</summary>
 /// <remarks>
-/// The rules are evaluated in two stages. All that depends on the caller is decided once for each SPIFFE ID, and leaves
-/// a condition on requests, which for most callers is a constant. So the number of intentions adds to the cost of
-/// neither a connection nor a request.
+/// The rules are evaluated in two stages. The part that depends on the client is evaluated once per SPIFFE ID. It
+/// leaves a condition on requests, which is a constant for most clients. The number of intentions therefore does not
+/// affect the cost of a connection or a request.
 /// </remarks>
 internal sealed class AccessRules
 {
     private const string JwtFilter = "envoy.filters.http.jwt_authn";
 
-    // More services than call one in a large mesh. When it is reached, all are decided anew.
+    // More clients than a service has in a large mesh. At the limit, the cache is cleared.
     private const int CallersMax = 4096;
 
     private static readonly Condition Always = static _ => true;
@@ -44,8 +44,8 @@ internal sealed class AccessRules
         );
     }
 
-    /// <summary>What is left of a rule when the caller is known.</summary>
-    /// <param name="caller">Its SPIFFE ID; empty if it has shown none.</param>
+    /// <summary>Evaluates a rule for one client, and returns the remaining condition on requests.</summary>
+    /// <param name="caller">The client's SPIFFE ID; empty if it has presented none.</param>
     private delegate Condition Rule(string caller);
 
     /// <summary>Why the traffic is denied, for the log; null if it is allowed.</summary>

@@ -6,8 +6,8 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Authorization;
 
 /// <summary>
-/// Envoy's filter <c>jwt_authn</c>. As Consul configures it, it refuses nothing and only finds the claims that the
-/// intentions then ask for.
+/// Envoy's filter <c>jwt_authn</c>. As Consul configures it, it rejects nothing, and only extracts the claims that the
+/// intentions check.
 /// </summary>
 internal sealed class JwtFilter : IRequestFilter
 {
@@ -32,7 +32,7 @@ internal sealed class JwtFilter : IRequestFilter
             call.Request.Headers.Remove(verifier.PayloadHeader);
         }
 
-        // Removed only at the end, since several providers may read one field.
+        // Headers with verified tokens are removed only at the end, because several providers may read the same header.
         List<string> verified = [];
         if (_rules.Find(rule => rule.Applies(call.Request)) is { IsMet: { } isMet } && !await isMet(call, verified))
         {

@@ -8,7 +8,7 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Authorization;
 
 /// <summary>
-/// Verifies the JWT of one provider in requests, and gives its claims to the intentions. From any thread.
+/// Verifies the JWT of one provider in requests, and gives its claims to the intentions. Thread-safe.
 /// </summary>
 internal sealed class JwtVerifier
 {
@@ -54,12 +54,14 @@ internal sealed class JwtVerifier
     }
 
     /// <summary>
-    /// The field in which the application gets the claims; empty for none. A client's own is always removed.
+    /// The header that passes the claims to the application; empty for none. A value from the client is always removed.
     /// </summary>
     public string PayloadHeader => _provider.ForwardPayloadHeader;
 
-    /// <summary>Null if the request has a valid token, whose claims it then has; otherwise why not.</summary>
-    /// <param name="verified">Gets the name of a field with a valid token that the application must not see.</param>
+    /// <summary>
+    /// Verifies the request's JWT, and adds its claims to the request. Returns an error, or null on success.
+    /// </summary>
+    /// <param name="verified">Receives the name of the token's header if that header must not be forwarded.</param>
     public async Task<string?> FaultOfAsync(
         RequestAttributes request,
         List<string> verified,
@@ -107,7 +109,10 @@ internal sealed class JwtVerifier
         }
     }
 
-    /// <summary>The first token in the provider's places, and the field that has it.</summary>
+    /// <summary>
+    /// Finds the first token in the provider's headers, query parameters and cookies. Also returns the name of its
+    /// header, if any.
+    /// </summary>
     private (string Text, string? Header)? Find(RequestAttributes request)
     {
         foreach (var place in _headers)
@@ -155,7 +160,10 @@ internal sealed class JwtVerifier
             ? _localKeys?.Exists(key => key.HasSigned(token)) == true
             : await _remoteKeys.SatisfiesAsync(keys => keys.Exists(key => key.HasSigned(token)), cancellationToken);
 
-    /// <summary>The cluster says only whom to trust. Without roots of its own, those of the machine count.</summary>
+    /// <summary>
+    /// Fetches the provider's keys. The cluster supplies only the trusted CA certificates. If it has none, the host's
+    /// trust store is used.
+    /// </summary>
     private async Task<List<VerificationKey>> FetchAsync(Uri url, string cluster)
     {
         try

@@ -5,16 +5,18 @@ using LbPolicy = Envoy.Config.Cluster.V3.Cluster.Types.LbPolicy;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>Chooses among a fixed set of hosts by a cluster's policy. From any thread, without a lock.</summary>
+/// <summary>
+/// Chooses among a fixed set of hosts by a cluster's load balancing policy. Thread-safe and lock-free.
+/// </summary>
 internal sealed class Balancer
 {
-    // Each draw costs time, and more than a few change nothing.
+    // Each random choice costs time, and more than a few do not improve the result.
     private const int DrawsMax = 100;
 
     private readonly Cluster _settings;
     private readonly Host[] _hosts;
 
-    // Host i has the positions below _ends[i] that the hosts before it do not have.
+    // The cumulative weights. Host i owns the positions from _ends[i - 1] up to, but not including, _ends[i].
     private readonly long[] _ends;
     private readonly long _stride;
     private readonly Lazy<HashRing> _ring;
@@ -26,8 +28,8 @@ internal sealed class Balancer
         var (divisor, total) = (members.Aggregate(0L, static (all, it) => CommonDivisor(all, it.Weight)), 0L);
         _ends = [.. members.Select(it => total += it.Weight / divisor)];
 
-        // A stride without a common divisor visits each position once in a round. Near the golden ratio, it spreads the
-        // turns of a heavy host evenly.
+        // A stride that is coprime to the total visits each position once per round. A stride near the golden ratio
+        // spreads the selections of a heavy host evenly.
         for (_stride = (long)Math.Ceiling(total * 0.618); CommonDivisor(_stride, total) != 1; )
         {
             _stride++;
@@ -37,7 +39,7 @@ internal sealed class Balancer
     }
 
     /// <param name="turn">How many choices the cluster has made.</param>
-    /// <param name="hash">That of the request; null if it has none.</param>
+    /// <param name="hash">The request's hash; null if it has none.</param>
     public Host Choose(uint turn, ulong? hash, Random random) =>
         _settings.LbPolicy switch
         {

@@ -43,9 +43,7 @@ internal sealed class CircuitBreaker
 
     public RateLimitLease AdmitRetry() => _retries.AttemptAcquire();
 
-    /// <summary>
-    /// A request of HTTP/1.1 needs a connection for itself, and waits for one if there is room to wait.
-    /// </summary>
+    /// <summary>Acquires a connection slot for an HTTP/1.1 request. It waits unless the queue is full.</summary>
     public ValueTask<RateLimitLease> AwaitConnectionAsync(CancellationToken cancellationToken) =>
         _connections.AcquireAsync(1, cancellationToken);
 

@@ -1,7 +1,7 @@
 namespace Praetor.Proxy.Clusters;
 
 /// <summary>
-/// The name of a cluster, and what people call it. Consul's are
+/// A cluster's name and its readable forms. Consul's names have the form
 /// <c>[hash~][subset.]service.namespace.datacenter.internal.trust-domain</c>.
 /// </summary>
 internal sealed class ClusterName

@@ -12,7 +12,7 @@ internal sealed class HashRing
 {
     private const ulong PointsDefault = 1024;
 
-    // 16 MB. A larger ring spreads no better.
+    // Such a ring takes 16 MB. A larger ring would not improve the distribution.
     private const ulong PointsMax = 1 << 20;
 
     private readonly ulong[] _points;
@@ -23,7 +23,7 @@ internal sealed class HashRing
         var total = members.Sum(static it => (double)it.Weight);
         var lightest = members.Min(static it => it.Weight) / total;
 
-        // So large that the lightest host has a whole number of points.
+        // Round the size up, so that the lightest host has a whole number of points.
         var size = Math.Min(
             Math.Ceiling(lightest * Math.Max(settings?.MinimumRingSize ?? PointsDefault, 1)) / lightest,
             Math.Min(settings?.MaximumRingSize ?? PointsMax, PointsMax)
@@ -39,7 +39,7 @@ internal sealed class HashRing
         (_points, _hosts) = ([.. ring.Select(static it => it.Point)], [.. ring.Select(static it => it.Host)]);
     }
 
-    /// <summary>The hash of a point's name, and of the value by which a request is placed.</summary>
+    /// <summary>Hashes the name of a point on the ring, or a request's hash key.</summary>
     public static ulong HashOf(string text) => XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(text));
 
     public Host HostOf(ulong key)

@@ -4,8 +4,8 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Proxy.Clusters;
 
 /// <summary>
-/// One address of a cluster, with what the proxy has seen of it. It outlives changes of the other addresses, and of its
-/// own weight and health.
+/// One address of a cluster, with its load and recent failures. The object survives changes of its weight and health,
+/// and changes of the other addresses.
 /// </summary>
 internal sealed class Host(UpstreamCluster cluster, EndPoint address)
 {
@@ -17,12 +17,12 @@ internal sealed class Host(UpstreamCluster cluster, EndPoint address)
 
     public EndPoint Address => address;
 
-    /// <summary>The address as logs show it, and as hashes take it.</summary>
+    /// <summary>The address as text, for logs and for the hash ring.</summary>
     public string Name { get; } = address is DnsEndPoint named ? $"{named.Host}:{named.Port}" : $"{address}";
 
     /// <summary>
-    /// The beginning of the URLs of its requests, by which the HTTP/2 client keeps its connections apart. No other host
-    /// has it, so a connection that was verified for one cluster never serves another at the same address.
+    /// A unique URL origin, by which the HTTP/2 client pools this host's connections. A connection that was verified
+    /// for one cluster therefore never serves another cluster at the same address.
     /// </summary>
     public string Origin { get; } = $"http://host-{Interlocked.Increment(ref Count.Value)}";
 

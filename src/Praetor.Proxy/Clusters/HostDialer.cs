@@ -11,13 +11,13 @@ using Praetor.Sockets;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>No connection to a host came about. The message says why, for the log.</summary>
+/// <summary>Connecting to a host failed. The message gives the cause for the log.</summary>
 internal sealed class DialException(string message, bool hasTimedOut) : IOException(message)
 {
     public bool HasTimedOut => hasTimedOut;
 }
 
-/// <summary>Opens the connections of one cluster. From any thread.</summary>
+/// <summary>Opens the connections of one cluster. Thread-safe.</summary>
 /// <param name="tls">Null for plain connections.</param>
 internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvider time)
 {
@@ -32,7 +32,7 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
     /// <summary>
     /// Connects and does the handshake, both within the cluster's connect timeout. A host name is resolved each time.
     /// </summary>
-    /// <exception cref="DialException">One of them failed.</exception>
+    /// <exception cref="DialException">The connection or the handshake failed.</exception>
     public async Task<Connection> DialAsync(EndPoint address, CancellationToken cancellationToken)
     {
         using var timeout = new Foundation.Loops.ResettableTimeout(_timeout, time, cancellationToken);

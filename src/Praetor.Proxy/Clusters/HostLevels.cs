@@ -2,13 +2,12 @@ using Envoy.Config.Cluster.V3;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>
-/// The hosts of a cluster by priority, as their health and the ejections stand at one time. Immutable.
-/// </summary>
+/// <summary>A snapshot of a cluster's hosts by priority level, with health and ejections applied. Immutable.</summary>
 /// <remarks>
-/// Envoy's rules: 1. the health of a level is its healthy share times the overprovisioning factor, at most 100; 2. each
-/// level takes as much of the traffic as its health allows, and leaves the rest to the next; 3. if all levels together
-/// are below 100, one whose healthy share is below the panic threshold uses its unhealthy hosts too.
+/// These are Envoy's rules:
+/// 1. A level's health is its percentage of healthy hosts times the overprovisioning factor, up to 100.
+/// 2. Each level takes as much traffic as its health allows, and the rest spills to the next level.
+/// 3. If the total health is below 100, a level below the panic threshold also uses its unhealthy hosts.
 /// </remarks>
 internal sealed class HostLevels
 {
@@ -61,8 +60,8 @@ internal sealed class HostLevels
     public TimeSpan ValidUntil { get; }
 
     /// <summary>
-    /// The item whose share of the traffic has the hash or a random number, by rule 2; the first if none is healthy;
-    /// null if there is none.
+    /// Chooses an item by rule 2, using the hash or a random number. Returns the first item if none is healthy, and
+    /// null if there are no items.
     /// </summary>
     public static T? Spill<T>(ReadOnlySpan<T> items, Func<T, int> healthOf, ulong? hash, Random random)
         where T : class

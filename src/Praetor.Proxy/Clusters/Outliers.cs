@@ -4,21 +4,21 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Clusters;
 
 /// <summary>
-/// The recent failures of one host. Its cluster's lock guards it; a success reads and resets <see cref="Failures"/>
-/// without.
+/// The recent failures of one host. The cluster's lock guards it, except that a success resets <see cref="Failures"/>
+/// without the lock.
 /// </summary>
 internal sealed class OutlierRecord
 {
     public int Failures { get; set; }
 
-    /// <summary>The factor of the time for which it was last ejected.</summary>
+    /// <summary>The multiplier of the base ejection time in the last ejection.</summary>
     public long Ejections { get; set; }
 
     /// <summary>When its last ejection ends, on the cluster's clock.</summary>
     public TimeSpan ReturnsAt { get; set; }
 }
 
-/// <summary>The rules by which a host that keeps failing is left out for a time, with Envoy's defaults.</summary>
+/// <summary>Outlier detection, which temporarily ejects a host that keeps failing. It has Envoy's defaults.</summary>
 internal sealed class Outliers(OutlierDetection settings)
 {
     private readonly int _failuresMax = settings.Consecutive5Xx.Or(5);
@@ -44,7 +44,7 @@ internal sealed class Outliers(OutlierDetection settings)
             return false;
         }
 
-        // Each interval since its return takes one earlier ejection back.
+        // Each interval since the host returned cancels one earlier ejection.
         var forgiven = (now - record.ReturnsAt).Ticks / Math.Max(_interval.Ticks, 1);
         record.Ejections = Math.Max(record.Ejections - forgiven, 0) + 1;
         var ticks = Math.Min((double)_ejection.Ticks * record.Ejections, Math.Max(_ejectionMax.Ticks, _ejection.Ticks));

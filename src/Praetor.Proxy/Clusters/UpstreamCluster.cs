@@ -10,9 +10,7 @@ using HttpProtocolOptions = Envoy.Extensions.Upstreams.Http.V3.HttpProtocolOptio
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>
-/// A set of hosts that traffic is sent to: it chooses one, and keeps what has failed. From any thread.
-/// </summary>
+/// <summary>A set of upstream hosts, with load balancing and outlier detection. Thread-safe.</summary>
 internal sealed class UpstreamCluster
 {
     private const int FactorPercentDefault = 140;
@@ -23,7 +21,7 @@ internal sealed class UpstreamCluster
     private readonly HttpProtocolOptions? _http;
     private readonly long _began;
 
-    // The clusters of an aggregate, in the order of failover; null for any other.
+    // The targets of an aggregate cluster, in failover order. Null for other clusters.
     private readonly string[]? _targets;
     private uint _turns;
 
@@ -67,14 +65,14 @@ internal sealed class UpstreamCluster
 
     public ClusterName Destination { get; }
 
-    /// <summary>The name of its load assignment; null if it gets none.</summary>
+    /// <summary>The name of the cluster's EDS load assignment; null if it does not use EDS.</summary>
     public string? EndpointsName { get; }
 
     public HostDialer Dialer { get; }
 
     public CircuitBreaker Breaker { get; }
 
-    /// <summary>Whether its hosts are known. An aggregate needs those of its first target.</summary>
+    /// <summary>Whether the hosts are known. An aggregate cluster needs the hosts of its first target.</summary>
     public bool IsWarm =>
         _targets is [var first, ..]
             ? _context.ClusterOf(first) is not { _targets: null, _levels: null }
@@ -113,10 +111,10 @@ internal sealed class UpstreamCluster
     }
 
     /// <summary>
-    /// The host for a connection or an attempt; null if there is none. That of an aggregate belongs to one of its
-    /// targets.
+    /// Chooses the host for a connection or an attempt; null if there is none. An aggregate cluster returns a host of
+    /// one of its targets.
     /// </summary>
-    /// <param name="hash">That of the request; null if it has none.</param>
+    /// <param name="hash">The request's hash; null if it has none.</param>
     /// <param name="redirectedFrom">The address that the client has dialled, if its connection was redirected.</param>
     public Host? Choose(ulong? hash, IPEndPoint? redirectedFrom)
     {
@@ -136,14 +134,14 @@ internal sealed class UpstreamCluster
 
         if (_settings.Type == DiscoveryType.OriginalDst)
         {
-            // A connection that was not redirected has dialled the proxy, which would then call itself without end.
+            // Without a redirect, the original destination is the proxy, which would connect to itself in a loop.
             return redirectedFrom is null ? null : new Host(this, redirectedFrom);
         }
 
         return Levels()?.Choose(Interlocked.Increment(ref _turns), hash, Random.Shared);
     }
 
-    /// <summary>Counts a connection or an answer of one of its hosts for the passive health checks.</summary>
+    /// <summary>Records the outcome of a connection or a request for the passive health checks.</summary>
     public void Report(Host host, bool hasFailed)
     {
         if (!hasFailed || _outliers is null)

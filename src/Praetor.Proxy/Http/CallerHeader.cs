@@ -5,8 +5,8 @@ using Details = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpCo
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Tells the application who has called, in Envoy's <c>x-forwarded-client-cert</c>. Only the last element is this
-/// proxy's word.
+/// Passes the client's identity to the application in Envoy's <c>x-forwarded-client-cert</c>. This proxy has verified
+/// only the last element. Earlier elements come from the client.
 /// </summary>
 internal static class CallerHeader
 {
@@ -19,7 +19,7 @@ internal static class CallerHeader
         {
             case (CertificateMode.AlwaysForwardOnly, _) or (CertificateMode.ForwardOnly, true):
                 break;
-            // An open quote in the caller's text would take this proxy's element into itself.
+            // An unclosed quote in the client's value would swallow this proxy's element.
             case (CertificateMode.AppendForward, true)
                 when call.Request.Header(Name) is { } earlier && HasClosedQuotes(earlier):
                 headers[Name] = $"{headers[Name]},{ElementOf(call)}";
@@ -70,7 +70,7 @@ internal static class CallerHeader
                     : []
             );
 
-    /// <summary>A service chooses its DNS names, and could write another identity into one.</summary>
+    /// <summary>Prevents injection. A service chooses its DNS names, and could embed another identity in one.</summary>
     private static bool IsPlain(string text) =>
         !text.AsSpan().ContainsAnyExceptInRange(' ', '~') && !text.AsSpan().ContainsAny('"', '\\');
 }

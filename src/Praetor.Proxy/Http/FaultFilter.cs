@@ -4,7 +4,7 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>Delays, fails or slows a share of the requests on purpose.</summary>
+/// <summary>Injects delays, errors and bandwidth limits into a percentage of the requests.</summary>
 internal sealed class FaultFilter(HTTPFault settings, TimeProvider time) : IRequestFilter
 {
     private readonly TimeSpan _delay = (settings.Delay?.FixedDelay).Or(TimeSpan.Zero);

@@ -11,8 +11,8 @@ namespace Praetor.Proxy.Http;
 internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient client, TimeProvider time)
 {
     /// <summary>
-    /// Whether an answer of HTTP/1.1 is the last of its connection. It is so before the request's end, whose rest may
-    /// never be read.
+    /// Whether an HTTP/1.1 response closes its connection. This is always true while the request body is incomplete,
+    /// because the rest may never be read.
     /// </summary>
     public bool ClosesConnection
     {
@@ -26,7 +26,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
     public Split Split { get; } = route.ChooseSplit(Random.Shared);
 
-    /// <summary>The path with the query that is sent.</summary>
+    /// <summary>The path and query string that the upstream receives.</summary>
     public string Target { get; } =
         route.Rewrite.TargetOf(call.Request) is var target && target.StartsWith('/') ? target : "/" + target;
 
@@ -53,7 +53,10 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         return null;
     }
 
-    /// <summary>Null if the client has the upstream's answer, or has left.</summary>
+    /// <summary>
+    /// Forwards the request. Returns the proxy's own reply, or null if the client has the upstream's response or has
+    /// disconnected.
+    /// </summary>
     /// <exception cref="OperationCanceledException">The call is aborted.</exception>
     public async Task<LocalReply?> RunAsync(ProxyTables tables)
     {
@@ -139,8 +142,8 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     {
         var request = call.Context.Request;
 
-        // As in Envoy, a WebSocket has only the idle timeout, and so have an upload and a stream of gRPC until the
-        // client has sent all.
+        // As in Envoy, only the idle timeout applies to a WebSocket. The same holds for an upload or a gRPC stream
+        // until the client has finished sending.
         if (call.IsWebSocket)
         {
             return;

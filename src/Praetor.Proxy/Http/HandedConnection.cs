@@ -5,7 +5,7 @@ using Praetor.Proxy.Listeners;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>An accepted connection as Kestrel sees it. The socket stays its owner's.</summary>
+/// <summary>Presents an accepted connection to Kestrel, without transferring ownership of the socket.</summary>
 internal sealed class HandedConnection : DefaultConnectionContext
 {
     // The writer sends each of its buffers separately, so one buffer must hold the largest piece of a response.
@@ -13,7 +13,7 @@ internal sealed class HandedConnection : DefaultConnectionContext
 
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // Never disposed: it has no timer and no wait handle, and is cancelled also after Kestrel has ended the connection.
+    // Never disposed. It has no timer or wait handle, and may be cancelled after Kestrel has closed the connection.
 #pragma warning disable CA2213
     private readonly CancellationTokenSource _closed = new();
 #pragma warning restore CA2213
@@ -43,11 +43,11 @@ internal sealed class HandedConnection : DefaultConnectionContext
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>Has Kestrel cancel the open requests.</summary>
+    /// <summary>Makes Kestrel cancel the open requests.</summary>
     public void ClientLeft() =>
         ThreadPool.UnsafeQueueUserWorkItem(static source => source.Cancel(), _closed, preferLocal: false);
 
-    // The failed read then calls ClientLeft, unless it waits for room in the pipe.
+    // The failing read would also call ClientLeft, but not while it is waiting for space in the pipe.
     public override void Abort(ConnectionAbortedException abortReason)
     {
         Downstream.Connection.Abort();

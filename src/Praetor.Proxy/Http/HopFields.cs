@@ -5,14 +5,14 @@ using Microsoft.Extensions.Primitives;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// The fields that are meant for one connection only (RFC 9110, section 7.6.1), and what it takes to learn their names
-/// from Kestrel.
+/// Handles hop-by-hop headers (RFC 9110, section 7.6.1), with the workarounds that are needed to get their names from
+/// Kestrel.
 /// </summary>
 internal static class HopFields
 {
     private static readonly Encoding Connection = new EditingEncoding(WithNamesKept);
 
-    // Kestrel would take `+5`, which others refuse or read as 0.
+    // Kestrel would accept `+5`, which other servers reject or read as 0.
     private static readonly Encoding Length = new EditingEncoding(static text =>
         text.AsSpan().ContainsAnyExceptInRange('0', '9') ? "-" : text
     );
@@ -48,9 +48,7 @@ internal static class HopFields
         }
     }
 
-    /// <summary>
-    /// The fields that the value of <c>Connection</c> names. It cannot remove those that frame or route the message.
-    /// </summary>
+    /// <summary>The headers that <c>Connection</c> names, except those that frame or route the message.</summary>
     public static IEnumerable<string> NamedBy(StringValues connection) =>
         connection.Count == 0
             ? []
@@ -58,8 +56,8 @@ internal static class HopFields
                 .Where(static it => it is not ("upgrade" or "host" or "content-length" or "transfer-encoding" or "te"));
 
     /// <summary>
-    /// How Kestrel reads the value of a request's field: each byte is one character, so that any value arrives as it
-    /// was sent.
+    /// The encoding with which Kestrel decodes a request header. Each byte becomes one character, so that no byte is
+    /// lost.
     /// </summary>
     public static Encoding EncodingOf(string name)
     {
@@ -80,9 +78,8 @@ internal static class HopFields
         list.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>
-    /// If the value has exactly one of <c>close</c>, <c>upgrade</c> and <c>keep-alive</c>, Kestrel replaces it by that
-    /// word, and the other names are lost. In HTTP/1.1 <c>keep-alive</c> means nothing, so it is added or left out to
-    /// make that two or none.
+    /// If <c>Connection</c> has exactly one of <c>close</c>, <c>upgrade</c> and <c>keep-alive</c>, Kestrel drops all
+    /// other tokens. To prevent that, this method adds or removes <c>keep-alive</c>, which has no effect in HTTP/1.1.
     /// </summary>
     private static string WithNamesKept(string value) =>
         !value.Contains(',', StringComparison.Ordinal) ? value
@@ -90,7 +87,8 @@ internal static class HopFields
         : string.Join(',', tokens.Where(static it => it != "keep-alive"));
 
     /// <summary>
-    /// Latin-1 with an edit. It is the only place at which Kestrel shows a value before it acts on it.
+    /// Decodes Latin-1 and edits the result. This is Kestrel's only hook that sees a header value before Kestrel acts
+    /// on it.
     /// </summary>
     private sealed class EditingEncoding(Func<string, string> edit) : Encoding
     {

@@ -9,7 +9,7 @@ using Praetor.Proxy.Tracing;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// One request on its way through the proxy. Its task alone uses it, but for <see cref="Reauthorize"/>.
+/// The state of one request in the proxy. Only the request's task uses it, except for <see cref="Reauthorize"/>.
 /// </summary>
 internal sealed class HttpCall(
     HttpContext context,
@@ -23,7 +23,7 @@ internal sealed class HttpCall(
 
     public HttpContext Context => context;
 
-    /// <summary>The chain that was in force when it arrived.</summary>
+    /// <summary>The filter chain that was current when the request arrived.</summary>
     public FilterChainTable Chain => chain;
 
     public HttpTable Table => table;
@@ -31,7 +31,7 @@ internal sealed class HttpCall(
     public RequestAttributes Request { get; set; } = RequestAttributes.None;
 
     /// <summary>
-    /// The request as the intentions have seen it, before a route changed it; null if there are none.
+    /// The request as the intentions saw it, before a route changed it. Null if no RBAC filter has run.
     /// </summary>
     public RequestAttributes? Authorized { get; set; }
 
@@ -53,34 +53,34 @@ internal sealed class HttpCall(
     /// <summary>Whether the client speaks gRPC over HTTP/1.1, and needs the status among the headers.</summary>
     public bool IsBridged { get; set; }
 
-    /// <summary>Why the first JWT was not accepted; null if none was looked for.</summary>
+    /// <summary>Why the first failed JWT verification failed; null if none has failed.</summary>
     public string? JwtFault { get; set; }
 
-    /// <summary>The values of <c>Set-Cookie</c> that the answer gets; null for none.</summary>
+    /// <summary>The <c>Set-Cookie</c> values to add to the response; null for none.</summary>
     public List<string>? NewCookies { get; set; }
 
-    /// <summary>How fast the answer may be sent; null for any rate.</summary>
+    /// <summary>The bandwidth limit for the response; null for no limit.</summary>
     public double? BytesPerSecondMax { get; set; }
 
     /// <summary>
-    /// Ends it when the client leaves, when the route's time is up, and when a new intention denies it. The time runs
-    /// once it is restarted.
+    /// Cancels the request when the client disconnects, the route's timeout expires or a new intention denies the
+    /// request. The timer does not run until it is restarted.
     /// </summary>
     public ResettableTimeout Deadline { get; } = new(Timeout.InfiniteTimeSpan, time, context.RequestAborted);
 
     public CancellationToken Aborted => Deadline.Token;
 
     /// <summary>
-    /// Also true in the moment in which Kestrel knows that the client has left, and <see cref="Aborted"/> is not yet
-    /// cancelled.
+    /// Also true in the short time after Kestrel has seen the disconnect and before <see cref="Aborted"/> is cancelled.
     /// </summary>
     public bool IsAborted => Aborted.IsCancellationRequested || context.RequestAborted.IsCancellationRequested;
 
-    /// <summary>The intention that has ended it on its way; null if none has.</summary>
+    /// <summary>Why a changed intention has aborted the running request; null if none has.</summary>
     public string? Denial => _denial;
 
     /// <summary>
-    /// Ends it if the intentions of a newer chain deny it. Its connection's lock is held, so it has not been disposed.
+    /// Aborts the request if the intentions of a newer chain deny it. The caller holds the connection's lock, so the
+    /// call has not been disposed.
     /// </summary>
     public void Reauthorize(FilterChainTable newer)
     {
@@ -96,7 +96,7 @@ internal sealed class HttpCall(
         }
     }
 
-    /// <summary>Begins the route's time, unless the request is being ended already.</summary>
+    /// <summary>Starts the route's timeout, unless an intention is already aborting the request.</summary>
     public void StartDeadline(TimeSpan timeout)
     {
         Deadline.Restart(timeout);

@@ -13,7 +13,9 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>A Kestrel without a socket and without a host, for one protocol, with the limits of a proxy.</summary>
+/// <summary>
+/// A Kestrel server for one HTTP version, with the limits of a proxy. It has no socket and no ASP.NET Core host.
+/// </summary>
 internal sealed class HttpServer
     : IConnectionListenerFactory,
         IConnectionListener,
@@ -23,10 +25,10 @@ internal sealed class HttpServer
     // Envoy's limit.
     private const int FieldsMax = 100;
 
-    // Of one connection. Kestrel ends a connection whose client resets streams faster than they end.
+    // Per connection. Kestrel closes a connection whose client resets streams faster than they finish.
     private const int StreamsMax = 1024;
 
-    // Kestrel takes them at once; when it is slower, the connections wait.
+    // Kestrel normally accepts each connection immediately. If this queue is full, new connections wait.
     private readonly Channel<HandedConnection> _handed = Channel.CreateBounded<HandedConnection>(64);
     private readonly ProxyLog _log;
     private readonly KestrelServer _kestrel;
@@ -78,7 +80,7 @@ internal sealed class HttpServer
 
     void IHttpApplication<HttpContext>.DisposeContext(HttpContext context, Exception? exception)
     {
-        // An answer that was cut on purpose is shorter than its length.
+        // Ignore aborted requests. A response that was aborted on purpose is shorter than its Content-Length.
         if (exception is not null && !Connection.HasEnded(exception) && !context.RequestAborted.IsCancellationRequested)
         {
             _log.Unexpected(exception);
@@ -90,7 +92,7 @@ internal sealed class HttpServer
         var options = new KestrelServerOptions
         {
             AddServerHeader = false,
-            // TLS has ended before Kestrel gets a connection, and its clients still say https.
+            // TLS is terminated before Kestrel gets the connection, but clients still send the scheme https.
             AllowAlternateSchemes = true,
             AllowHostHeaderOverride = true,
             RequestHeaderEncodingSelector = HopFields.EncodingOf,
@@ -105,11 +107,11 @@ internal sealed class HttpServer
         (limits.MaxRequestHeaderCount, limits.Http2.MaxStreamsPerConnection) = (FieldsMax, StreamsMax);
         limits.KeepAliveTimeout = HttpServers.IdleTimeMax;
 
-        // Bodies are never held, and the idle timeout of a route ends one that stalls.
+        // Bodies are streamed, and the route's idle timeout aborts a body that stalls.
         (limits.MaxRequestBodySize, limits.MaxRequestBufferSize) = (null, null);
         (limits.MinRequestBodyDataRate, limits.MinResponseDataRate) = (null, null);
 
-        // A sixteenth for each stream, so that a few whose upstream does not read leave room for the others.
+        // Each stream gets a sixteenth of the window, so a few stalled upstreams do not block the other streams.
         (limits.Http2.InitialConnectionWindowSize, limits.Http2.InitialStreamWindowSize) = (4 << 20, 256 << 10);
         options.Listen(
             EndPoint,

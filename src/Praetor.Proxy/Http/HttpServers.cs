@@ -10,9 +10,7 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>
-/// Speaks HTTP/1.1 or HTTP/2 on accepted connections, whichever their first bytes say. From any thread.
-/// </summary>
+/// <summary>Serves HTTP/1.1 or HTTP/2 on accepted connections, depending on their first bytes. Thread-safe.</summary>
 internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
 {
     /// <summary>How long a connection without a request stays open, as in Envoy.</summary>
@@ -23,14 +21,14 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     private static readonly TimeSpan LingerInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LingerMax = TimeSpan.FromSeconds(30);
 
-    // A Kestrel has one protocol without ALPN, and one limit. Each is started for its first connection.
+    // Without ALPN, a Kestrel server has one protocol and one header limit. Each server starts on first use.
     private readonly ConcurrentDictionary<(bool IsHttp2, int HeadersKiB), Lazy<HttpServer>> _servers = [];
 
     /// <summary>Serves a connection until it has ended.</summary>
-    /// <param name="headersKiB">The most that the fields of a request may have together.</param>
+    /// <param name="headersKiB">The maximum total size of a request's headers.</param>
     public async Task ServeAsync(Downstream downstream, int headersKiB, RequestDelegate handler)
     {
-        // Kestrel continues on the thread that has read. The pipe must hold the longest head.
+        // Kestrel continues inline on the reading thread. The pipe must hold the largest request head.
         var length = (headersKiB + 8) * 1024;
         var input = new Pipe(
             new PipeOptions(
@@ -59,7 +57,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         }
         catch (TimeoutException)
         {
-            // The client does not read the end of the connection.
+            // The client has stopped reading, so the connection cannot be closed gracefully.
         }
         finally
         {
@@ -101,7 +99,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         );
     }
 
-    /// <summary>Reads ahead of Kestrel, which so learns that a client has left while it waits for an answer.</summary>
+    /// <summary>Reads ahead of Kestrel, to detect a client that disconnects while it waits for a response.</summary>
     private static async Task ReadAsync(Stream stream, PipeWriter pipe, HandedConnection handed)
     {
         var hasHalfClosed = false;
@@ -129,7 +127,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         }
         catch (Exception ended) when (Connection.HasEnded(ended))
         {
-            // For Kestrel, a broken connection is one that has ended.
+            // Kestrel sees a broken connection as the end of the input.
         }
         finally
         {

@@ -5,10 +5,10 @@ using Praetor.Proxy.Routes;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>What a filter chain does with requests. Immutable.</summary>
+/// <summary>The compiled HTTP settings of a filter chain. Only <c>UsesRegex</c> changes.</summary>
 internal sealed class HttpTable
 {
-    // Envoy's default and its bound.
+    // Envoy's default and maximum.
     private const int HeadersKiBDefault = 60;
     private const int HeadersKiBMax = 8192;
 
@@ -39,10 +39,10 @@ internal sealed class HttpTable
         );
     }
 
-    /// <summary>The message itself, which is never changed.</summary>
+    /// <summary>The original xDS message, which is never modified.</summary>
     public HttpConnectionManager Settings { get; }
 
-    /// <summary>The name of the resource with its routes; null if it has <see cref="Routes"/>.</summary>
+    /// <summary>The name of the RDS resource; null if the listener has inline <see cref="Routes"/>.</summary>
     public string? RoutesName { get; }
 
     public RouteTable? Routes { get; }
@@ -52,10 +52,10 @@ internal sealed class HttpTable
 
     public IReadOnlyList<AccessLogFormat> Logs { get; }
 
-    /// <summary>How long nothing of a request or its answer may move, unless the route says otherwise.</summary>
+    /// <summary>How long a request and its response may transfer no data, unless the route overrides it.</summary>
     public TimeSpan IdleTimeout { get; }
 
-    /// <summary>The most that the fields of a request may have together.</summary>
+    /// <summary>The maximum total size of a request's headers.</summary>
     public int HeadersKiB { get; }
 
     public bool AllowsWebSockets { get; }

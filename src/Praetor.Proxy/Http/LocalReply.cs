@@ -8,9 +8,10 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// What the proxy answers itself, with Envoy's status and text, and why. A TCP connection is closed instead.
+/// A response that the proxy generates itself, with Envoy's status and text, and a cause for the log. A TCP connection
+/// is closed instead.
 /// </summary>
-/// <param name="Flag">Envoy's abbreviation for access logs; empty for none.</param>
+/// <param name="Flag">Envoy's response flag for access logs; empty for none.</param>
 internal sealed record LocalReply(int Status, string Body, string Flag)
 {
     private const string Reset = "upstream connect error or disconnect/reset before headers. reset reason: ";
@@ -42,7 +43,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
     /// </summary>
     public string Cause { get; init; } = "";
 
-    /// <summary>For a gRPC call; null for the one that the status maps to.</summary>
+    /// <summary>The status for a gRPC call. Null derives it from the HTTP status.</summary>
     public uint? GrpcStatus { get; init; }
 
     /// <summary>The bytes to send instead of <see cref="Body"/>, which a gRPC call still gets; null for none.</summary>
@@ -70,7 +71,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
     public LocalReply Because(string cause) => this with { Cause = cause };
 
-    /// <summary>Answers a request, a gRPC call with trailers only. The answer has not begun.</summary>
+    /// <summary>Sends the reply, in trailers-only form for a gRPC call. The response must not have started.</summary>
     public Task WriteAsync(HttpCall call)
     {
         var response = call.Context.Response;
@@ -97,7 +98,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
     }
 
     /// <summary>
-    /// What a client of gRPC makes of an HTTP status:
+    /// Maps an HTTP status as gRPC clients do:
     /// https://github.com/grpc/grpc/blob/master/doc/http-grpc-status-mapping.md.
     /// </summary>
     private static uint GrpcStatusOf(int status) =>

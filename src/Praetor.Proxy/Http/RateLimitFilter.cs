@@ -5,8 +5,8 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Answers 429 to the requests beyond a rate. All callers of the listener or the route share one bucket, which fills
-/// evenly.
+/// Responds with 429 to requests above the rate limit. All clients of the listener or route share one token bucket,
+/// which refills continuously.
 /// </summary>
 internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time) : IRequestFilter
 {

@@ -10,21 +10,24 @@ using Filters = Envoy.Extensions.Filters.Http;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>A step that each request of a listener takes before it is sent on. From any thread.</summary>
+/// <summary>
+/// A filter that processes each request of a listener before it is forwarded. Implementations must be thread-safe.
+/// </summary>
 internal interface IRequestFilter
 {
-    /// <summary>The answer that ends the request here; null if it goes on.</summary>
+    /// <summary>Returns a reply that stops the request, or null to let the request continue.</summary>
     ValueTask<LocalReply?> ApplyAsync(HttpCall call);
 }
 
 /// <summary>
-/// The HTTP filters of Envoy that the proxy has. Each member throws <see cref="RefusedResourceException"/> for another.
+/// Creates the Envoy HTTP filters that the proxy supports. Each method throws <see cref="RefusedResourceException"/>
+/// for any other filter.
 /// </summary>
 internal static class RequestFilters
 {
     /// <summary>
-    /// Null for a filter that changes no request: the router, which is always last, and those that only feed Envoy's
-    /// statistics and logs.
+    /// Returns null for filters that do not change a request. These are the router, which is always last, and the
+    /// filters for Envoy's statistics and logs.
     /// </summary>
     public static IRequestFilter? ForListener(Any? settings, TableContext context) =>
         ResourceReader.Unpack(settings) switch
@@ -39,7 +42,7 @@ internal static class RequestFilters
             var other => throw RefusedResourceException.Unsupported($"{other.Descriptor.FullName} as an HTTP filter"),
         };
 
-    /// <summary>What a route has in place of one of the listener's filters.</summary>
+    /// <summary>Creates a route's override of one of the listener's filters.</summary>
     public static IRequestFilter ForRoute(Any settings, TableContext context) =>
         ResourceReader.Unpack(settings) switch
         {

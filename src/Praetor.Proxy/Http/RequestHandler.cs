@@ -10,9 +10,9 @@ using Praetor.Proxy.Upstreams;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Serves the requests of one proxy: 1. checks and normalizes; 2. finds the route; 3. applies the filters, among them
-/// the intentions; 4. sends the request on. Each request has the configuration that is in force when it arrives,
-/// however old its connection is.
+/// Serves the requests of one proxy. It validates and normalizes each request, finds the route, applies the filters,
+/// including the intentions, and forwards the request. A request uses the configuration that is current when it
+/// arrives, however old its connection is.
 /// </summary>
 internal sealed class RequestHandler(
     ProxyTables tables,
@@ -26,7 +26,7 @@ internal sealed class RequestHandler(
     /// <summary>Creates the spans of requests; null if tracing is off.</summary>
     public ActivitySource? Spans { get; init; }
 
-    /// <summary>Has each later answer of HTTP/1.1 tell its client to use a new connection.</summary>
+    /// <summary>Makes later HTTP/1.1 responses tell their clients to use a new connection.</summary>
     public void Drain() => _isDraining = true;
 
     public async Task ServeAsync(HttpContext context, Downstream downstream)
@@ -62,14 +62,15 @@ internal sealed class RequestHandler(
     }
 
     /// <summary>
-    /// A client of HTTP/2 can send 60 KiB of fields in 30 bytes, and keep the stream open by not taking its answer. The
-    /// limits of a cluster do not count a request that was refused or has ended, so its fields must not stay in memory.
+    /// Frees the request headers. An HTTP/2 client can compress 60 KiB of headers into 30 bytes, and keep the stream
+    /// open by not reading the response. A cluster's limits do not count rejected or finished requests, so they do not
+    /// bound this memory.
     /// </summary>
     private static void DropFields(HttpCall call)
     {
         if (HttpProtocol.IsHttp2(call.Context.Request.Protocol))
         {
-            // Clear would keep the values of well-known fields for the next request.
+            // Clear() would keep the values of well-known headers for the next request.
             var headers = call.Context.Request.Headers;
             headers.Keys.ToList().ForEach(name => headers.Remove(name));
             call.Authorized = null;
@@ -155,7 +156,7 @@ internal sealed class RequestHandler(
             return reply.WriteAsync(call);
         }
 
-        // The client must not take the part that it has for the whole.
+        // Abort, so that the client does not mistake the partial response for a complete one.
         call.Context.Abort();
         return Task.CompletedTask;
     }

@@ -3,12 +3,10 @@ using System.Text;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>
-/// Gives each path one spelling, so that the intentions and the application mean the same resource. Pure.
-/// </summary>
+/// <summary>Normalizes paths, so that the intentions and the application refer to the same resource. Pure.</summary>
 internal static class RequestPath
 {
-    /// <summary>Whether a path has <c>/</c> or <c>\</c> as an escape.</summary>
+    /// <summary>Whether a path contains a percent-encoded <c>/</c> or <c>\</c>.</summary>
     public static bool HasEscapedSlash(string path) =>
         path.Contains("%2f", StringComparison.OrdinalIgnoreCase)
         || path.Contains("%5c", StringComparison.OrdinalIgnoreCase);
@@ -28,8 +26,9 @@ internal static class RequestPath
             .Replace("%5c", "\\", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
-    /// RFC 3986, section 6.2.2: escapes of unreserved characters are decoded, and dot segments removed. A backslash is
-    /// a slash. Null for a path with a <c>%</c> that begins no escape, since decoding around it could make a new one.
+    /// Decodes escaped unreserved characters and removes dot segments (RFC 3986, section 6.2.2). Backslashes become
+    /// slashes. Returns null if a <c>%</c> does not start a valid escape, because decoding its neighbors could create a
+    /// new escape.
     /// </summary>
     /// <param name="path">Begins with a slash, and has no query.</param>
     public static string? Normalized(string path)

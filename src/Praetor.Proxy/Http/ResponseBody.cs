@@ -3,11 +3,11 @@ using Praetor.Proxy.Streams;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// The body of an answer, for a call whose bytes are counted for an access log or slowed by an injected fault.
+/// Wraps a response body, to count its bytes for an access log or to throttle it for fault injection.
 /// </summary>
 internal sealed class ResponseBody(Stream body, HttpCall call, TimeProvider time) : AsyncStream
 {
-    // A slowed answer arrives in so many pieces a second.
+    // A throttled response is sent in this many chunks per second.
     private const int PiecesPerSecond = 16;
 
     public override async ValueTask WriteAsync(
@@ -24,7 +24,7 @@ internal sealed class ResponseBody(Stream body, HttpCall call, TimeProvider time
                 await Task.Delay(TimeSpan.FromSeconds(count / rate), time, cancellationToken);
             }
 
-            // Counted first: a refusal is logged before the client has taken it.
+            // Count before the write, because a local reply is logged before the client has read it.
             call.BytesSent += count;
             await body.WriteAsync(buffer[..count], cancellationToken);
             buffer = buffer[count..];

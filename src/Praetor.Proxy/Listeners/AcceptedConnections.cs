@@ -8,7 +8,7 @@ using Praetor.Sockets;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>Owns accepted connections and the tasks that serve them. From any thread.</summary>
+/// <summary>Owns accepted connections and the tasks that serve them. Thread-safe.</summary>
 internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog log)
 {
     private readonly ConcurrentDictionary<Downstream, bool> _open = [];
@@ -18,7 +18,8 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
     public bool Has(Downstream connection) => _open.ContainsKey(connection);
 
     /// <summary>
-    /// Serves a socket on the thread pool and then closes it; closes it at once if descriptors are running out.
+    /// Serves a socket on the thread pool, and then closes it. If file descriptors are running out, the socket is
+    /// closed immediately.
     /// </summary>
     public void Begin(Socket socket, EndPoint listener, Func<Downstream, Task> serve)
     {
@@ -46,7 +47,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
         socket.Dispose();
     }
 
-    /// <summary>Closes all, and waits for their tasks. No port accepts any more.</summary>
+    /// <summary>Closes all connections, and waits for their tasks. The ports must have stopped accepting.</summary>
     public Task CloseAsync()
     {
         List<Downstream> open = [.. All];
@@ -56,7 +57,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
 
     private async Task ServeAsync(Downstream downstream, Func<Downstream, Task> serve)
     {
-        // A handshake computes for a millisecond, in which the port would accept nothing.
+        // A handshake takes a millisecond of CPU time, which must not block the accept loop.
         await Task.Yield();
         try
         {
@@ -68,7 +69,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
         }
         catch (Exception unexpected)
         {
-            // The boundary of a connection.
+            // This is the boundary of a connection. One failure must not terminate the proxy.
             log.Unexpected(unexpected);
         }
         finally

@@ -7,7 +7,7 @@ using Yarp.ReverseProxy.Utilities.Tls;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>Reads the first message of a TLS client, and its SNI, without ending its TLS.</summary>
+/// <summary>Reads a TLS ClientHello and its SNI without terminating TLS.</summary>
 internal static class ClientHello
 {
     // RFC 8446, section 5.1.
@@ -18,12 +18,12 @@ internal static class ClientHello
     // RFC 8446, section 4: the type and the length of a message.
     private const int MessageHeadLength = 4;
 
-    // With the heads of its records. A hello with post-quantum keys has 2 KiB.
+    // Includes the record headers. A ClientHello with post-quantum keys has 2 KiB.
     private const int HelloLengthMax = 2 * RecordLengthMax;
 
     /// <summary>
-    /// Reads the records of the hello, which later reads get again; null without TLS. OpenSSL reserves the length that
-    /// a hello announces, so it gets only complete ones.
+    /// Reads the records of the ClientHello without consuming them. Returns null if the client does not use TLS.
+    /// OpenSSL allocates the length that a ClientHello announces, so it must get only complete messages.
     /// </summary>
     /// <exception cref="IOException">The client has left.</exception>
     /// <exception cref="AuthenticationException">The hello is too long, or its records are malformed.</exception>
@@ -68,7 +68,9 @@ internal static class ClientHello
         }
     }
 
-    /// <summary>The SNI in lower case; empty if the first record, whose bytes may be anything, has none.</summary>
+    /// <summary>
+    /// Returns the SNI in lower case, or empty if the first record has none. Malformed input is safe.
+    /// </summary>
     public static string ServerNameOf(ReadOnlySpan<byte> record)
     {
         try
@@ -76,13 +78,13 @@ internal static class ClientHello
             var frame = default(TlsFrameHelper.TlsFrameInfo);
             TlsFrameHelper.TryGetFrameInfo(record, ref frame, TlsFrameHelper.ProcessingOptions.ServerName);
 
-            // The library decodes labels with `xn--`, and listeners have them as they are sent.
+            // The library decodes Punycode labels (`xn--`), but listeners match the encoded form.
             var name = frame.TargetName ?? "";
             return (Ascii.IsValid(name) ? name : new IdnMapping().GetAscii(name)).ToLowerInvariant();
         }
         catch (Exception malformed) when (malformed is ArgumentException or IndexOutOfRangeException)
         {
-            // The library trusts some lengths.
+            // The library does not validate every length field.
             return "";
         }
     }

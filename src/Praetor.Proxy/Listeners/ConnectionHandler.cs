@@ -12,8 +12,11 @@ using Praetor.Proxy.Tcp;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Serves the connections of one proxy: 1. finds the filter chain; 2. does the handshake; 3. applies the intentions,
-/// the limit and external authorization; 4. hands the connection to TCP or HTTP. No upstream is dialled before step 4.
+/// Serves the connections of one proxy. No upstream is dialed before step 4.
+/// 1. Find the filter chain.
+/// 2. Perform the TLS handshake.
+/// 3. Apply the intentions, the connection limit and external authorization.
+/// 4. Hand the connection to TCP or HTTP.
 /// </summary>
 internal sealed class ConnectionHandler(
     ProxyTables tables,
@@ -25,10 +28,10 @@ internal sealed class ConnectionHandler(
 {
     private const string Displaced = "it was the oldest of too many unfinished handshakes";
 
-    // For steps 1 and 2 together: a client that is not yet known holds a descriptor no longer.
+    // The timeout for steps 1 and 2 together. It limits how long an unauthenticated client holds a file descriptor.
     private static readonly TimeSpan HandshakeTimeMax = TimeSpan.FromSeconds(10);
 
-    // By listener, for chains with a limit. It outlives changes of the listener.
+    // The open connections of each listener, for chains with a limit. The counts survive listener updates.
     private readonly ConcurrentDictionary<EndPoint, long> _counts = [];
     private readonly OpenHandshakes _handshakes = new();
 
@@ -65,7 +68,8 @@ internal sealed class ConnectionHandler(
         {
             if (displaced is not null)
             {
-                // Its memory is free only when its task has run, which a flood of new connections would delay.
+                // Wait for the displaced connection's task, which frees its memory. A flood of new connections would
+                // otherwise delay that task.
                 displaced.Close(Displaced);
                 await displaced.Served.WaitAsync(timeout.Token);
             }

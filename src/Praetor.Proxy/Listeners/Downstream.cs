@@ -6,10 +6,10 @@ using Praetor.Proxy.Tls;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// A connection that a listener has accepted. The task that serves it fills it in; any thread may have it judged again,
+/// A connection that a listener has accepted. The task that serves it sets its properties. Any thread may reauthorize
 /// or close it.
 /// </summary>
-// Other threads cancel the sources at any time, and they have no timer and no handle.
+// The token sources are never disposed. Other threads may cancel them at any time, and they have no timer or handle.
 #pragma warning disable CA1001
 internal sealed class Downstream(Connection connection, EndPoint listener)
 #pragma warning restore CA1001
@@ -36,7 +36,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     public EndPoint? Destination => RedirectedFrom ?? Local;
 
     /// <summary>
-    /// The SNI in lower case; empty if the hello has none; null without TLS, or if the listener does not look.
+    /// The SNI in lower case, or empty if the ClientHello has none. Null without TLS, or if the listener does not
+    /// inspect TLS.
     /// </summary>
     public string? ServerName { get; set; }
 
@@ -48,7 +49,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
 
     public DownstreamIdentity Identity { get; set; } = DownstreamIdentity.Anonymous;
 
-    /// <summary>The newest chain that it fits; null before the handshake has ended.</summary>
+    /// <summary>The newest matching filter chain; null until the handshake has completed.</summary>
     public FilterChainTable? Chain => _chain;
 
     /// <summary>The value of <c>x-forwarded-client-cert</c>, and the chain for which it was computed.</summary>
@@ -59,7 +60,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
 
     public CancellationToken Closed => _closed.Token;
 
-    /// <summary>Cancelled when a connection with HTTP is to end after its open requests.</summary>
+    /// <summary>Cancelled when an HTTP connection must close after its open requests.</summary>
     public CancellationToken Retired => _retired.Token;
 
     /// <summary>The task that serves it.</summary>
@@ -77,13 +78,13 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     public void Retire() => _retired.Cancel();
 
     /// <summary>
-    /// Moves it to its chain in the listener that is in force, and ends the requests which that chain denies. Returns
-    /// why the whole connection may not go on, or null.
+    /// Moves the connection to its chain in the current listener, and aborts the requests that this chain denies.
+    /// Returns why the whole connection must close, or null.
     /// </summary>
     /// <param name="listeners">
-    /// Read under the lock, so that of two calls at once the later one has the newer listener.
+    /// Read under the lock, so that the later of two concurrent calls sees the newer listener.
     /// </param>
-    /// <param name="first">The chain of its handshake, at the first call; else null.</param>
+    /// <param name="first">On the first call, the chain that performed the handshake; otherwise null.</param>
     public string? Reauthorize(Resources.ProxyTables listeners, FilterChainTable? first = null)
     {
         lock (_gate)
@@ -99,7 +100,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 && (chain.Http is null, chain.Tls?.OwnUri) == (before.Http is null, before.Tls?.OwnUri)
             )
             {
-                // The intentions for a peer go with its roots, so the default would decide from now on.
+                // A peer's intentions are removed together with its root certificates, so the default policy would
+                // otherwise apply to this client.
                 if (before.Tls?.HasDomainOf(Identity) == true && chain.Tls?.HasDomainOf(Identity) == false)
                 {
                     return "the service is no longer exported to the client's cluster";
@@ -114,8 +116,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 return chain.DenialOf(Identity);
             }
 
-            // Without a chain of its kind, no later deny could reach it. A connection of the application itself has
-            // none to expect.
+            // Without a compatible chain, later intentions could not deny this connection, so a guarded connection must
+            // close. No intentions apply to the application's own connections.
             if (before.IsGuarded || chain?.IsGuarded == true || (first is not null && chain is null))
             {
                 return "its listener was removed, or the listener's protocol or TLS settings changed";
@@ -126,8 +128,10 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
         return null;
     }
 
-    /// <summary>Has later changes of the intentions reach a request, until <see cref="Forget"/>.</summary>
-    /// <param name="authorizedBy">The chain whose filters have let it pass.</param>
+    /// <summary>
+    /// Applies later changes of the intentions to a running request, until <see cref="Forget"/> is called.
+    /// </summary>
+    /// <param name="authorizedBy">The chain whose filters have allowed the request.</param>
     public void Watch(HttpCall call, FilterChainTable authorizedBy)
     {
         lock (_gate)

@@ -19,7 +19,7 @@ using Praetor.Proxy.Tls;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// What a listener does with some of its connections: TLS, the intentions, a limit, and then <see cref="Tcp"/> or
+/// A compiled filter chain. It applies TLS, the intentions and a connection limit, and then <see cref="Tcp"/> or
 /// <see cref="Http"/>. Immutable.
 /// </summary>
 internal sealed class FilterChainTable
@@ -69,25 +69,25 @@ internal sealed class FilterChainTable
         }
     }
 
-    /// <summary>The port that its connections were meant for; null for any.</summary>
+    /// <summary>The destination port to match; null for any.</summary>
     public uint? Port { get; }
 
-    /// <summary>The addresses that they were meant for; empty for any.</summary>
+    /// <summary>The destination networks to match; empty for any.</summary>
     public IReadOnlyList<IPNetwork> Networks { get; }
 
-    /// <summary>Their SNI, in lower case; empty for any.</summary>
+    /// <summary>The SNI values to match, in lower case; empty for any.</summary>
     public IReadOnlyList<string> ServerNames { get; }
 
-    /// <summary>How they begin, <c>tls</c> or <c>raw_buffer</c>; empty for any.</summary>
+    /// <summary>The transport protocol to match, <c>tls</c> or <c>raw_buffer</c>; empty for any.</summary>
     public IReadOnlyList<string> Transports { get; }
 
-    /// <summary>The addresses that they come from; empty for any.</summary>
+    /// <summary>The source networks to match; empty for any.</summary>
     public IReadOnlyList<IPNetwork> Sources { get; }
 
-    /// <summary>Null if the chain does not end TLS.</summary>
+    /// <summary>Null if the chain does not terminate TLS.</summary>
     public DownstreamTls? Tls { get; }
 
-    /// <summary>How many connections it serves at once; null for any number.</summary>
+    /// <summary>The maximum number of concurrent connections; null for no limit.</summary>
     public ulong? ConnectionsMax { get; }
 
     /// <summary>The external services that must all allow a connection, after the intentions have.</summary>
@@ -101,13 +101,13 @@ internal sealed class FilterChainTable
 
     public IReadOnlyList<AccessLogFormat> Logs => Tcp?.Logs ?? Http?.Logs ?? [];
 
-    /// <summary>Whether it lets only some clients in.</summary>
+    /// <summary>Whether the chain restricts which clients may connect.</summary>
     public bool IsGuarded => Tls?.RequiresCertificate == true || _rules.Count + _authorizers.Count + Sources.Count > 0;
 
-    /// <summary>The service that callers reach through it, for logs.</summary>
+    /// <summary>The name of the destination service, for logs.</summary>
     public string Service => Tls?.OwnService ?? "";
 
-    /// <summary>Why a connection of the caller is denied; null if it is allowed.</summary>
+    /// <summary>Why the client's connection is denied; null if it is allowed.</summary>
     public string? DenialOf(DownstreamIdentity caller) =>
         caller == DownstreamIdentity.Anonymous && Tls?.RequiresCertificate == true
             ? "denied: the client presented no certificate"

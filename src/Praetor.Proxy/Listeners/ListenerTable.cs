@@ -10,8 +10,9 @@ namespace Praetor.Proxy.Listeners;
 
 /// <summary>A listener's address, and the choice of a filter chain for each connection. Immutable.</summary>
 /// <remarks>
-/// As in Envoy, the chains are narrowed to those that fit best by port, then by address, then by SNI, by whether they
-/// have TLS, and by source, and a step is never taken back. If none is left, the default chain serves the connection.
+/// As in Envoy, the chains are narrowed to the best matches by destination port, destination address, SNI, transport
+/// protocol and source, in that order and without backtracking. If no chain remains, the default chain serves the
+/// connection.
 /// </remarks>
 internal sealed class ListenerTable
 {
@@ -50,10 +51,10 @@ internal sealed class ListenerTable
     /// <summary>The permission bits of a Unix socket, octal; empty for the default.</summary>
     public string SocketMode { get; }
 
-    /// <summary>Whether chains match the address that a redirected connection was meant for.</summary>
+    /// <summary>Whether chains match the original destination of a redirected connection.</summary>
     public bool RestoresDestination { get; }
 
-    /// <summary>Whether other machines call the proxy's own service at it.</summary>
+    /// <summary>Whether the listener receives traffic for the proxy's own service.</summary>
     public bool IsInbound { get; }
 
     /// <summary>The logs of connections for which there is no chain.</summary>
@@ -63,8 +64,8 @@ internal sealed class ListenerTable
         _chains.Append(_default).Select(static it => it?.Http?.RoutesName).OfType<string>();
 
     /// <summary>
-    /// Whether the SNI must be read first. Where it cannot matter, a server that speaks first is not kept waiting for
-    /// it.
+    /// Whether the SNI must be read first. It is skipped if no chain uses it, so that protocols in which the server
+    /// speaks first do not stall.
     /// </summary>
     public bool NeedsServerName(EndPoint? destination) =>
         _inspectsTls
@@ -72,7 +73,7 @@ internal sealed class ListenerTable
         && (_default?.UsesServerName == true || chains.Any(static it => it.UsesServerName));
 
     /// <summary>Null if no chain serves such a connection.</summary>
-    /// <param name="serverName">In lower case; empty for TLS without one; null if no TLS was seen.</param>
+    /// <param name="serverName">The SNI in lower case. Empty for TLS without SNI, and null if no TLS was seen.</param>
     public FilterChainTable? ChainOf(EndPoint? destination, string? serverName, EndPoint? source)
     {
         var byName = Best(At(destination), chain => FitOf(chain.ServerNames, name => FitOf(name, serverName ?? "")));
@@ -97,7 +98,8 @@ internal sealed class ListenerTable
     }
 
     /// <summary>
-    /// A transparent proxy and a mesh gateway have a chain for each service, and each connection passes them all.
+    /// Keeps the best matches in one pass. Transparent proxies and mesh gateways have a chain for each service, and
+    /// each connection is matched against them all.
     /// </summary>
     private static List<FilterChainTable> Best(List<FilterChainTable> chains, Func<FilterChainTable, int> fitOf)
     {
@@ -120,7 +122,7 @@ internal sealed class ListenerTable
         return best;
     }
 
-    /// <summary>A chain without conditions fits worse than any with one that holds.</summary>
+    /// <summary>A chain with a matching condition ranks above a chain without conditions.</summary>
     private static int FitOf<T>(IReadOnlyList<T> conditions, Func<T, int> fitOf)
     {
         var best = conditions.Count == 0 ? 0 : NoFit;

@@ -7,12 +7,12 @@ using Praetor.Proxy.Reporting;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Binds one address, again and again while that fails, and accepts its connections. On Linux, a later process of the
-/// same proxy can bind the address too. Every other proxy finds the address in use.
+/// Binds one address, with retries, and accepts its connections. On Linux, a later process of the same proxy can bind
+/// the address too. Every other proxy finds the address in use.
 /// </summary>
 /// <param name="proxy">The <see cref="Sources.ProxySource.Owner"/> of the proxy.</param>
 /// <param name="mode">The permission bits of a Unix socket, octal; empty for the default.</param>
-/// <param name="accepted">Takes each socket, and does not wait.</param>
+/// <param name="accepted">Takes ownership of each socket. Must not block.</param>
 internal sealed class ListeningPort(
     string proxy,
     EndPoint address,
@@ -44,7 +44,7 @@ internal sealed class ListeningPort(
     /// <summary>Is called after <see cref="BindError"/> has changed, and must not block.</summary>
     public Action? BindErrorChanged { get; init; }
 
-    /// <summary>Ends <see cref="RunAsync"/>. The connections that were accepted go on.</summary>
+    /// <summary>Stops <see cref="RunAsync"/>. Accepted connections stay open.</summary>
     public void Close() => _closing.TrySetResult();
 
     public async Task RunAsync(CancellationToken stopping)
@@ -105,7 +105,7 @@ internal sealed class ListeningPort(
         catch (SocketException gone)
             when (gone.SocketErrorCode is SocketError.ConnectionAborted or SocketError.ConnectionReset)
         {
-            // The client has left before its turn.
+            // The client disconnected before it was accepted.
         }
         catch (SocketException failure)
         {
@@ -114,7 +114,7 @@ internal sealed class ListeningPort(
         }
     }
 
-    /// <summary>Closing would reset the connections that the system has queued for this socket.</summary>
+    /// <summary>Accepts the connections in the backlog, which closing the socket would reset.</summary>
     private void AcceptWaiting(Socket? listener)
     {
         try
@@ -129,7 +129,7 @@ internal sealed class ListeningPort(
         }
         catch (SocketException)
         {
-            // None is left, or none can be taken.
+            // The backlog is empty, or no more connections can be accepted.
         }
     }
 
@@ -202,7 +202,8 @@ internal sealed class ListeningPort(
     }
 
     /// <summary>
-    /// Under another name first, so that the path always leads to a socket that listens and has its mode.
+    /// Binds under a temporary name and then renames the file, so the path always refers to a listening socket with the
+    /// right mode.
     /// </summary>
     private void BindFile(Socket listener, string path)
     {

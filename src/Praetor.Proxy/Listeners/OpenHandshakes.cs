@@ -1,13 +1,13 @@
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Limits the connections of one proxy whose client is not yet known. An unfinished hello holds up to 32 KiB; after it,
-/// OpenSSL reserves the length that a message announces, up to 175 KB. The oldest gives way to a new one: refusing the
-/// new one would let a stranger lock all callers out with idle connections. From any thread.
+/// Limits the unauthenticated connections of one proxy. An incomplete ClientHello holds up to 32 KiB. After that,
+/// OpenSSL allocates the length that a message announces, up to 175 KB. At the limit, the oldest connection is closed.
+/// Rejecting new connections instead would let an attacker lock out all clients with idle connections. Thread-safe.
 /// </summary>
 internal sealed class OpenHandshakes
 {
-    // Twice the connections that a cluster takes by default, so that a burst of real callers fits.
+    // Twice Envoy's default connection limit for a cluster, so that a burst of legitimate clients fits.
     private const int CountMax = 2048;
 
     // Guards _open, in which the oldest is first.
@@ -15,7 +15,8 @@ internal sealed class OpenHandshakes
     private readonly LinkedList<Downstream> _open = [];
 
     /// <summary>
-    /// Counts a connection until <see cref="Leave"/> gets its place. The caller closes the displaced one.
+    /// Counts a connection until its place is passed to <see cref="Leave"/>. The caller must close the displaced
+    /// connection.
     /// </summary>
     public (LinkedListNode<Downstream> Place, Downstream? Displaced) Enter(Downstream connection)
     {

@@ -9,7 +9,7 @@ namespace Praetor.Proxy.Matching;
 
 /// <summary>Whether a text meets a condition.</summary>
 /// <param name="request">
-/// The request that has the text, and pays for a regular expression; null for the name in a certificate.
+/// The request whose budget a regular expression uses; null for a name from a certificate.
 /// </param>
 internal delegate bool TextCondition(string text, RequestAttributes? request);
 
@@ -38,7 +38,7 @@ internal static class CompiledMatchers
         ]);
     }
 
-    /// <summary>A missing field meets no condition on its value, also no inverted one.</summary>
+    /// <summary>By default, a missing header fails every condition on its value, even an inverted one.</summary>
     public static Func<RequestAttributes, bool> Of(HeaderMatcher header)
     {
         var (name, inverts) = (header.Name.ToLowerInvariant(), header.InvertMatch);
@@ -79,7 +79,7 @@ internal static class CompiledMatchers
             case TextCase.Contains:
                 return (text, _) => text.Contains(matcher.Contains, comparison);
             case TextCase.SafeRegex:
-                // Alone first: between the added brackets, `a)|(b` would be valid.
+                // Validate the pattern by itself first. Inside the added parentheses, `a)|(b` would be valid.
                 PatternOf(matcher.SafeRegex.Regex);
                 var whole = PatternOf($"^(?:{matcher.SafeRegex.Regex})$");
                 return (text, request) => request is null ? whole.IsMatch(text) : whole.IsMatch(text, request.Steps);
@@ -88,7 +88,7 @@ internal static class CompiledMatchers
         }
     }
 
-    /// <summary>RE2's syntax, searched in linear time.</summary>
+    /// <summary>Compiles a pattern in RE2 syntax, which matches in linear time.</summary>
     public static GoPattern PatternOf(string regex) =>
         GoPattern.TryRead(regex, out var pattern, out var fault) ? pattern : throw new RefusedResourceException(fault);
 

@@ -6,12 +6,12 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Proxy.Matching;
 
 /// <summary>The attributes of an HTTP request that routes, intentions and access logs read.</summary>
-/// <param name="Target">The path with the query, as it is sent on: normalized, and still escaped.</param>
+/// <param name="Target">The path and query string as forwarded. It is normalized, but still escaped.</param>
 /// <param name="Headers">Each byte of a value is one character.</param>
 internal sealed record RequestAttributes(string Method, string Target, IHeaderDictionary Headers)
 {
-    // For all regular expressions together, about 0.15 s. The owner of one service writes those of a gateway that many
-    // share.
+    // The budget for all regular expressions of a request, about 0.15 s. The owner of one service can write patterns
+    // for a gateway that many services share.
     private const long StepsMax = 10_000_000;
 
     private StepBudget? _steps;
@@ -30,21 +30,23 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
     /// </summary>
     public Dictionary<string, ForeignJson>? Claims { get; set; }
 
-    /// <summary>What regular expressions may still spend on it.</summary>
+    /// <summary>The request's remaining budget for regular expressions.</summary>
     public StepBudget Steps => _steps ??= new(StepsMax, CancellationToken.None);
 
     /// <summary>Whether a route or an intention has matched the request against a regular expression.</summary>
     public bool HasUsedRegex => _steps is not null;
 
-    /// <summary>Whether a regular expression was cut short. What has matched means nothing then.</summary>
+    /// <summary>
+    /// Whether a regular expression has exhausted the budget, which makes all match results unreliable.
+    /// </summary>
     public bool IsTooCostly => _steps?.IsExhausted == true;
 
-    /// <summary>A copy for another decision, which has all of the steps again.</summary>
+    /// <summary>Returns a copy with a fresh budget, for another evaluation.</summary>
     public RequestAttributes WithAllSteps() => this with { _steps = null };
 
     /// <summary>
-    /// The text of a field or of a pseudo-header such as <c>:method</c>, with repeated fields joined by commas; null if
-    /// it is missing.
+    /// The value of a header or a pseudo-header such as <c>:method</c>; null if it is missing. Repeated headers are
+    /// joined with commas.
     /// </summary>
     public string? Header(string name) =>
         name switch
@@ -66,7 +68,7 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
             ? inner
             : value;
 
-    /// <summary>A copy that later changes of the headers do not reach.</summary>
+    /// <summary>Returns a copy that later header changes do not affect.</summary>
     public RequestAttributes Frozen()
     {
         var copy = new HeaderDictionary(Headers.Count);

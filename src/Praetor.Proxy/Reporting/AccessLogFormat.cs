@@ -8,7 +8,7 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>One access log: which traffic it has, how a line looks, and where lines go. Immutable.</summary>
+/// <summary>The filter, the line format and the sink of one access log. Immutable.</summary>
 internal sealed class AccessLogFormat
 {
     private const string DefaultText =
@@ -50,11 +50,13 @@ internal sealed class AccessLogFormat
     /// <summary>The path of a file, or one of the two streams that <see cref="AccessLogWriter"/> names.</summary>
     public string Sink { get; }
 
-    /// <exception cref="RefusedResourceException">One is of another kind.</exception>
+    /// <exception cref="RefusedResourceException">A log has an unsupported type.</exception>
     public static IReadOnlyList<AccessLogFormat> AllOf(IEnumerable<AccessLog> logs) =>
         [.. logs.Select(static it => new AccessLogFormat(it))];
 
-    /// <summary>The line with its end; null for traffic that this log leaves out.</summary>
+    /// <summary>
+    /// Formats the log line, including its line ending. Returns null if the filter excludes the traffic.
+    /// </summary>
     public string? LineOf(Traffic traffic) =>
         _flags is null
         || (traffic.Failure is { Flag: { Length: > 0 } flag } && (_flags.Length == 0 || _flags.Contains(flag)))

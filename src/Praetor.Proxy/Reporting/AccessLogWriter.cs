@@ -5,15 +5,15 @@ using Praetor.Platform.Files;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// Writes the lines of all access logs from one loop, so that no request waits for a disk or a pipe. From any thread.
+/// Writes the lines of all access logs from one loop, so that no request waits for a disk or a pipe. Thread-safe.
 /// </summary>
 internal sealed class AccessLogWriter(ProxyLog log)
 {
-    // No path has a NUL.
+    // These names cannot collide with a file, because no path contains NUL.
     public const string StandardOutput = "\0out";
     public const string StandardError = "\0err";
 
-    // What may wait, in characters. Lines beyond it are dropped, and the log says so.
+    // The maximum size of the queue, in characters. Further lines are dropped with a warning.
     private const long WaitingLengthMax = 8 << 20;
     private const int BatchLinesMax = 1024;
 
@@ -34,7 +34,7 @@ internal sealed class AccessLogWriter(ProxyLog log)
         }
     }
 
-    /// <summary>Writes until stopping, and then what is waiting.</summary>
+    /// <summary>Writes lines until the proxy stops, and then drains the queue.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         await using var stop = stopping.Register(() => _lines.Writer.TryComplete());

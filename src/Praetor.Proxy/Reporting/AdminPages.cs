@@ -7,14 +7,12 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>
-/// The pages on which an operator and a monitor read the state of the proxies of a process. They change nothing.
-/// </summary>
+/// <summary>The read-only admin pages, which show the state of the process's proxies.</summary>
 internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMetrics metrics)
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
-    /// <summary><c>/ready</c> alone: for the check of an ingress gateway, whose port any client reaches.</summary>
+    /// <summary>Serves only <c>/ready</c>, for an ingress gateway's check port, which any client can reach.</summary>
     public Task ServeReadinessAsync(HttpContext context)
     {
         if (context.Request.Path != "/ready")
@@ -30,15 +28,14 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
         return RespondAsync(context, 200, "LIVE\n");
     }
 
-    /// <summary>Also <c>/metrics</c>, under Envoy's name too.</summary>
+    /// <summary>Serves <c>/ready</c>, <c>/metrics</c> and Envoy's <c>/stats/prometheus</c>.</summary>
     public Task ServeMetricsAsync(HttpContext context) =>
         context.Request.Path.Value is "/metrics" or "/stats/prometheus"
             ? RespondAsync(context, 200, metrics.Text(proxies.Sum(static it => it.Connections.All.Count())))
             : ServeReadinessAsync(context);
 
     /// <summary>
-    /// Also <c>/config</c>, and a list of the pages. A web page that points its own name at the loopback address gets
-    /// nothing.
+    /// Serves all pages, including <c>/config</c> and an index. It checks the Host header to prevent DNS rebinding.
     /// </summary>
     public Task ServeAllAsync(HttpContext context)
     {
@@ -101,8 +98,8 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
     }
 
     /// <summary>
-    /// Any user of the machine can read the page. Routes may set credentials as headers, and a set of keys may have
-    /// secret ones.
+    /// Redacts secrets, because any user of the host can read the page. Routes may set credentials in headers, and a
+    /// JWKS may contain secret keys.
     /// </summary>
     private static JsonNode? WithoutSecrets(JsonNode? node)
     {

@@ -4,11 +4,12 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>What is counted together: the labels of a <see cref="CallCount"/>.</summary>
+/// <summary>The labels that identify a <see cref="CallCount"/>.</summary>
 internal readonly record struct CallSeries(bool IsInbound, (string Service, string Subset) Other, string Outcome);
 
 /// <summary>
-/// Counts the calls of one proxy for its agent. Any thread may count, without a lock; one loop at a time reports.
+/// Counts the calls of one proxy for its agent. Any thread may count without a lock. Only one loop at a time may
+/// report.
 /// </summary>
 internal sealed class CallCounts
 {
@@ -19,7 +20,7 @@ internal sealed class CallCounts
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
 
-    // The dictionary's own count takes all of its locks.
+    // Cached, because ConcurrentDictionary.Count takes all of the dictionary's locks.
     private volatile bool _isFull;
 
     /// <summary>Provides <see cref="ProxyTraffic.ListenError"/>. Call <see cref="Wake"/> after a change.</summary>
@@ -27,7 +28,7 @@ internal sealed class CallCounts
 
     public void Wake() => _wakes.Writer.TryWrite(true);
 
-    /// <summary>A call of a new series is not counted while there is no room for it.</summary>
+    /// <summary>Counts a call. A call of a new series is ignored while the table is full.</summary>
     /// <param name="series">The labels of the call.</param>
     /// <param name="duration">How long an HTTP request took. It is zero for a TCP connection.</param>
     /// <param name="error">Why the proxy has failed the call; empty if it has not.</param>
@@ -57,8 +58,8 @@ internal sealed class CallCounts
     }
 
     /// <summary>
-    /// Sends the totals so far, then a report after each interval with calls and after the first without. An idle proxy
-    /// has no timer.
+    /// Sends the current totals. It then reports each interval that has calls, and the first idle interval. An idle
+    /// proxy has no timer.
     /// </summary>
     public async Task ReportAsync(Func<ProxyTraffic, Task> send, TimeProvider time, CancellationToken ended)
     {
@@ -88,8 +89,7 @@ internal sealed class CallCounts
     }
 
     /// <summary>
-    /// Ends an interval. The series that were used longest ago are dropped, so that an eighth of the room is free for
-    /// new ones.
+    /// Completes an interval. It drops the least recently used series, to keep an eighth of the table free.
     /// </summary>
     private List<CallCount> Take(double seconds, DateTimeOffset now)
     {
@@ -110,11 +110,12 @@ internal sealed class CallCounts
 
     private sealed class Counter
     {
-        // Fields, for Interlocked. A call that ends during a report may add its duration to the neighbouring interval.
+        // These are fields because Interlocked needs them. A call that finishes during a report may add its duration to
+        // the adjacent interval.
         public long Recent;
         public long RecentTicks;
 
-        // Null if no call of this interval has had an error of the proxy.
+        // Null if the proxy has failed no call in this interval.
         public string? LastError;
 
         private long _total;

@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// Takes from Kestrel's log why it has refused a request or a connection, which no handler gets to see. It drops all
-/// else.
+/// Extracts from Kestrel's log why Kestrel rejected a request or a connection, because no handler sees those errors.
+/// All other entries are dropped.
 /// </summary>
 internal sealed class KestrelLog(ProxyLog log) : ILoggerFactory, ILogger
 {

@@ -6,12 +6,13 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// The log of one proxy. What traffic can repeat is written once in ten seconds for each cause. From any thread.
+/// The log of one proxy. Messages that traffic can trigger are logged once in ten seconds for each cause. Thread-safe.
 /// </summary>
 /// <param name="proxy">The ID of the proxy, with which each line ends.</param>
 internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvider time)
 {
-    // A client chooses a part of some causes. So each kind has a limit too, and cannot crowd out the others.
+    // Clients control part of the text of some causes. Each kind therefore has its own limit, so that it cannot crowd
+    // out the other kinds.
     private const int CausesMax = 1024;
     private const int CausesOfKindMax = 20;
     private const int CauseLengthMax = 600;
@@ -21,7 +22,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
     private readonly ConcurrentDictionary<string, RateLimitedLog> _byKind = [];
     private readonly ConcurrentDictionary<string, bool> _noted = [];
 
-    /// <summary>Traffic was refused or has failed.</summary>
+    /// <summary>Logs rejected or failed traffic, subject to the rate limits.</summary>
     /// <param name="kind">One of a few constants.</param>
     public void Failed(string kind, string cause)
     {
@@ -57,7 +58,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
         Note($"the built-in proxy ignores the setting {field}{advice}");
     }
 
-    /// <summary>Warns once of something that the proxy does not do.</summary>
+    /// <summary>Warns once about a limitation of the proxy.</summary>
     public void Note(string limitation)
     {
         if (_noted.Count < CausesMax && _noted.TryAdd(limitation, true))

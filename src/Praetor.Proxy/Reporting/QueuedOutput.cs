@@ -4,12 +4,12 @@ using System.Threading.Channels;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// The output of the proxy's log. A full pipe must block neither traffic nor a new deny, so entries wait here for one
-/// loop that writes them. From any thread.
+/// Queues the proxy's log entries for one writer loop. A full pipe must block neither traffic nor the enforcement of a
+/// new intention. Thread-safe.
 /// </summary>
 public sealed class QueuedOutput : TextWriter
 {
-    // Minutes of rate-limited causes. Beyond them the oldest entry is dropped.
+    // Enough for minutes of rate-limited messages. When the queue is full, the oldest entry is dropped.
     private const int EntriesMax = 4096;
     private static readonly TimeSpan LastLinesTimeMax = TimeSpan.FromSeconds(2);
 
@@ -21,7 +21,7 @@ public sealed class QueuedOutput : TextWriter
     private readonly Task _writing;
 
     /// <param name="output">Stays open.</param>
-    /// <param name="time">The clock of the wait at the end.</param>
+    /// <param name="time">The clock for the timeout of the final flush.</param>
     public QueuedOutput(Stream output, TimeProvider time) => (_time, _writing) = (time, WriteEntriesAsync(output));
 
     /// <inheritdoc/>
@@ -33,7 +33,7 @@ public sealed class QueuedOutput : TextWriter
     /// <inheritdoc/>
     public override void Write(string? value) => _entries.Writer.TryWrite(value ?? "");
 
-    /// <summary>Writes the entries that wait, unless the output does not take them in time.</summary>
+    /// <summary>Flushes the queued entries, and waits up to two seconds for that.</summary>
     public override async ValueTask DisposeAsync()
     {
         _entries.Writer.TryComplete();
@@ -42,8 +42,8 @@ public sealed class QueuedOutput : TextWriter
     }
 
     /// <summary>
-    /// Waits for a loop that writes a log. Nothing cancels a write to a full pipe, so the process ends without its last
-    /// lines.
+    /// Waits for a log's writer loop, with a timeout. A write to a full pipe cannot be cancelled, so the process may
+    /// exit without its last lines.
     /// </summary>
     internal static async Task AwaitLastLinesAsync(Task writing, TimeProvider time)
     {
@@ -53,7 +53,7 @@ public sealed class QueuedOutput : TextWriter
         }
         catch (TimeoutException)
         {
-            // There is no other output on which to say so.
+            // There is no other output on which to report this.
         }
     }
 
@@ -67,7 +67,7 @@ public sealed class QueuedOutput : TextWriter
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {
-                // The output is closed, or a file on a full disk. A later entry may find room.
+                // The output is closed, or its disk is full. A later write may succeed.
             }
         }
     }

@@ -4,7 +4,7 @@ using Praetor.Proxy.Listeners;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>What has happened to one TCP connection, or to one request: the input of access logs and metrics.</summary>
+/// <summary>The record of one TCP connection or one request, for access logs and metrics.</summary>
 internal class Traffic(Downstream downstream, TimeProvider time)
 {
     private readonly long _began = time.GetTimestamp();
@@ -15,21 +15,24 @@ internal class Traffic(Downstream downstream, TimeProvider time)
 
     public DateTimeOffset StartTime => time.GetUtcNow() - Duration;
 
-    /// <summary>Where it was routed; null if it was not.</summary>
+    /// <summary>The upstream cluster; null if the traffic was not routed.</summary>
     public UpstreamCluster? Cluster { get; set; }
 
-    /// <summary>That of the last attempt; null if there was none.</summary>
+    /// <summary>The host of the last attempt; null if there was no attempt.</summary>
     public Host? Host { get; set; }
 
-    /// <summary>From the client. Of a request, only the body counts.</summary>
+    /// <summary>The bytes from the client. For HTTP, only the request body counts.</summary>
     public long BytesReceived { get; set; }
 
-    /// <summary>To the client. Of an answer, only the body counts, and only if there is an access log.</summary>
+    /// <summary>
+    /// The bytes sent to the client. For HTTP, only the response body counts, and only if the response is logged or
+    /// throttled.
+    /// </summary>
     public long BytesSent { get; set; }
 
-    /// <summary>Null unless the proxy has answered or ended it itself.</summary>
+    /// <summary>Null unless the proxy itself has responded to the traffic or terminated it.</summary>
     public LocalReply? Failure { get; set; }
 
-    /// <summary>Whether it is in the <see cref="CallCounts"/> already.</summary>
+    /// <summary>Whether <see cref="CallCounts"/> has already counted this traffic.</summary>
     public bool IsCounted { get; set; }
 }

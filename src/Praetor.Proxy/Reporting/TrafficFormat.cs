@@ -7,8 +7,8 @@ using Praetor.Proxy.Http;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// A text with Envoy's operators, such as <c>%REQ(:METHOD)%</c>, for a line of an access log or the value of a header.
-/// An operator that the proxy does not know has no value. Immutable.
+/// A format string with Envoy's command operators, such as <c>%REQ(:METHOD)%</c>, for an access log or a header value.
+/// Unknown operators have no value. Immutable.
 /// </summary>
 /// <remarks>See https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage.</remarks>
 internal sealed partial class TrafficFormat
@@ -41,7 +41,7 @@ internal sealed partial class TrafficFormat
     public int OperatorCount { get; }
 
     /// <param name="missing">The text that is written for an operator without a value.</param>
-    /// <param name="lengthMax">The text ends with the first part that makes it longer.</param>
+    /// <param name="lengthMax">Formatting stops after the first part that takes the text over this length.</param>
     public string Of(Traffic traffic, string missing, int lengthMax = int.MaxValue)
     {
         var text = new StringBuilder();
@@ -54,13 +54,17 @@ internal sealed partial class TrafficFormat
     }
 
     /// <summary>
-    /// For JSON: a <see cref="long"/> or null if the format is one operator with such a value, else a text.
+    /// The value for a JSON log. A format with a single operator can yield a <see cref="long"/> or null. Any other
+    /// format yields a string.
     /// </summary>
     public object? TypedOf(Traffic traffic) => _parts is [var only] ? only(traffic) : Of(traffic, missing: "-");
 
     private void AddText(string text) => _parts.AddRange(text.Length > 0 ? [_ => text] : []);
 
-    /// <summary>A client chooses some values, such as the SNI, and could write a line of its own into a log.</summary>
+    /// <summary>
+    /// Replaces control characters. A client chooses some values, such as the SNI, and could otherwise inject log
+    /// lines.
+    /// </summary>
     private static Func<Traffic, object?> Printable(Func<Traffic, object?> valueOf) =>
         traffic =>
             valueOf(traffic) is var value && value is string text && text.AsSpan().ContainsAnyExceptInRange(' ', '~')
@@ -103,7 +107,7 @@ internal sealed partial class TrafficFormat
                 : static _ => null,
         };
 
-    /// <param name="fields">Names of fields, of which the first that the message has counts.</param>
+    /// <param name="fields">Header names. The first header that is present is used.</param>
     private static Func<HttpCall, object?>? ValueOfCall(string name, string[] fields) =>
         name switch
         {

@@ -4,11 +4,11 @@ using System.Text;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>The labels of what is counted together.</summary>
+/// <summary>The labels of one series of traffic metrics.</summary>
 /// <param name="Direction">
-/// <c>inbound</c> at an inbound listener, and for a caller with a certificate of the mesh; else <c>outbound</c>.
+/// <c>inbound</c> on an inbound listener or for a client with a mesh certificate; otherwise <c>outbound</c>.
 /// </param>
-/// <param name="Status">That of HTTP; null for a TCP connection.</param>
+/// <param name="Status">The HTTP status; null for a TCP connection.</param>
 /// <param name="Outcome"><c>passed</c>, <c>denied</c>, <c>cancelled</c> or <c>failed</c>.</param>
 internal readonly record struct TrafficSeries(
     string Direction,
@@ -18,7 +18,7 @@ internal readonly record struct TrafficSeries(
 );
 
 /// <summary>
-/// Counts the traffic of a process, and writes it in Prometheus' text format. From any thread, without a lock.
+/// Counts the traffic of a process, and writes it in Prometheus' text format. Any thread may count without a lock.
 /// </summary>
 internal sealed class TrafficMetrics
 {
@@ -121,7 +121,7 @@ internal sealed class TrafficMetrics
     private static string Escaped(string value) =>
         new StringBuilder(value).Replace("\\", @"\\").Replace("\"", "\\\"").Replace("\n", @"\n").ToString();
 
-    // Fields, for Interlocked.
+    // These are fields because Interlocked needs them.
     private sealed class Counts
     {
         public readonly long[] Buckets = new long[BucketSeconds.Length];

@@ -6,8 +6,8 @@ using Praetor.Proxy.Tls;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, to
-/// the agent, and to access logs.
+/// Reports each finished connection and request of one proxy to the metrics, the agent and the access logs. It also
+/// logs failures.
 /// </summary>
 /// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
 internal sealed class TrafficReports(string service, CallCounts? calls, ProxyServices services, ProxyLog log)
@@ -33,8 +33,9 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     }
 
     /// <summary>
-    /// Counts a call between the proxy's own service and another of its mesh, once. A TCP connection is counted when it
-    /// is established, because it may last for days. A peer's services are left out: their names mean others here.
+    /// Counts a call between the proxy's service and another service of its mesh, at most once. A TCP connection is
+    /// counted when it is established, because it may last for days. A peer's services are omitted, because their names
+    /// would be mistaken for local services.
     /// </summary>
     public void CountCall(Traffic traffic)
     {
@@ -71,7 +72,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         }
     }
 
-    /// <summary>The status that the client has got; 0 if it has left before.</summary>
+    /// <summary>The status that the client received; 0 if it disconnected first.</summary>
     public static int StatusOf(HttpCall call) =>
         !call.Context.Response.HasStarted && call.Failure is null && call.IsAborted
             ? 0

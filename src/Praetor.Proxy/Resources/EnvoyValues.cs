@@ -9,12 +9,11 @@ using Praetor.Platform.Files;
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// Converts the small messages that many resources have. Each throws <see cref="RefusedResourceException"/> for a value
-/// that is invalid.
+/// Converts Envoy's common value types. The methods throw <see cref="RefusedResourceException"/> for invalid values.
 /// </summary>
 internal static class EnvoyValues
 {
-    // The longest time that a timer of .NET takes is 49 days.
+    // A .NET timer accepts at most 49 days.
     private const long SecondsMax = 40 * 24 * 3600;
 
     /// <summary>The duration, at most 40 days; the fallback if it is not set.</summary>
@@ -28,14 +27,14 @@ internal static class EnvoyValues
             _ => duration.ToTimeSpan(),
         };
 
-    /// <summary>The same for a timeout, where zero means none.</summary>
+    /// <summary>Converts a timeout, where zero means no timeout. Uses the fallback if it is not set.</summary>
     public static TimeSpan TimeoutOr(this Duration? timeout, TimeSpan fallback) =>
         timeout.Or(fallback) is { Ticks: not 0 } time ? time : Timeout.InfiniteTimeSpan;
 
     /// <summary>The number, or the fallback if it is not set.</summary>
     public static int Or(this uint? count, int fallback) => (int)Math.Min(count ?? (uint)fallback, int.MaxValue);
 
-    /// <summary>From 0 to 1; 0 if it is not set.</summary>
+    /// <summary>Converts a percentage to a fraction, where 1 is 100%. Returns 0 if it is not set.</summary>
     public static double ShareOf(FractionalPercent? percent) =>
         (percent?.Numerator ?? 0)
         / percent?.Denominator switch
@@ -69,8 +68,8 @@ internal static class EnvoyValues
     }
 
     /// <summary>
-    /// An IP address or a host name with its port, or a Unix socket, which is an abstract one if it begins with
-    /// <c>@</c>.
+    /// Converts an IP address or host name with a port, or a Unix socket path. A leading <c>@</c> denotes an abstract
+    /// socket.
     /// </summary>
     public static EndPoint EndPointOf(Address? address)
     {

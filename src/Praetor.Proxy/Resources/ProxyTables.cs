@@ -15,29 +15,28 @@ using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Resources;
 
-/// <summary>What the proxy knows of a resource that it has been sent.</summary>
-/// <param name="Message">Null if it was refused.</param>
-/// <param name="Fault">Why it was refused; null if it is in force.</param>
+/// <summary>The state of an xDS resource that the proxy has received.</summary>
+/// <param name="Message">Null if the resource was rejected.</param>
+/// <param name="Fault">Why the resource was rejected; null if it is active.</param>
 internal sealed record HeldResource(string Version, IMessage? Message, string? Fault);
 
 /// <summary>
-/// The configuration of one proxy, in the form that connections and requests use. Its source alone calls
-/// <see cref="Apply"/>; all other members are for any thread.
+/// The compiled configuration of one proxy, which connections and requests read. Only the configuration source calls
+/// <see cref="Apply"/> and <c>Wanted</c>. All other members are thread-safe.
 /// </summary>
 /// <remarks>
-/// A refused resource is removed. Envoy keeps the last good version, but that of a listener has the old intentions, and
-/// would pass traffic that the new one denies.
+/// A rejected resource is removed. Envoy keeps the last good version instead, but an old listener has the old
+/// intentions, and would allow traffic that the new listener denies.
 /// </remarks>
 internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 {
-    // A route and the instances of its cluster arrive in different messages. So long may traffic wait for the later
-    // one.
+    // A route and its cluster's endpoints arrive in different messages. Traffic waits this long for the later message.
     private static readonly TimeSpan WarmingMax = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentDictionary<string, UpstreamCluster> _clusters = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, RouteTable> _routes = new(StringComparer.Ordinal);
 
-    // The newest listener is last, and wins an address that two have.
+    // The newest listener is last. It wins if two listeners have the same address.
     private readonly OrderedDictionary<string, ListenerTable> _listeners = new(StringComparer.Ordinal);
     private ILookup<string?, UpstreamCluster> _byEndpoints = Array
         .Empty<UpstreamCluster>()
@@ -51,15 +50,19 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     public IReadOnlyDictionary<(string Type, string Name), HeldResource> Held => _held;
 
-    /// <summary>Whether the source has said which listeners there are, if any.</summary>
+    /// <summary>Whether the source has sent its list of listeners, even an empty one.</summary>
     public bool HasListeners => _hasListeners;
 
-    /// <summary>Completes at the next change. Take it before reading the tables.</summary>
+    /// <summary>
+    /// Completes at the next change. Get this task before reading the tables, so that no change is missed.
+    /// </summary>
     public Task Changed => _changed.Task;
 
     public UpstreamCluster? ClusterOf(string name) => _clusters.GetValueOrDefault(name);
 
-    /// <summary>The cluster, for whose instances this waits if it is new; null if there is none.</summary>
+    /// <summary>
+    /// Finds a cluster, and waits briefly for its endpoints if it is new. Returns null if it does not exist.
+    /// </summary>
     public async ValueTask<UpstreamCluster?> FindClusterAsync(string name, CancellationToken cancellationToken)
     {
         if (ClusterOf(name) is { IsWarm: false })
@@ -71,7 +74,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     }
 
     /// <summary>
-    /// The routes, for which this waits if a listener has only just named them; null if there are none.
+    /// Finds a route table, and waits briefly if it has not arrived yet. Returns null if it does not exist.
     /// </summary>
     public async ValueTask<RouteTable?> FindRoutesAsync(string name, CancellationToken cancellationToken)
     {
@@ -92,7 +95,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
             : [.. _listeners.Values.SelectMany(static it => it.RouteNames)];
 
     /// <summary>
-    /// Puts the resources of one type in force and removes others. Returns why each that was refused was refused.
+    /// Adds, replaces and removes resources of one type. Returns an error for each rejected resource.
     /// </summary>
     public List<string> Apply(string type, IEnumerable<Resource> resources, IEnumerable<string> removed)
     {
@@ -115,8 +118,8 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
             }
             catch (Exception refused)
             {
-                // The boundary of a message: the owners of other services write parts of it, and no bug of ours may let
-                // them end the process.
+                // This is the boundary of a message. The owners of other services control parts of it, and a bug here
+                // must not let them crash the process.
                 if (refused is not RefusedResourceException)
                 {
                     log.Unexpected(refused);

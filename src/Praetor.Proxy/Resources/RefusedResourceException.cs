@@ -1,8 +1,8 @@
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// A resource is invalid, or asks for something that the proxy does not implement. The message names it, and goes to
-/// the agent.
+/// A resource is invalid, or uses a feature that the proxy does not implement. The message gives the cause, and is sent
+/// to the agent.
 /// </summary>
 internal sealed class RefusedResourceException(string message) : Exception(message)
 {

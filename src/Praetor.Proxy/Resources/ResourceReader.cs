@@ -9,17 +9,16 @@ using NetworkFilters = Envoy.Extensions.Filters.Network;
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// Decodes a resource, and refuses it if it has a type or a field that <see cref="SupportedFields"/> lacks. So no
-/// filter and no condition is ever skipped, and the code that reads the message need not look for what it does not
-/// implement.
+/// Decodes a resource, and rejects it if it has a type or field that <see cref="SupportedFields"/> does not list. No
+/// filter or condition is therefore skipped silently, and other code need not check for unsupported fields.
 /// </summary>
 /// <param name="ignored">Called with the name of each field that is set and has no effect.</param>
 internal sealed class ResourceReader(Action<string> ignored)
 {
-    // The parser bounds the depth within one message, and this the depth of messages that are packed in others.
+    // The parser limits the depth within one message. This limit also covers messages nested through Any.
     private const int DepthMax = 100;
 
-    /// <summary>The resources and all that may be packed in them.</summary>
+    /// <summary>The resource types, and all types that they may contain as <c>Any</c>.</summary>
     public static TypeRegistry Types { get; } =
         TypeRegistry.FromMessages(
             Envoy.Config.Cluster.V3.Cluster.Descriptor,
@@ -76,8 +75,8 @@ internal sealed class ResourceReader(Action<string> ignored)
         }
     }
 
-    /// <summary>The resource, all of whose fields the proxy accepts.</summary>
-    /// <exception cref="RefusedResourceException">It has another one.</exception>
+    /// <summary>Decodes a resource, and validates all of its fields.</summary>
+    /// <exception cref="RefusedResourceException">The resource is malformed or unsupported.</exception>
     public IMessage Accept(Any? resource)
     {
         var message = Unpack(resource);

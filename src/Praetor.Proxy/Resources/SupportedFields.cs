@@ -1,14 +1,13 @@
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// The fields of Envoy's messages that the proxy accepts; <see cref="ResourceReader"/> refuses a resource that sets any
-/// other. A field is listed if the proxy obeys it, or if it changes nothing about which traffic passes, such as a name
-/// for statistics.
+/// The fields of Envoy's messages that the proxy accepts. <see cref="ResourceReader"/> rejects a resource that sets any
+/// other field. A field is listed if the proxy implements it, or if it does not affect which traffic passes, such as a
+/// name for statistics.
 /// </summary>
 /// <remarks>
-/// A line is a message, named without <c>envoy.</c>, <c>config.</c>, <c>extensions.</c> and <c>.v3</c>, and its fields.
-/// <c>*</c> accepts all of them with all that they contain. A field with <c>~</c> before it has no effect, and the log
-/// says so.
+/// Each line has a message name and its fields. The name omits <c>envoy.</c>, <c>config.</c>, <c>extensions.</c> and
+/// <c>.v3</c>. A <c>*</c> accepts all fields recursively. A field with the prefix <c>~</c> is ignored with a warning.
 /// </remarks>
 internal static class SupportedFields
 {
@@ -178,7 +177,7 @@ internal static class SupportedFields
         .Select(static line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         .ToDictionary(static words => words[0], static words => words.Skip(1).ToHashSet());
 
-    /// <summary>The words of a message's line; null if it has none.</summary>
+    /// <summary>The fields that the table lists for a message; null if the message is not listed.</summary>
     public static IReadOnlySet<string>? Of(string fullName) =>
         ByMessage.GetValueOrDefault(
             string.Join(

@@ -4,8 +4,8 @@ using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Resources;
 
-/// <summary>What the tables of one message from the agent are built with.</summary>
-/// <param name="ClusterOf">Finds a cluster that is in force at the time of the call.</param>
+/// <summary>The dependencies for compiling the resources of one xDS response.</summary>
+/// <param name="ClusterOf">Finds the cluster that is active at the time of the call.</param>
 internal sealed record TableContext(
     ProxyServices Services,
     ProxyLog Log,

@@ -8,8 +8,6 @@ internal static class TypeUrls
     public const string Listeners = "type.googleapis.com/envoy.config.listener.v3.Listener";
     public const string Routes = "type.googleapis.com/envoy.config.route.v3.RouteConfiguration";
 
-    /// <summary>
-    /// In the order in which a type may refer to those before it, but for routes, which listeners name.
-    /// </summary>
+    /// <summary>All types, in Envoy's update order. Routes follow the listeners that name them.</summary>
     public static IReadOnlyList<string> All { get; } = [Clusters, Endpoints, Listeners, Routes];
 }

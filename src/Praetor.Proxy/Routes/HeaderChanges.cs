@@ -9,14 +9,14 @@ using AppendAction = Envoy.Config.Core.V3.HeaderValueOption.Types.HeaderAppendAc
 
 namespace Praetor.Proxy.Routes;
 
-/// <summary>The fields that one level of the routes removes from a message, and then adds. Immutable.</summary>
+/// <summary>The headers that one level of the route configuration removes and then adds. Immutable.</summary>
 internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnumerable<string> removed)
 {
-    // Operators copy fields, also those added before, so a few lines could multiply a request until memory ends. No
-    // upstream takes a longer head.
+    // Operators can copy headers, including those added earlier, so a few rules could grow a request until memory runs
+    // out. Upstreams do not accept larger headers anyway.
     private const int AddedLengthMax = 60 * 1024;
 
-    // Each may read a field of that length, also where it keeps nothing of it.
+    // Each operator may read a header of that size, even if it outputs none of it.
     private const int OperatorsMax = 100;
 
     private readonly string[] _removed = [.. removed.Select(Checked)];
@@ -30,7 +30,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     ]);
 
     /// <summary>
-    /// Applies the levels in their order. False if they add too much; the message must not be sent then.
+    /// Applies the levels in order. Returns false if they add too much, in which case the message must not be sent.
     /// </summary>
     public static bool TryApply(HeaderChanges[] levels, IHeaderDictionary headers, Traffic traffic)
     {
@@ -80,7 +80,8 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
             : throw new RefusedResourceException($"the changes of headers have more than {OperatorsMax} operators");
 
     /// <summary>
-    /// Envoy refuses the host too. A change of the framing would let the two sides disagree about where a message ends.
+    /// Rejects changes of <c>Host</c>, as Envoy does. Changes of the framing headers would let the two sides disagree
+    /// about where a message ends.
     /// </summary>
     private static string Checked(string name) =>
         HeaderSyntax.IsName(name) && name.ToLowerInvariant() is not ("host" or "content-length" or "transfer-encoding")
@@ -88,7 +89,8 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
             : throw new RefusedResourceException($"a route may not change the header {GoQuote.Quote(name)}");
 
     /// <summary>
-    /// A character for each byte of UTF-8, as messages are written, and a blank for each control character.
+    /// Converts text to one character per UTF-8 byte, which is how headers are written. Control characters become
+    /// spaces.
     /// </summary>
     private static string BytesOf(string text) =>
         text.AsSpan().ContainsAnyExceptInRange(' ', '~')

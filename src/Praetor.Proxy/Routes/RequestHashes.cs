@@ -8,7 +8,7 @@ using HashPolicy = Envoy.Config.Route.V3.RouteAction.Types.HashPolicy;
 
 namespace Praetor.Proxy.Routes;
 
-/// <summary>The values by which the requests of a route keep their instance. Immutable.</summary>
+/// <summary>A route's hash policies, which keep related requests on the same instance. Immutable.</summary>
 internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
 {
     private readonly (HashPolicy Policy, string? CookieAttributes)[] _policies =
@@ -17,7 +17,8 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
     ];
 
     /// <summary>
-    /// Null if the request has none of the values. A cookie that the route sets and the request lacks is made here.
+    /// Hashes a request, or returns null if no policy finds a value. It creates a missing cookie if the policy has a
+    /// TTL.
     /// </summary>
     public ulong? Of(HttpCall call)
     {
@@ -61,7 +62,8 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
     }
 
     /// <summary>
-    /// Null for a cookie that the proxy does not set. A time of zero lasts for the browser's session.
+    /// The attributes for <c>Set-Cookie</c>; null if the proxy does not set the cookie. A TTL of zero creates a session
+    /// cookie.
     /// </summary>
     private static string? AttributesOf(HashPolicy.Types.Cookie? cookie)
     {

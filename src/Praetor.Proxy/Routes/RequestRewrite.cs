@@ -16,19 +16,19 @@ internal sealed class RequestRewrite(RouteMatch match, RouteAction action)
     private readonly string _substitution = Checked(action.RegexRewrite?.Substitution ?? "");
     private readonly string _host = Checked(action.HostRewriteLiteral);
 
-    /// <summary>The path with the query that is sent. Only the text that the route has matched is replaced.</summary>
+    /// <summary>The path and query string to forward. Only the matched text is replaced.</summary>
     public string TargetOf(RequestAttributes request) =>
         _prefix.Length > 0 ? _prefix + request.Target[(match.HasPrefix ? match.Prefix.Length : request.Path.Length)..]
         : _pattern is not null ? Replaced(_pattern, request.Path) + request.Target[request.Path.Length..]
         : request.Target;
 
-    /// <summary>The value of <c>Host</c> for an upstream; null for the client's.</summary>
+    /// <summary>The <c>Host</c> header for an upstream; null to keep the client's value.</summary>
     public string? HostOf(System.Net.EndPoint upstream) =>
         _host.Length > 0 ? _host
         : action.AutoHostRewrite == true && upstream is System.Net.DnsEndPoint named ? named.Host
         : null;
 
-    // A blank or a line break would begin another request at the upstream.
+    // A space or a line break could smuggle another request to the upstream.
     private static string Checked(string text) =>
         text.AsSpan().ContainsAnyExceptInRange('!', '~')
             ? throw new RefusedResourceException(

@@ -3,22 +3,22 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Routes;
 
-/// <summary>How an attempt has ended without an answer.</summary>
+/// <summary>Why an attempt failed without a response.</summary>
 internal enum AttemptFailure
 {
-    /// <summary>No connection came about, so nothing was sent.</summary>
+    /// <summary>No connection was established, so nothing was sent.</summary>
     Connect,
 
     /// <summary>
-    /// An upstream of HTTP/2 has said that it has not processed the request, by REFUSED_STREAM or GOAWAY.
+    /// An HTTP/2 upstream has reported with REFUSED_STREAM or GOAWAY that it did not process the request.
     /// </summary>
     Refused,
 
-    /// <summary>The connection or the stream ended before the answer, or the answer was no HTTP.</summary>
+    /// <summary>The connection or stream closed before the response, or the response was not valid HTTP.</summary>
     Reset,
 }
 
-/// <summary>When a route sends a request again, by Envoy's conditions. Immutable.</summary>
+/// <summary>A route's retry policy, with Envoy's retry conditions. Immutable.</summary>
 internal sealed class RetryRules(RetryPolicy policy)
 {
     private static readonly TimeSpan PauseFirst = TimeSpan.FromMilliseconds(25);
@@ -29,7 +29,7 @@ internal sealed class RetryRules(RetryPolicy policy)
     /// <summary>How many attempts may follow the first.</summary>
     public int CountMax { get; } = policy.NumRetries.Or(1);
 
-    /// <summary>A random pause before the retry with this number, from 1 on.</summary>
+    /// <summary>The random backoff before a retry. Retries are numbered from 1.</summary>
     public static TimeSpan PauseBefore(int retry, Random random) =>
         new Foundation.Loops.Backoff(PauseFirst, PauseMax).After(retry) * random.NextDouble();
 
@@ -43,8 +43,8 @@ internal sealed class RetryRules(RetryPolicy policy)
             && (_on.Contains("connect-failure") || _on.Contains("reset-before-request"))
         );
 
-    /// <param name="grpcStatus">That of an answer with trailers only; else null.</param>
-    /// <param name="isRateLimited">Whether the answer has <c>x-envoy-ratelimited</c>.</param>
+    /// <param name="grpcStatus">The gRPC status of a trailers-only response; otherwise null.</param>
+    /// <param name="isRateLimited">Whether the response has <c>x-envoy-ratelimited</c>.</param>
     public bool Covers(int status, string? grpcStatus, bool isRateLimited) =>
         isRateLimited
             ? _on.Contains("envoy-ratelimited")

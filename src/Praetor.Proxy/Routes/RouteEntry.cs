@@ -5,12 +5,12 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Routes;
 
-/// <summary>A part of the requests of a route.</summary>
-/// <param name="Request">The changes of its fields, in their order.</param>
-/// <param name="Response">The same for the answer.</param>
+/// <summary>One weighted destination of a route.</summary>
+/// <param name="Request">The changes to the request headers, in order.</param>
+/// <param name="Response">The changes to the response headers, in order.</param>
 internal sealed record Split(string Cluster, long Weight, HeaderChanges[] Request, HeaderChanges[] Response);
 
-/// <summary>One route: which requests it takes, and where and how they are sent. Immutable.</summary>
+/// <summary>A compiled route, with its match conditions, destinations and policies. Immutable.</summary>
 internal sealed class RouteEntry
 {
     private const uint FailedStatus = 500;
@@ -63,16 +63,16 @@ internal sealed class RouteEntry
 
     public Func<RequestAttributes, bool> Matches { get; }
 
-    /// <summary>What takes the place of the listener's filters with these names.</summary>
+    /// <summary>The route's overrides of the listener's filters, by filter name.</summary>
     public IReadOnlyDictionary<string, IRequestFilter> Filters { get; }
 
-    /// <summary>What the proxy answers itself; null if requests are sent on.</summary>
+    /// <summary>The route's direct response; null if requests are forwarded.</summary>
     public LocalReply? Reply { get; }
 
-    /// <summary>From the end of the request to the end of the answer, with all retries.</summary>
+    /// <summary>Runs from the end of the request to the end of the response, and includes all retries.</summary>
     public TimeSpan Timeout { get; }
 
-    /// <summary>How long nothing may move; null for the listener's time.</summary>
+    /// <summary>How long no data may be transferred; null to use the listener's idle timeout.</summary>
     public TimeSpan? IdleTimeout { get; }
 
     public RetryRules? Retries { get; }
@@ -82,8 +82,9 @@ internal sealed class RouteEntry
     public RequestHashes Hashes { get; }
 
     /// <summary>
-    /// A route that cannot be used answers 500: to its own requests, or to all that reach it if its match is at fault.
-    /// The routes of a gateway come from the owners of many services, and one must not take the others down.
+    /// Compiles a route. An invalid route responds with 500 to the requests that it matches, or to all requests that
+    /// reach it if the match itself is invalid. A gateway's routes come from the owners of many services, and one bad
+    /// route must not break the others.
     /// </summary>
     public static RouteEntry Of(Route route, VirtualHost host, TableContext context)
     {
@@ -102,7 +103,7 @@ internal sealed class RouteEntry
         }
         catch (RefusedResourceException)
         {
-            // The match is at fault, and the log has said so.
+            // The match is invalid, which has already been logged.
             return Failing(new RouteMatch { Prefix = "/" });
         }
 

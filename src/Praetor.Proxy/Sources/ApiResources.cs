@@ -20,8 +20,8 @@ using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
 namespace Praetor.Proxy.Sources;
 
 /// <summary>
-/// Makes the resources of a TCP sidecar from <see cref="SidecarWatches"/>, so that traffic takes the same way as with
-/// xDS.
+/// Builds the xDS resources of a TCP sidecar from <see cref="SidecarWatches"/>, so that its traffic uses the same code
+/// as with xDS.
 /// </summary>
 internal sealed class ApiResources
 {
@@ -45,7 +45,7 @@ internal sealed class ApiResources
             tls
         );
 
-    /// <summary>Null until the leaf and the roots have come.</summary>
+    /// <summary>Returns null until the leaf certificate and the CA roots have arrived.</summary>
     public static ApiResources? Of(AgentService sidecar, SidecarWatches watches, ProxyLog log)
     {
         if (
@@ -91,7 +91,7 @@ internal sealed class ApiResources
         return new ApiResources(sidecar, watches, own, tls);
     }
 
-    /// <summary>By name; null for one whose facts have not come yet.</summary>
+    /// <summary>The clusters by name. A value is null until the cluster's data has arrived.</summary>
     public Dictionary<string, IMessage?> Clusters()
     {
         var all = new Dictionary<string, IMessage?>
@@ -178,8 +178,8 @@ internal sealed class ApiResources
         };
         if (verdicts.AllowsOthers)
         {
-            // As the agent's `authorize` does: agents and mesh gateways have certificates of the mesh too, and are no
-            // services.
+            // Deny clients that are not services, as the agent's `authorize` endpoint does. Agents and mesh gateways
+            // also have mesh certificates.
             var service = new StringMatcher
             {
                 SafeRegex = new() { Regex = "spiffe://[^/]+/ns/default/dc/[^/]+/svc/[^/]+" },

@@ -10,13 +10,12 @@ using Praetor.RestClient;
 namespace Praetor.Proxy.Sources;
 
 /// <summary>
-/// Builds the configuration of a sidecar from the agent's HTTP API, where there is no stream: for an agent without a
-/// gRPC port, and for a proxy that is not registered. It carries whole connections only, as Consul's own
-/// <c>connect proxy</c> does.
+/// Builds a sidecar's configuration from the agent's HTTP API. It is used if the agent has no gRPC port, or the proxy
+/// is not registered. The proxy then forwards only at the TCP level, as Consul's <c>connect proxy</c> does.
 /// </summary>
 /// <param name="client">Has the service's token.</param>
-/// <param name="sidecar">The registration, or what the command line says in its place.</param>
-/// <param name="isRegistered">Whether the agent has that registration, whose changes are then followed.</param>
+/// <param name="sidecar">The registration, or its equivalent from the command line.</param>
+/// <param name="isRegistered">Whether the agent has that registration. If so, it is watched for changes.</param>
 public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isRegistered)
     : ProxySource(sidecar.ID, sidecar.Proxy?.DestinationServiceName ?? "")
 {
@@ -38,7 +37,9 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
             )
             : FollowRegistrationsAsync(tables, log, time, stopping);
 
-    /// <summary>Runs loops side by side, cancels the others when one has ended, and ends as that one has.</summary>
+    /// <summary>
+    /// Runs loops concurrently. When one finishes, this cancels the others and propagates the first loop's result.
+    /// </summary>
     private static async Task UntilFirstEndsAsync(
         IEnumerable<Func<CancellationToken, Task>> loops,
         CancellationToken stopping
@@ -113,7 +114,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
     }
 
     /// <summary>
-    /// Watches all that one version of the registration needs, and builds the resources again after each change.
+    /// Runs the watches for one version of the registration, and rebuilds the resources after each change.
     /// </summary>
     private async Task FollowAsync(
         AgentService registration,
@@ -146,7 +147,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
     }
 
     /// <param name="all">
-    /// By name. A null value keeps the resource unchanged, because the agent has not answered for it yet.
+    /// The resources by name. A null value keeps a resource unchanged, because its data has not arrived yet.
     /// </param>
     private static void Replace(ProxyTables tables, string type, Dictionary<string, IMessage?> all) =>
         tables.Apply(

@@ -15,7 +15,7 @@ namespace Praetor.Proxy.Sources;
 /// </remarks>
 internal sealed class DeltaClientSession(ProxyTables tables)
 {
-    // A type is missing until its first request, which has the versions that the proxy holds from an earlier stream.
+    // A type gets an entry with its first request, which lists the versions that the proxy has from an earlier stream.
     private readonly Dictionary<string, HashSet<string>> _subscribed = [];
 
     public List<DeltaDiscoveryRequest> Begin(Node node)
@@ -31,7 +31,9 @@ internal sealed class DeltaClientSession(ProxyTables tables)
         return requests;
     }
 
-    /// <summary>The changes of the subscriptions, and then the ACK, or the NACK with each reason.</summary>
+    /// <summary>
+    /// Applies a response. Returns the subscription changes, followed by an ACK or by a NACK with the reasons.
+    /// </summary>
     public List<DeltaDiscoveryRequest> Take(DeltaDiscoveryResponse response)
     {
         var type = response.TypeUrl;
@@ -67,7 +69,10 @@ internal sealed class DeltaClientSession(ProxyTables tables)
             },
         };
 
-    /// <summary>None if nothing has changed. So no first request is without names, which would ask for all.</summary>
+    /// <summary>
+    /// Returns no request if the wanted names have not changed. This also avoids a first request without names, which
+    /// would be a wildcard subscription.
+    /// </summary>
     private List<DeltaDiscoveryRequest> Resubscribe(string type)
     {
         var (wanted, before) = (tables.Wanted(type), _subscribed.GetValueOrDefault(type));

@@ -7,24 +7,22 @@ using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>
-/// Keeps a proxy of the command line registered with the agent while it runs: <c>-service NAME -register</c>.
-/// </summary>
+/// <summary>Keeps a proxy that was started with <c>-service NAME -register</c> registered while it runs.</summary>
 internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, ProxyLog log, TimeProvider time)
 {
     // A third of the check's time to live.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LeaveTimeMax = TimeSpan.FromSeconds(2);
 
-    // A process that replaces this one registers the same ID. The mark in the registration says whose it is.
+    // A successor process registers the same ID. This metadata key shows which process owns the registration.
     private const string MarkKey = "praetor-process";
     private readonly string _mark = Random.Shared.GetHexString(16, lowercase: true);
 
     private string CheckId => $"{sidecar.ID}-ttl";
 
     /// <summary>
-    /// Registers when the proxy has its listeners, and again if the agent has lost it. Deregisters when it is stopped,
-    /// unless another process has replaced it.
+    /// Registers the proxy once it has its public listener, and again if the agent loses the registration. Deregisters
+    /// it at shutdown, unless another process has replaced the registration.
     /// </summary>
     public async Task RunAsync(ProxyTables tables, CancellationToken stopping)
     {
@@ -85,7 +83,7 @@ internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, Pr
                 ["Kind"] = sidecar.Kind,
                 ["ID"] = sidecar.ID,
                 ["Name"] = sidecar.Service,
-                // For all addresses of the machine, callers get that of the node.
+                // A wildcard address is omitted, so that clients use the node's address.
                 ["Address"] = sidecar.Address is "0.0.0.0" or "::" ? "" : sidecar.Address,
                 ["Port"] = sidecar.Port,
                 ["Meta"] = new JsonObject { [MarkKey] = _mark },

@@ -5,8 +5,7 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Sources;
 
 /// <summary>
-/// Which proxy is run, and where its configuration comes from: an <see cref="XdsSource"/> or an
-/// <see cref="ApiSource"/>.
+/// Identifies a proxy and supplies its configuration. See <see cref="XdsSource"/> and <see cref="ApiSource"/>.
 /// </summary>
 public abstract class ProxySource
 {
@@ -28,10 +27,12 @@ public abstract class ProxySource
     internal virtual CallCounts? Calls => null;
 
     /// <summary>
-    /// A restarted agent answers within seconds, and has only the proxies of its own machine to serve.
+    /// The delays are short, because a restarted agent responds within seconds and serves only the proxies on its host.
     /// </summary>
     private protected static Backoff Retries { get; } = new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(5));
 
-    /// <summary>Keeps the tables up to date until stopping. While the agent is away they stay as they are.</summary>
+    /// <summary>
+    /// Updates the tables until the proxy stops. They keep their content while the agent is unreachable.
+    /// </summary>
     internal abstract Task RunAsync(ProxyTables tables, ProxyLog log, TimeProvider time, CancellationToken stopping);
 }

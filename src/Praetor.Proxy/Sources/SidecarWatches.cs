@@ -9,11 +9,11 @@ using Praetor.RestClient.Requests;
 namespace Praetor.Proxy.Sources;
 
 /// <summary>Who may connect to a service.</summary>
-/// <param name="AllowsOthers">The verdict for a caller that no intention names.</param>
+/// <param name="AllowsOthers">The verdict for a source that no intention names.</param>
 /// <param name="Exceptions">The services with the opposite verdict.</param>
 internal sealed record CallerVerdicts(bool AllowsOthers, IReadOnlyList<string> Exceptions);
 
-/// <summary>The healthy instances of an upstream, and the service that they must prove to be.</summary>
+/// <summary>The healthy instances of an upstream, and the service that their certificates must name.</summary>
 /// <param name="Datacenter">Empty for the proxy's own.</param>
 internal sealed record UpstreamInstances(string Service, string Datacenter, IReadOnlyList<CheckServiceNode> Instances);
 
@@ -55,7 +55,7 @@ internal sealed class SidecarWatches
     /// <summary>Null for a proxy without a public listener.</summary>
     public ApiWatch<CallerVerdicts>? Verdicts { get; }
 
-    /// <summary>Those with a listener. One of a peer has no watch.</summary>
+    /// <summary>The upstreams that have a local bind address. An upstream in a peer has no watch.</summary>
     public IReadOnlyList<(AgentUpstream Upstream, ApiWatch<UpstreamInstances>? Watch)> Upstreams { get; }
 
     public IEnumerable<IApiWatch> Watches =>
@@ -64,8 +64,8 @@ internal sealed class SidecarWatches
             .OfType<IApiWatch>();
 
     /// <summary>
-    /// The first intention that names a caller decides. Only the servers know the default, so they are asked about a
-    /// name that no service has.
+    /// The first intention that names a source decides. Only the servers know the default policy, so this method checks
+    /// a random source name to learn it.
     /// </summary>
     private async Task<ReadResult<CallerVerdicts>> VerdictsAsync(
         ReadOptions options,

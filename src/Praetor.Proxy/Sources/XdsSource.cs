@@ -23,10 +23,11 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
     // With this text, Praetor and Consul close the stream if they cannot apply the extension although it is required.
     private const string AuthorizationFailure = "failed to patch xDS resources in the \"builtin/ext-authz\" extension";
 
-    // A transparent proxy gets a cluster, with its leaf and the roots, for each service of the mesh in one message.
+    // A transparent proxy gets a cluster for each service of the mesh in one message. Each cluster repeats the leaf
+    // certificate and the CA roots.
     private const int MessageLengthMax = 256 << 20;
 
-    // Consul ends a connection that pings more often than every 15 s.
+    // Consul closes a connection that pings more often than every 15 s.
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(10);
 
@@ -42,7 +43,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
     /// <summary>The secret of a token with <c>service:write</c> for the proxy; empty for none.</summary>
     public required string Token { get; init; }
 
-    /// <summary>The node of the catalog that has the proxy; empty for a proxy of the agent.</summary>
+    /// <summary>The catalog node of the proxy; empty if the proxy is registered with the agent.</summary>
     public string Node { get; init; } = "";
 
     private string AgentName => Agent is DnsEndPoint named ? $"{named.Host}:{named.Port}" : $"{Agent}";
@@ -152,7 +153,10 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
             },
         };
 
-    /// <summary>A stream takes one write at a time. Each ends with the call at the latest.</summary>
+    /// <summary>
+    /// Serializes the writes, because a gRPC stream allows only one at a time. Pending writes finish when the call
+    /// ends.
+    /// </summary>
     private static async Task SendAsync(
         IClientStreamWriter<DeltaDiscoveryRequest> stream,
         SemaphoreSlim turn,
@@ -169,7 +173,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         }
         catch (Exception ended) when (ended is RpcException or InvalidOperationException or IOException)
         {
-            // The next read has the reason.
+            // The next read reports the error.
         }
         finally
         {

@@ -1,9 +1,6 @@
 namespace Praetor.Proxy.Streams;
 
-/// <summary>
-/// A stream that is only read and written asynchronously and has no position: what every wrapper of a connection or a
-/// body shares.
-/// </summary>
+/// <summary>The base of the stream wrappers. It supports only asynchronous I/O, and cannot seek.</summary>
 internal abstract class AsyncStream : Stream
 {
     public override bool CanRead => true;

@@ -6,7 +6,7 @@ using Praetor.Foundation.Network;
 namespace Praetor.Proxy.Streams;
 
 /// <summary>
-/// A connected socket that it owns, with or without TLS. One task may read while another writes, and any may call
+/// Owns a connected socket, with or without TLS. One task may read while another writes, and any task may call
 /// <see cref="Abort"/>.
 /// </summary>
 internal sealed class Connection : IDisposable
@@ -35,10 +35,10 @@ internal sealed class Connection : IDisposable
                 or OperationCanceledException
                 or AuthenticationException;
 
-    /// <summary>Has the next reads return bytes that were read already. Only before TLS.</summary>
+    /// <summary>Pushes bytes back, so that the next reads return them again. Call it only before TLS starts.</summary>
     public void Unread(ReadOnlyMemory<byte> bytes) => _plain.Unread = bytes;
 
-    /// <summary>Makes TLS the stream. The caller does the handshake.</summary>
+    /// <summary>Wraps the stream in TLS. The caller performs the handshake.</summary>
     public SslStream StartTls()
     {
         var secured = new SslStream(_plain);
@@ -53,7 +53,7 @@ internal sealed class Connection : IDisposable
     /// </summary>
     public void CompleteInline() => InlineCompletions.Enable(Socket);
 
-    /// <summary>Tells the other side that nothing more is sent. Reading goes on.</summary>
+    /// <summary>Half-closes the connection. Reading is still possible.</summary>
     public async Task EndSendingAsync()
     {
         if (Stream is SslStream secured)

@@ -73,7 +73,7 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
         await Task.WhenAll(CopyAsync(server, client, idle), CopyAsync(client, server, idle));
         (traffic.BytesReceived, traffic.BytesSent) = (client.BytesRead, server.BytesRead);
 
-        // A client may reset its connection as it likes.
+        // A reset by the client does not count as a failure.
         var description = host.Cluster.Destination.Description;
         if (server.WasReset)
         {
@@ -117,7 +117,8 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
             );
         }
 
-        // After a failure it discards the bytes, because their sender may read its response only once it has sent all.
+        // After a failure, this function discards the bytes. Their sender may not read its response until it has sent
+        // everything.
         async ValueTask SendAsync(Func<Connection, ReadOnlyMemory<byte>, ValueTask> send, ReadOnlyMemory<byte> bytes)
         {
             try

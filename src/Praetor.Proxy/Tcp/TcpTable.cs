@@ -4,7 +4,7 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Tcp;
 
-/// <summary>Where a filter chain sends whole connections. Immutable.</summary>
+/// <summary>The compiled TCP proxy settings of a filter chain. Immutable.</summary>
 /// <param name="dialsServerName">Whether a connection with an SNI goes to the cluster of that name.</param>
 internal sealed class TcpTable(TcpProxy settings, bool dialsServerName)
 {

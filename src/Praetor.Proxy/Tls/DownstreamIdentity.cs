@@ -15,8 +15,8 @@ internal sealed class DownstreamIdentity
 
     /// <param name="uri">The SPIFFE ID in the certificate.</param>
     /// <param name="certificate">
-    /// <see cref="System.Net.Security.SslStream"/> does not dispose one that it has given out, so its finalizer frees
-    /// it.
+    /// <see cref="System.Net.Security.SslStream"/> does not dispose of a certificate that it has returned, so the
+    /// certificate's finalizer frees it.
     /// </param>
     public DownstreamIdentity(string uri, X509Certificate2? certificate)
     {
@@ -24,7 +24,7 @@ internal sealed class DownstreamIdentity
         (Service, Domain) = NamesOf(uri);
     }
 
-    /// <summary>A client that has shown no certificate.</summary>
+    /// <summary>A client that has presented no certificate.</summary>
     public static DownstreamIdentity Anonymous { get; } = new("", null);
 
     public string Uri { get; }
@@ -32,7 +32,7 @@ internal sealed class DownstreamIdentity
     /// <summary>For logs and metrics; empty for <see cref="Anonymous"/>.</summary>
     public string Service { get; }
 
-    /// <summary>The trust domain of a service; null for any other caller.</summary>
+    /// <summary>The trust domain of a service; null for any other client.</summary>
     public string? Domain { get; }
 
     public string Subject => _certificate?.Subject ?? "";
@@ -49,7 +49,9 @@ internal sealed class DownstreamIdentity
             .SelectMany(static it => it.EnumerateDnsNames())
         ?? [];
 
-    /// <summary>The name and the trust domain of the service in a SPIFFE ID; any other URI as it is.</summary>
+    /// <summary>
+    /// Extracts the service name and trust domain from a SPIFFE ID. Any other URI is returned as the name.
+    /// </summary>
     public static (string Service, string? Domain) NamesOf(string uri) =>
         SpiffeUri.TryParse(uri, out var id, out _) && id is ServiceSpiffeId service
             ? (service.Service, service.Host)

@@ -59,8 +59,8 @@ internal sealed class DownstreamTls
         ];
         (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
 
-        // A client that offers only h2, as Consul's own proxy does, would be refused, where Envoy goes on without ALPN.
-        // HTTP/1.1 needs none.
+        // Skip ALPN, which HTTP/1.1 does not need. Otherwise a client that offers only h2, such as Consul's own proxy,
+        // would be rejected. Envoy continues without ALPN in that case.
         _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ProtocolsOf(common);
     }
 
@@ -74,12 +74,12 @@ internal sealed class DownstreamTls
     public bool RequiresCertificate => _server.ClientTrust is not null;
 
     /// <summary>
-    /// Whether a caller is of the proxy's own trust domain, or of that of a peer whose roots the chain has.
+    /// Whether a client belongs to the proxy's trust domain, or to a peer whose root certificates the chain has.
     /// </summary>
     public bool HasDomainOf(DownstreamIdentity caller) =>
         Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 
-    /// <summary>Does the handshake, and returns who the client is.</summary>
+    /// <summary>Performs the handshake, and returns the client's identity.</summary>
     /// <exception cref="AuthenticationException">The handshake failed, or the client is not trusted.</exception>
     public async Task<DownstreamIdentity> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
     {
@@ -109,7 +109,9 @@ internal sealed class DownstreamTls
         throw new AuthenticationException("the client's certificate does not have exactly one URI");
     }
 
-    /// <summary>Only the roots of a trust domain vouch for its identities.</summary>
+    /// <summary>
+    /// Selects the root certificates of the client's trust domain, so that no CA can vouch for another domain.
+    /// </summary>
     private static CertificateTrust? DomainTrustOf(
         Dictionary<string, CertificateTrust> domains,
         X509Certificate2 shown

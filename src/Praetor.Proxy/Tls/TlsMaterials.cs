@@ -11,12 +11,12 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Tls;
 
-/// <summary>A certificate that the proxy shows, and the URI in it; empty if it has none.</summary>
+/// <summary>A certificate that the proxy presents, and its URI, which is empty unless there is exactly one.</summary>
 internal sealed record OwnIdentity(OwnCertificate Certificate, string Uri);
 
 /// <summary>
-/// Reads what both sides of TLS have in their configuration. The clusters of one message all repeat one leaf and one
-/// set of roots, which are parsed once. Each member throws <see cref="RefusedResourceException"/>.
+/// Parses the TLS settings that listeners and clusters have in common. The clusters of one xDS response repeat the same
+/// certificates, which are parsed only once. Invalid settings cause a <see cref="RefusedResourceException"/>.
 /// </summary>
 internal sealed class TlsMaterials
 {
@@ -51,7 +51,7 @@ internal sealed class TlsMaterials
         }
     }
 
-    /// <summary>The roots of each trust domain, for a listener that peers call; null for any other.</summary>
+    /// <summary>The root certificates of each trust domain; null unless the listener accepts cluster peers.</summary>
     public Dictionary<string, CertificateTrust>? DomainsOf(CommonTlsContext context)
     {
         if (context.ValidationContext?.CustomValidatorConfig is not { } validator)
@@ -70,7 +70,7 @@ internal sealed class TlsMaterials
             .ToDictionary(static it => it.Name, it => TrustOf(it.TrustBundle));
     }
 
-    /// <summary>Null if the context names no authorities.</summary>
+    /// <summary>Null if the context has no trusted CA certificates.</summary>
     public CertificateTrust? TrustOf(CommonTlsContext context) =>
         context.ValidationContext?.TrustedCa is { } source ? TrustOf(source) : null;
 
@@ -86,7 +86,7 @@ internal sealed class TlsMaterials
         return trust;
     }
 
-    /// <summary>Versions before 1.2 are never spoken.</summary>
+    /// <summary>Versions before TLS 1.2 are never enabled.</summary>
 #pragma warning disable CA5397 // It takes the numbers of Envoy's versions for those of .NET.
     public static SslProtocols VersionsOf(TlsParameters? parameters) =>
         (parameters?.TlsMinimumProtocolVersion, parameters?.TlsMaximumProtocolVersion) switch
@@ -99,7 +99,7 @@ internal sealed class TlsMaterials
         };
 #pragma warning restore CA5397
 
-    /// <summary>The suites of TLS 1.2; null for the library's choice.</summary>
+    /// <summary>The cipher suites for TLS 1.2; null for the library's defaults.</summary>
     public static CipherSuitesPolicy? SuitesOf(TlsParameters? parameters)
     {
         if (parameters is not { CipherSuites.Count: > 0 })
@@ -115,7 +115,7 @@ internal sealed class TlsMaterials
         return TlsProfile.PolicyOf([.. parameters.CipherSuites.Select(SuiteOf)]);
     }
 
-    /// <summary>Null if there are none for ALPN.</summary>
+    /// <summary>The ALPN protocols; null if there are none.</summary>
     public static List<SslApplicationProtocol>? ProtocolsOf(CommonTlsContext context)
     {
         if (context.AlpnProtocols.Count == 0)

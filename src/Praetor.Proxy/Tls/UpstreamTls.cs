@@ -9,7 +9,7 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Tls;
 
-/// <summary>How a cluster opens TLS connections, and whom it expects. Immutable.</summary>
+/// <summary>A cluster's TLS client settings, and the upstream identities that it expects. Immutable.</summary>
 internal sealed class UpstreamTls
 {
     private readonly TlsClient _client;
@@ -69,10 +69,10 @@ internal sealed class UpstreamTls
         _protocols = TlsMaterials.ProtocolsOf(common);
     }
 
-    /// <summary>The roots in PEM; empty if the upstream is not verified.</summary>
+    /// <summary>The root certificates in PEM; empty if the upstream is not verified.</summary>
     public string CACertificates => string.Concat(_client.Trust?.Pems ?? []);
 
-    /// <summary>Does the handshake, and checks who has answered.</summary>
+    /// <summary>Performs the handshake, and verifies the upstream's identity.</summary>
     /// <exception cref="AuthenticationException">
     /// The handshake failed, or the upstream is not the expected one.
     /// </exception>
@@ -92,8 +92,8 @@ internal sealed class UpstreamTls
 
         var uris = stream.RemoteCertificate is X509Certificate2 shown ? CertificateTrust.UrisOf(shown) : [];
 
-        // An expected SPIFFE ID is compared with URIs only: the mesh's authority signs the DNS names that a service
-        // asks for.
+        // Compare an expected SPIFFE ID only with URIs, because the mesh's CA signs any DNS name that a service
+        // requests.
         if (
             _expected.Length > 0
             && !_expected.Any(name =>
