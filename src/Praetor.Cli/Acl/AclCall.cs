@@ -8,7 +8,7 @@ using Praetor.RestClient.Acl;
 namespace Praetor.Cli.Acl;
 
 /// <summary>
-/// One run of an <see cref="AclCommand"/>. Turns what was typed into complete IDs and into the content of files.
+/// The context of one run of an <see cref="AclCommand"/>. It expands ID prefixes and loads file arguments.
 /// </summary>
 internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions Reading)
 {
@@ -22,7 +22,8 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
     }
 
     /// <summary>
-    /// For a value that replaces a stored one. Refuses a blank file or input, which is what a failed pipeline delivers.
+    /// Loads a value that replaces a stored value. It rejects a blank file or blank input, which is what a failed
+    /// pipeline produces.
     /// </summary>
     public async Task<string> LoadReplacementAsync(string argument, string failure, CancellationToken cancellationToken)
     {

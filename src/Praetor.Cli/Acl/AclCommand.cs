@@ -4,7 +4,8 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Acl;
 
 /// <summary>
-/// A sub-command of <c>acl</c>: a few requests, of which each can fail with a text of its own, and one output.
+/// The base of the <c>acl</c> subcommands. Each sends a few requests, which have their own error texts, and prints one
+/// result.
 /// </summary>
 internal abstract class AclCommand()
     : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
@@ -40,15 +41,16 @@ internal abstract class AclCommand()
 
     protected string Required(GoFlag<string> flag) => Required(flag, $"Missing required '-{flag.Name}' flag\n{Help}");
 
-    /// <summary>For updates: a flag that was not given keeps what is stored.</summary>
+    /// <summary>Returns the stored value if the flag is empty or was not given.</summary>
     protected static string ValueOr(GoFlag<string> flag, string stored) => flag.Value.Length > 0 ? flag.Value : stored;
 
     /// <summary>
-    /// The first argument ends the flags, so a restriction after it, such as <c>-expires-ttl</c>, would be lost.
+    /// Rejects positional arguments. Flag parsing stops at the first one, so a later restriction such as
+    /// <c>-expires-ttl</c> would be ignored.
     /// </summary>
     private void RefuseIgnored(IReadOnlyList<string> arguments)
     {
-        // A line that ends with "" or with "-local true" does what it says, and scripts for Consul may have such lines.
+        // A trailing "" or "-local true" is harmless, and scripts for Consul may contain them.
         var words = arguments.Where(static word => word.Length > 0).ToList();
         var isRedundant =
             words is ["true"] && Flags.Flags.Any(static flag => flag is GoFlag<bool> { IsSet: true, Value: true });

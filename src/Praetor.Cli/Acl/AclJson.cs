@@ -38,7 +38,7 @@ internal static class AclJson
         json.Insert(json.IndexOf("AccessorID"), name, member);
     }
 
-    /// <summary>Without the members that lists do not have.</summary>
+    /// <summary>Omits the fields that list output does not have.</summary>
     public static JsonObject OfListed<T>(T value)
         where T : IJsonRecord<T>
     {

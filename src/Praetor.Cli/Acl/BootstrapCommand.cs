@@ -34,7 +34,7 @@ internal sealed class BootstrapCommand : AclCommand
         };
         var secret = await call.LoadAsync(source, "Error reading provided token", cancellationToken);
 
-        // An unknown format must fail first: this token cannot be read again.
+        // Validate the format first, because the bootstrap token cannot be read again.
         _ = _format.IsJson;
         var token = await call
             .Api.BootstrapAsync(secret.Trim(), cancellationToken)

@@ -11,7 +11,9 @@ internal sealed class FormatFlags(GoFlagSet flags, string? metaHelp = "Shows met
     private readonly GoFlag<string> _format = flags.AddString("format", "pretty", "The output format: pretty or json.");
     private readonly GoFlag<bool>? _meta = metaHelp is null ? null : flags.AddBool("meta", false, metaHelp);
 
-    /// <summary>Throws for an unknown format. As in Consul, that is after the change was made.</summary>
+    /// <summary>
+    /// Throws for an unknown format. As in Consul, commands usually check this after making their change.
+    /// </summary>
     public bool IsJson =>
         _format.Value switch
         {
@@ -22,7 +24,7 @@ internal sealed class FormatFlags(GoFlagSet flags, string? metaHelp = "Shows met
 
     public bool ShowsMeta => _meta?.Value ?? false;
 
-    /// <param name="pretty">Its argument says whether to show metadata.</param>
+    /// <param name="pretty">Formats a value. Its second argument says whether to show metadata.</param>
     public string Show<T>(T value, Func<T, bool, string> pretty)
         where T : IJsonRecord<T> => IsJson ? AclJson.Text(AclJson.Of(value)) : pretty(value, ShowsMeta);
 

@@ -3,7 +3,7 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl;
 
-/// <summary><c>-id</c> and <c>-name</c>, which choose a policy or a role. With both, the ID chooses.</summary>
+/// <summary><c>-id</c> and <c>-name</c>, which select a policy or a role. The ID takes precedence.</summary>
 /// <param name="missing">The error if neither is given.</param>
 internal sealed class IdOrNameFlags(GoFlagSet flags, string missing = "Must specify either the -id or -name parameters")
 {

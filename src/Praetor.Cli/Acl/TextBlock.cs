@@ -26,7 +26,7 @@ internal sealed class TextBlock(int column = 14, string indent = "")
 
     public TextBlock AddAny(string label, string value) => value.Length == 0 ? this : Add(label, value);
 
-    /// <summary>A heading with indented lines; nothing without lines.</summary>
+    /// <summary>Adds a heading with indented lines, or nothing if there are no lines.</summary>
     public TextBlock AddSection(string heading, IEnumerable<string> lines)
     {
         foreach (var (position, line) in lines.Index())

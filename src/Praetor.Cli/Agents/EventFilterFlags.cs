@@ -3,11 +3,12 @@ using Praetor.Foundation.Text;
 namespace Praetor.Cli.Agents;
 
 /// <summary>
-/// The flags that say which agents an event is for: <c>-node</c>, <c>-service</c> and <c>-tag</c>, regular expressions.
+/// Validates the regular expressions in <c>-node</c>, <c>-service</c> and <c>-tag</c>, which select the agents for an
+/// event.
 /// </summary>
 internal static class EventFilterFlags
 {
-    /// <summary>What is wrong with their values; null if nothing is.</summary>
+    /// <summary>Returns an error for invalid values, or null.</summary>
     public static string? FaultOf(string node, string service, string tag)
     {
         if (!GoPattern.TryRead(node, out _, out var error))

@@ -3,7 +3,7 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Has a failed member count as left: <c>force-leave</c>.</summary>
+/// <summary>Marks a failed member as left: <c>force-leave</c>.</summary>
 internal sealed class ForceLeaveCommand : ApiCommand
 {
     private readonly GoFlag<bool> _prune;

@@ -2,7 +2,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Shows an agent's figures: <c>info</c>.</summary>
+/// <summary>Shows an agent's statistics: <c>info</c>.</summary>
 internal sealed class InfoCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor info [options]";

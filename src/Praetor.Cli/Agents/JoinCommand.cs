@@ -4,7 +4,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Has an agent join others: <c>join</c>.</summary>
+/// <summary>Makes an agent join a cluster: <c>join</c>.</summary>
 internal sealed class JoinCommand : ApiCommand
 {
     private readonly GoFlag<bool> _wan;

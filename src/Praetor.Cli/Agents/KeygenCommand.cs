@@ -6,7 +6,7 @@ namespace Praetor.Cli.Agents;
 /// <summary>Makes a key for encrypted gossip: <c>keygen</c>.</summary>
 internal sealed class KeygenCommand : Command
 {
-    /// <summary>AES-256, the most that gossip takes.</summary>
+    /// <summary>Selects AES-256, the largest key size that gossip supports.</summary>
     private const int KeyBytes = 32;
 
     protected override string Usage => "praetor keygen";

@@ -2,7 +2,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Has an agent leave its cluster and end: <c>leave</c>.</summary>
+/// <summary>Makes an agent leave its cluster and exit: <c>leave</c>.</summary>
 internal sealed class LeaveCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor leave [options]";

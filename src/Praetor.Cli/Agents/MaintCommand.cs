@@ -4,13 +4,13 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Takes a node or a service out of discovery and puts it back, or lists what is out: <c>maint</c>.</summary>
+/// <summary>Enables, disables or lists the maintenance mode of a node and its services: <c>maint</c>.</summary>
 internal sealed class MaintCommand : ApiCommand
 {
-    /// <summary>The check that keeps a node out.</summary>
+    /// <summary>The ID of a node's maintenance check.</summary>
     private const string NodeCheck = "_node_maintenance";
 
-    /// <summary>Before the ID of a service, the check that keeps it out.</summary>
+    /// <summary>The ID of a service's maintenance check is this prefix and the service ID.</summary>
     private const string ServiceCheckPrefix = "_service_maintenance:";
 
     private readonly GoFlag<bool> _enable;

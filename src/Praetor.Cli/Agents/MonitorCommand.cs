@@ -55,7 +55,7 @@ internal sealed class MonitorCommand : ApiCommand
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // A signal is the normal end.
+            // A signal is the normal way to stop this command.
             return ExitCodes.Success;
         }
     }

@@ -2,7 +2,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Has an agent read its configuration again: <c>reload</c>.</summary>
+/// <summary>Makes an agent reload its configuration: <c>reload</c>.</summary>
 internal sealed class ReloadCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor reload [options]";

@@ -17,7 +17,7 @@ internal sealed class VersionCommand : Command
     private const int ProtocolMin = 2;
     private const int ProtocolMax = 3;
 
-    /// <summary>When it was built: as in Consul's own reproducible builds, no time in particular.</summary>
+    /// <summary>A fixed placeholder, as in Consul's reproducible builds.</summary>
     private const string BuildDate = "1970-01-01T00:00:01Z";
 
     private readonly GoFlag<string> _format;
@@ -41,7 +41,8 @@ internal sealed class VersionCommand : Command
     {
         switch (_format.Value)
         {
-            // Scripts read Consul's version from the first line, whatever the file is called.
+            // Only a terminal gets this form. Scripts read Consul's version from the first line, whatever the
+            // executable is called.
             case "pretty" when context is { Name: "praetor", Output.IsTerminal: true }:
                 context.Output.WriteLine(
                     $"Praetor v{Release.Version}, compatible with Consul v{Release.ConsulVersion}"

@@ -9,7 +9,7 @@ namespace Praetor.Cli.Catalog;
 /// <summary>Lists services, of all nodes or of one: <c>catalog services</c>.</summary>
 internal sealed class CatalogServicesCommand : ApiCommand
 {
-    /// <summary>Blanks between a name and its tags, at least.</summary>
+    /// <summary>The minimum number of spaces between a name and its tags.</summary>
     private const int Gap = 6;
 
     private readonly GoFlag<string> _node;
@@ -73,7 +73,7 @@ internal sealed class CatalogServicesCommand : ApiCommand
                     return ExitCodes.Success;
                 }
 
-                // Consul trims the text as a whole, so blanks stay before the line ends within it.
+                // Consul trims only the end of the whole text, so earlier lines keep their trailing spaces.
                 context.Output.WriteLine(Lines(services).TrimEnd());
                 return ExitCodes.Success;
             }

@@ -74,7 +74,7 @@ internal sealed class HealthCommand : ApiCommand
             .. (await client.Health.StateAsync(HealthStatus.Warning, Reading, cancellationToken)).Value,
         ];
 
-        // Without rights the lists are empty too, and a script must not take that for health.
+        // The lists are also empty if the token lacks permissions, and a script must not mistake that for good health.
         return failing.Count > 0 || (await client.Catalog.NodesAsync(Reading, cancellationToken)).Value.Count > 0
             ? failing
             : throw new CommandException(

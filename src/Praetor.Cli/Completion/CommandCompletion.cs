@@ -3,18 +3,18 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Completion;
 
 /// <summary>
-/// What may follow in a line that is being typed. Shells ask by running the program with the line in <c>COMP_LINE</c>,
+/// Computes shell completions. A shell requests them by running the program with the command line in <c>COMP_LINE</c>,
 /// as bash does for <c>complete -C</c>.
 /// </summary>
 internal static class CommandCompletion
 {
-    /// <summary>The variable with the line until now.</summary>
+    /// <summary>The environment variable that holds the command line.</summary>
     public const string LineVariable = "COMP_LINE";
 
-    /// <summary>The variable with the place of the cursor in the line, in characters.</summary>
+    /// <summary>The environment variable that holds the cursor position, in characters.</summary>
     public const string PointVariable = "COMP_POINT";
 
-    /// <summary>The words that may stand where the cursor is: commands and flags, in their order.</summary>
+    /// <summary>Returns the commands or flags that can complete the word at the cursor.</summary>
     /// <param name="table">The commands.</param>
     /// <param name="line">The line up to the cursor, with the program's name.</param>
     public static IEnumerable<string> Of(CommandTable table, string line)

@@ -11,9 +11,9 @@ internal static class CompletionSetup
     /// <summary>The name by which scripts for Consul call the program.</summary>
     private const string CommandName = "consul";
 
-    /// <summary>Installs or uninstalls it; answers the exit code.</summary>
-    /// <param name="context">Names the home directory, and gets the error.</param>
-    /// <param name="install">Whether it is installed.</param>
+    /// <summary>Installs or uninstalls the completion, and returns the exit code.</summary>
+    /// <param name="context">Provides the home directory and the error output.</param>
+    /// <param name="install">True to install, false to uninstall.</param>
     public static int Run(CommandContext context, bool install)
     {
         var home = context.Environment("HOME") ?? "";
@@ -52,7 +52,7 @@ internal static class CompletionSetup
     private static List<ShellFile> FilesIn(string home, string program)
     {
         var names = string.Join(' ', new[] { CommandName, Path.GetFileName(program) }.Distinct());
-        // Without a candidate of ours, bash completes the names of files.
+        // With "-o default", bash completes file names if this program has no candidate.
         var complete = $"complete -o default -C {Quote(program)} {names}";
         var files = new List<ShellFile>();
         AddIf(File.Exists, ".bashrc", "", [complete]);

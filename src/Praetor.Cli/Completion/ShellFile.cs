@@ -2,12 +2,12 @@ using System.Text;
 
 namespace Praetor.Cli.Completion;
 
-/// <summary>A file that a shell reads when it starts, with lines of ours at its end.</summary>
+/// <summary>A shell's startup file, to which the lines for completion are appended.</summary>
 /// <param name="path">The file. Its other lines are the user's.</param>
-/// <param name="lines">Our lines.</param>
+/// <param name="lines">The lines to add or remove.</param>
 internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
 {
-    // The file may be in any encoding; in this one every byte is a character.
+    // The file may have any encoding. Latin-1 preserves every byte.
     private static readonly Encoding Bytes = Encoding.Latin1;
 
     /// <summary>Adds the lines that are not there yet.</summary>
@@ -24,7 +24,7 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
         }
     }
 
-    /// <summary>Takes the lines away.</summary>
+    /// <summary>Removes the lines for completion from the file.</summary>
     public void Uninstall()
     {
         if (!File.Exists(path))
@@ -37,7 +37,7 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
         var left = string.Join('\n', text.Split('\n').Where(line => !ours.Contains(line)));
         if (left != text)
         {
-            // Written in place: the file may be a link into a folder that the user keeps under version control.
+            // Write in place, because the file may be a symbolic link into a directory under version control.
             File.WriteAllText(path, left, Bytes);
         }
     }

@@ -9,9 +9,7 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.ConfigEntries;
 
 /// <summary>A configuration entry that a file defines.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Json">What the agent is to write.</param>
+/// <param name="Json">The request body for the agent.</param>
 /// <param name="Warning">A consequence of the entry that its author may not expect; null if there is none.</param>
 internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, string? Warning)
 {

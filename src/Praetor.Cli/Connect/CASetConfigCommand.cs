@@ -72,8 +72,8 @@ internal sealed class CASetConfigCommand : ApiCommand
             "Error setting CA configuration",
             async client =>
             {
-                // Only the flag counts: a file from get-config has the value of the last change, which must not force
-                // this one.
+                // Only the flag can force a change. A file from get-config still has the value from the previous
+                // change.
                 var forced = configuration with
                 {
                     ForceWithoutCrossSigning = _force.Value,

@@ -12,7 +12,7 @@ namespace Praetor.Cli.Connect;
 
 /// <summary>
 /// Adds a service to a listener of an ingress gateway, and allows the gateway to call it: <c>connect expose</c>. The
-/// entry is changed as JSON, so that fields which this client does not know stay.
+/// config entry is edited as JSON, which preserves fields that this client does not know.
 /// </summary>
 internal sealed class ExposeCommand : ApiCommand
 {

@@ -3,9 +3,11 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Debugging;
 
-/// <summary>Records an agent into the files of a folder. What the agent refuses is reported and left out.</summary>
+/// <summary>
+/// Captures an agent's debug data into a directory. Requests that the agent rejects are reported and skipped.
+/// </summary>
 /// <param name="client">The agent.</param>
-/// <param name="folder">The folder, which exists.</param>
+/// <param name="folder">The output directory, which must exist.</param>
 /// <param name="targets">What is recorded.</param>
 /// <param name="time">For the intervals.</param>
 /// <param name="report">Gets a line for each event.</param>
@@ -17,7 +19,7 @@ internal sealed class DebugCapture(
     Action<string> report
 )
 {
-    /// <summary>Records what does not change: the agent, its machine and the members.</summary>
+    /// <summary>Captures the static data about the agent, its host and the members.</summary>
     public async Task RecordClusterDetailsAsync(CancellationToken cancellationToken)
     {
         await RecordAsync("host", "host.json", "/v1/agent/host", cancellationToken);
@@ -31,10 +33,10 @@ internal sealed class DebugCapture(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(interrupted);
         var seconds = ((long)duration.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         await Task.WhenAll(
-            // These two have no end of their own.
+            // These two streams run until they are cancelled.
             RecordAsync("logs", "consul.log", "/v1/agent/monitor?loglevel=DEBUG", ended.Token),
             RecordAsync("metrics", "metrics.json", "/v1/agent/metrics/stream", ended.Token),
-            // The agent ends these two, a moment after the duration.
+            // The agent finishes these two responses shortly after the duration.
             RecordAsync("pprof", "profile.prof", $"/debug/pprof/profile?seconds={seconds}", interrupted),
             RecordAsync("pprof", "trace.out", $"/debug/pprof/trace?seconds={seconds}", interrupted),
             RecordIntervalsAsync()
@@ -76,7 +78,7 @@ internal sealed class DebugCapture(
         }
         catch (OperationCanceledException)
         {
-            // Interrupted: what is there is archived.
+            // After an interruption, the data so far is still archived.
         }
     }
 
@@ -95,7 +97,7 @@ internal sealed class DebugCapture(
         }
         catch (ApiException broken) when (new FileInfo(whole).Length > 0)
         {
-            // The agent has ended, and its last lines may say why.
+            // Keep the partial file. If the agent has exited, its last lines may say why.
             report($"Captured in part: {file}: {broken.Message}");
         }
         catch (ApiException refused)
@@ -105,7 +107,7 @@ internal sealed class DebugCapture(
         }
         catch (OperationCanceledException)
         {
-            // The time is over: the file holds what came until now.
+            // The capture is over, and the file holds the data received so far.
         }
     }
 }

@@ -9,9 +9,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Debugging;
 
-/// <summary>
-/// Records an agent for a while, and makes an archive of it for people who look into a problem: <c>debug</c>.
-/// </summary>
+/// <summary>Collects an agent's debug data for a while, and packs it into an archive: <c>debug</c>.</summary>
 internal sealed class DebugCommand : ApiCommand
 {
     private static readonly GoDuration DurationMin = GoDuration.FromSeconds(10);
@@ -190,7 +188,7 @@ internal sealed class DebugCommand : ApiCommand
 
     private static string ArchiveOf(string folder) => folder + ".tar.gz";
 
-    /// <summary>Says what the folder holds.</summary>
+    /// <summary>Writes <c>index.json</c>, which describes the capture.</summary>
     private void WriteIndex(string folder, string version, IReadOnlyList<string> targets)
     {
         using var file = File.Create(Path.Combine(folder, "index.json"));

@@ -9,7 +9,7 @@ using Praetor.RestClient.Events;
 
 namespace Praetor.Cli.Exec;
 
-/// <summary>Has agents run a command, and shows what it wrote on each: <c>exec</c>.</summary>
+/// <summary>Runs a command on other agents, and shows the output of each: <c>exec</c>.</summary>
 internal sealed class ExecCommand : ApiCommand
 {
     private readonly GoFlag<string> _node;
@@ -94,7 +94,7 @@ internal sealed class ExecCommand : ApiCommand
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // The operator ended it.
+            // The operator has interrupted the command.
             return ExitCodes.Failure;
         }
     }

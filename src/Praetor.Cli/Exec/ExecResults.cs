@@ -3,15 +3,14 @@ using Praetor.Cli.Output;
 
 namespace Praetor.Cli.Exec;
 
-/// <summary>What the nodes have reported about a remote execution; shows it as it comes.</summary>
-/// <param name="output">Where it is shown.</param>
+/// <summary>Counts and prints the nodes' reports about a remote execution as they arrive.</summary>
 /// <param name="isVerbose">Whether acknowledgements are shown too.</param>
 internal sealed class ExecResults(CommandOutput output, bool isVerbose)
 {
     private int _acknowledged;
     private int _completed;
 
-    /// <summary>Whether a node has begun and not ended.</summary>
+    /// <summary>Whether a node has acknowledged the job and has not finished it.</summary>
     public bool IsRunning => _acknowledged > _completed;
 
     /// <summary>Whether the command has failed on a node.</summary>

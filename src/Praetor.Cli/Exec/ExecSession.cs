@@ -10,8 +10,8 @@ using Praetor.RestClient.Sessions;
 namespace Praetor.Cli.Exec;
 
 /// <summary>
-/// The session of one <c>consul exec</c>, which holds the entries by which it talks to the agents. When it ends, the
-/// servers delete them; when this process is killed, after the session's TTL.
+/// The session of one <c>consul exec</c>, which locks the KV entries for the job and its results. The servers delete
+/// those entries when the session is destroyed, or after its TTL if this process is killed.
 /// </summary>
 internal sealed class ExecSession : IAsyncDisposable
 {
@@ -34,7 +34,7 @@ internal sealed class ExecSession : IAsyncDisposable
 
     private string Folder => $"{Request.Prefix}/{Request.Session}/";
 
-    /// <exception cref="ApiException">The agent cannot be asked, or refuses.</exception>
+    /// <exception cref="ApiException">The agent is unreachable, or rejects the request.</exception>
     public static async Task<ExecSession> CreateAsync(
         ApiClient client,
         string prefix,
@@ -56,7 +56,7 @@ internal sealed class ExecSession : IAsyncDisposable
         return new ExecSession(client, new RemoteExecRequest { Prefix = prefix, Session = id }, time);
     }
 
-    /// <summary>Writes what the agents are to run; false if the session has ended.</summary>
+    /// <summary>Writes the job to the KV store. Returns false if the session no longer exists.</summary>
     public Task<bool> UploadAsync(RemoteExecJob job, CancellationToken cancellationToken) =>
         _client.Kv.AcquireAsync(
             new DirEntry
@@ -68,7 +68,7 @@ internal sealed class ExecSession : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Has the agents run it; returns the ID of the event.</summary>
+    /// <summary>Fires the event that starts the job, and returns the event's ID.</summary>
     public Task<string> FireAsync(EventReach reach, CancellationToken cancellationToken) =>
         _client.Events.FireAsync(
             RemoteExecRequest.EventName,
@@ -78,8 +78,8 @@ internal sealed class ExecSession : IAsyncDisposable
         );
 
     /// <summary>
-    /// Shows what nodes report, until none has reported anything for a time. That is twice as long while a node still
-    /// runs the command.
+    /// Prints the nodes' reports until none arrives within the timeout. The timeout doubles while a node is still
+    /// running the command.
     /// </summary>
     public async Task FollowAsync(
         ExecResults results,
@@ -113,8 +113,8 @@ internal sealed class ExecSession : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends the session, whatever has happened: the servers then delete its entries, and agents end what they still
-    /// run.
+    /// Destroys the session, even after a cancellation. The servers then delete its entries, and the agents terminate
+    /// their running commands.
     /// </summary>
     public async ValueTask DisposeAsync()
     {
@@ -125,7 +125,7 @@ internal sealed class ExecSession : IAsyncDisposable
         }
         catch (ApiException)
         {
-            // The session ends by its TTL.
+            // The session will expire after its TTL.
         }
     }
 

@@ -30,7 +30,7 @@ internal sealed record NewGateway : INewInstance
 
     public IEnumerable<IPEndPoint> ProxyAddresses => [new(IPAddress.Any, (int)Port)];
 
-    /// <summary>Why the flags describe no gateway; null if they do.</summary>
+    /// <summary>Returns an error if the flags are invalid, or null.</summary>
     public string? Fault() =>
         this switch
         {

@@ -14,7 +14,7 @@ internal sealed record HostSystem
     private const UnixFileMode Searchable =
         UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    /// <summary>The text before each path; empty for the real host.</summary>
+    /// <summary>The prefix for every path; empty for the real host.</summary>
     public string Root { get; init; } = "";
 
     public required bool IsPrivileged { get; init; }
@@ -103,7 +103,7 @@ internal sealed record HostSystem
 
     private void Write(string path, string text, UnixFileMode mode)
     {
-        // A resolver reads its directory as its own user, so root's umask must not close a new directory.
+        // A resolver reads its directory as its own user, so root's umask must not make a new directory unreadable.
         if (new FileInfo(Root + path).Directory is { Exists: false } directory && !OperatingSystem.IsWindows())
         {
             directory.Create();

@@ -18,8 +18,8 @@ internal static class IntentionText
     }
 
     /// <summary>
-    /// The source as the commands take it. A peer's is marked, so that it is not mistaken for the local service of that
-    /// name.
+    /// Formats the source in the syntax of the commands. A source in a peer gets a prefix, so that it is not mistaken
+    /// for the local service of that name.
     /// </summary>
     public static string SourceOf(Intention intention) =>
         (intention.SourcePeer.Length > 0 ? $"peer:{intention.SourcePeer}/" : "")

@@ -14,7 +14,7 @@ internal static class KeyChange
         : arguments is [var given] && KvText.WithoutSlash(given) is var key && (mayBeEmpty || key.Length > 0) ? key
         : throw new CommandException("Error! Missing KEY argument");
 
-    /// <summary>The change at that index, or for 0 the last one, with its values.</summary>
+    /// <summary>Fetches the change at an index, with its values. Index 0 selects the latest change.</summary>
     public static async Task<JournalEvent> FindAsync(
         ApiClient client,
         string key,

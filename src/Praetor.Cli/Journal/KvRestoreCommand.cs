@@ -7,7 +7,7 @@ using Praetor.RestClient;
 namespace Praetor.Cli.Journal;
 
 /// <summary>
-/// Writes an earlier value of a key again: <c>kv restore</c>. It is an ordinary write, with the rights of one.
+/// Restores an earlier value of a key: <c>kv restore</c>. It is an ordinary write, and needs the same permission.
 /// </summary>
 internal sealed class KvRestoreCommand : ApiCommand
 {
@@ -75,7 +75,7 @@ internal sealed class KvRestoreCommand : ApiCommand
             );
         }
 
-        // The last change that the journal has must also be the last one that the key has had.
+        // Without -before, the check-and-set ensures that the journal's latest change is also the key's latest change.
         var present =
             _before.Value > 0 ? (await client.Kv.GetAsync(key, Reading, cancellationToken)).Value?.ModifyIndex ?? 0
             : change.After is null ? 0

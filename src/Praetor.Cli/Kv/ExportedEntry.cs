@@ -10,14 +10,13 @@ namespace Praetor.Cli.Kv;
 /// <summary>
 /// An entry as <c>kv export</c> writes and <c>kv import</c> reads it. Indexes and locks are not exported.
 /// </summary>
-/// <param name="Key">The key.</param>
-/// <param name="Flags">The client's number.</param>
+/// <param name="Flags">The entry's application-defined flags.</param>
 /// <param name="Value">The value, in base64.</param>
 internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value)
 {
     private const string GoType = "impexp.Entry";
 
-    /// <summary>As Consul indents it: scripts compare exports as text.</summary>
+    /// <summary>Matches Consul's indentation, because scripts compare exports as text.</summary>
     private static readonly JsonWriterOptions Indentation = GoJson.Pretty with
     {
         IndentCharacter = '\t',
@@ -47,7 +46,7 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value)
     }
 
     /// <summary>Reads the entries of an export.</summary>
-    /// <exception cref="JsonFormatException">The text is no export; the message is Go's.</exception>
+    /// <exception cref="JsonFormatException">The text is not a valid export. The message matches Go's.</exception>
     public static IReadOnlyList<ExportedEntry> Read(ReadOnlySpan<byte> json) =>
         GoJson.DecodeWith(
             json,
@@ -74,7 +73,7 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value)
                     entry = entry with { Value = JsonRead.Text(ref reader, "string") };
                     break;
                 default:
-                    // Members of later versions; old exports must stay readable, new ones too.
+                    // Skip unknown fields, so that exports from later versions stay readable.
                     reader.Skip();
                     break;
             }

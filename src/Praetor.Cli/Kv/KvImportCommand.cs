@@ -13,7 +13,7 @@ namespace Praetor.Cli.Kv;
 /// <summary>Writes the entries of an export: <c>kv import</c>.</summary>
 internal sealed class KvImportCommand : ApiCommand
 {
-    // What every Consul takes in a transaction: 64 operations, and 512 KiB with the JSON around them.
+    // Every Consul version accepts a transaction of 64 operations and 512 KiB, including the JSON overhead.
     private const int BatchLength = 64;
     private const int BatchBytesMax = 400_000;
 
@@ -99,8 +99,8 @@ internal sealed class KvImportCommand : ApiCommand
     }
 
     /// <summary>
-    /// Writes full batches as transactions. The entries of any other batch, and of a refused one, are written one by
-    /// one, as in Consul: so the error names the first key that fails, and the keys before it are written.
+    /// Writes full batches as transactions. Other batches, and rejected ones, are written entry by entry, as in Consul.
+    /// The error therefore names the first key that fails, and the keys before it are written.
     /// </summary>
     private async Task WriteAsync(
         CommandOutput output,
@@ -138,7 +138,8 @@ internal sealed class KvImportCommand : ApiCommand
         && batch.All(it => Base64.IsValid(it.Value) && !it.Value.Any(char.IsWhiteSpace) && IsPlain(KeyOf(it)));
 
     /// <summary>
-    /// Whether a path and a transaction treat the key alike. A transaction would store keys that no path can read.
+    /// Whether the key means the same in a URL path and in a transaction. A transaction could store keys that no URL
+    /// can read.
     /// </summary>
     private static bool IsPlain(ByteString key) =>
         key.Length > 0

@@ -121,7 +121,8 @@ internal sealed class KvPutCommand : ApiCommand
     }
 
     /// <summary>
-    /// If the value is no base64, prints an error and writes an empty value nevertheless, as Consul does.
+    /// If the value is not valid base64, this prints an error and returns an empty value, which is then written, as in
+    /// Consul.
     /// </summary>
     private static byte[] Decode(CommandContext context, byte[] text)
     {

@@ -46,6 +46,6 @@ internal static class KvText
         return ExitCodes.Success;
     }
 
-    /// <summary>The longest name has eleven letters, and six blanks follow it.</summary>
+    /// <summary>Pads to the longest name, which has eleven letters, plus six spaces.</summary>
     private static void WriteName(CommandOutput output, string name) => output.Write(name.PadRight(17));
 }

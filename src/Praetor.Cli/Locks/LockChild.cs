@@ -8,14 +8,14 @@ namespace Praetor.Cli.Locks;
 /// <summary>The process that runs while the lock is held.</summary>
 internal sealed class LockChild : IDisposable
 {
-    // How long it may take to end by itself before it is killed.
+    // How long the child may take to exit before it is killed.
     private static readonly TimeSpan EndTimeMax = TimeSpan.FromSeconds(5);
 
     private readonly Process _process;
 
     private LockChild(Process process) => _process = process;
 
-    /// <summary>Starts it. It shares the output of this process.</summary>
+    /// <summary>Starts the child, which inherits this process's output.</summary>
     /// <param name="command">The command and its arguments.</param>
     /// <param name="usesShell">Whether a shell runs them.</param>
     /// <param name="sharesInput">Whether it also shares the input; otherwise its input is empty.</param>
@@ -35,7 +35,7 @@ internal sealed class LockChild : IDisposable
         return new LockChild(process);
     }
 
-    /// <summary>Completes when it has ended. Gives why that is a failure, in Go's words, or null.</summary>
+    /// <summary>Waits for the child to exit. Returns Go's error text for a nonzero exit code, or null.</summary>
     public async Task<string?> ExitedAsync()
     {
         await _process.WaitForExitAsync(CancellationToken.None);
@@ -44,8 +44,8 @@ internal sealed class LockChild : IDisposable
             : string.Create(CultureInfo.InvariantCulture, $"exit status {_process.ExitCode}");
     }
 
-    /// <summary>Asks it to end, and kills it if it does not.</summary>
-    /// <param name="end">Does so for a process and its descendants.</param>
+    /// <summary>Asks the child to terminate, and kills it after a timeout.</summary>
+    /// <param name="end">Terminates a process and its descendants.</param>
     public Task EndAsync(Func<Process, TimeSpan, Task> end) =>
         _process.HasExited ? Task.CompletedTask : end(_process, EndTimeMax);
 

@@ -7,10 +7,10 @@ using Praetor.RestClient.Locks;
 
 namespace Praetor.Cli.Locks;
 
-/// <summary>Runs a command while it holds a lock or a place in a semaphore: <c>lock</c>.</summary>
+/// <summary>Runs a command while holding a lock or a semaphore slot: <c>lock</c>.</summary>
 internal sealed class LockCommand : ApiCommand
 {
-    // For an agent that hangs. After the TTL of the session the servers may free the lock themselves.
+    // The timeout for an agent that hangs. After the session's TTL, the servers may release the lock themselves.
     private static readonly TimeSpan ReleaseMax = TimeSpan.FromSeconds(15);
 
     private readonly GoFlag<bool> _childExitCode;
@@ -121,7 +121,7 @@ internal sealed class LockCommand : ApiCommand
         return new ExclusiveLock(client, $"{prefix}/.lock", settings, context.Clock);
     }
 
-    /// <summary>False if the time is over or a signal came.</summary>
+    /// <summary>Returns false after a timeout or a signal.</summary>
     private async Task<bool> AcquireAsync(CommandContext context, DistributedLock taken, CancellationToken ended)
     {
         Explain(context, "Attempting lock acquisition");
@@ -143,7 +143,7 @@ internal sealed class LockCommand : ApiCommand
         }
     }
 
-    /// <summary>Runs the command, then gives the lock back.</summary>
+    /// <summary>Runs the command, and then releases the lock.</summary>
     private async Task<int> HoldAsync(
         CommandContext context,
         DistributedLock taken,
@@ -175,8 +175,8 @@ internal sealed class LockCommand : ApiCommand
             : ExitCodes.Success;
     }
 
-    /// <summary>Runs the command until it ends, the lock is lost or a signal comes.</summary>
-    /// <returns>Whether it ended by itself, and why that was a failure.</returns>
+    /// <summary>Runs the command until it exits, the lock is lost or a signal arrives.</summary>
+    /// <returns>Whether the command exited by itself, and its error if it failed.</returns>
     private async Task<(bool IsEnded, string? Failure)> RunAsync(
         CommandContext context,
         DistributedLock taken,

@@ -18,7 +18,9 @@ internal sealed class BrowserLogin(CommandContext context, string address)
     // Servers forget a login after this time.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
-    /// <exception cref="ApiException">The agent or the provider refuses, or the browser does not return.</exception>
+    /// <exception cref="ApiException">
+    /// The agent or the provider rejects the login, or the redirect does not arrive.
+    /// </exception>
     public async Task<AclToken> LoginAsync(
         LoginApi agent,
         OidcAuthUrlParameters request,
@@ -55,7 +57,7 @@ internal sealed class BrowserLogin(CommandContext context, string address)
         return await agent.FinishOidcAsync(callback, cancellationToken);
     }
 
-    // The desktop would open a URL of another scheme with another program than the browser.
+    // The desktop would open any other scheme with a program other than the browser.
     private static Uri WebUrlOf(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
             ? url

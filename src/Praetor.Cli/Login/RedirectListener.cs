@@ -13,7 +13,7 @@ internal sealed class RedirectListener : IDisposable
     // A browser opens up to six connections, and may send nothing on some of them. Further ones wait.
     private const int ConnectionsMax = 8;
 
-    // A browser sends the cookies of all programs on localhost. A longer or slower request is not answered.
+    // A browser sends the cookies of all programs on localhost. A longer or slower request gets no response.
     private const int RequestBytesMax = 64 * 1024;
     private static readonly TimeSpan RequestTimeMax = TimeSpan.FromSeconds(30);
 
@@ -47,8 +47,8 @@ internal sealed class RedirectListener : IDisposable
             : "";
 
     /// <summary>
-    /// The query of the redirect with this state; null if none comes in time. Any web page can send requests here, so
-    /// others are ignored.
+    /// Returns the query string of the redirect with this state, or null after the timeout. Other requests are ignored,
+    /// because any web page can send requests to this port.
     /// </summary>
     public async Task<string?> WaitAsync(string state, TimeSpan timeMax, CancellationToken cancellationToken)
     {

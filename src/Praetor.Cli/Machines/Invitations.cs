@@ -11,10 +11,12 @@ namespace Praetor.Cli.Machines;
 /// <param name="caCertificates">The text of the servers' <c>ca_file</c>.</param>
 public sealed class Invitations(ApiClient client, string caCertificates)
 {
-    /// <summary>Where <c>init</c> and <c>join</c> write by default, and the packages' service reads.</summary>
+    /// <summary>
+    /// The default directory of <c>init</c> and <c>join</c>, which the packaged systemd service reads.
+    /// </summary>
     public const string ConfigFolder = "/etc/consul.d";
 
-    /// <summary>The path of the <c>ca_file</c> in that folder.</summary>
+    /// <summary>The path of the <c>ca_file</c>, relative to the configuration directory.</summary>
     public const string CAFile = "tls/servers-ca.pem";
 
     public static readonly GoDuration DefaultLifetime = GoDuration.FromSeconds(3600);
@@ -23,7 +25,7 @@ public sealed class Invitations(ApiClient client, string caCertificates)
     /// <param name="count">How many machines the token admits; null for the default of the role.</param>
     /// <param name="lifetime">The time after which the token expires.</param>
     /// <param name="cancellationToken">Cancels the requests.</param>
-    /// <exception cref="ApiException">The agent refuses.</exception>
+    /// <exception cref="ApiException">The agent is unreachable, or rejects a request.</exception>
     public async Task<JoinToken> CreateAsync(
         bool isForServers,
         int? count,
@@ -38,7 +40,7 @@ public sealed class Invitations(ApiClient client, string caCertificates)
         {
             IsForServers = isForServers,
             Datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter,
-            // .NET takes its 122 bits from the system's cryptographic generator.
+            // .NET takes the UUID's 122 random bits from the system's cryptographic generator.
             Secret = Guid.NewGuid().ToString(),
             Pin = JoinToken.PinOf(string.Concat(trust.Pems)),
             Servers = await client.Status.PeersAsync(cancellationToken),

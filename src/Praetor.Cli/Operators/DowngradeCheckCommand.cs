@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Operators;
 
-/// <summary>Lists what bars the way back to Consul 1.16: <c>operator downgrade-check</c>.</summary>
+/// <summary>Lists the records that prevent a downgrade to Consul 1.16: <c>operator downgrade-check</c>.</summary>
 internal sealed class DowngradeCheckCommand : ApiCommand
 {
     private const int OnlyUnenforcedRules = 3;

@@ -5,7 +5,7 @@ using Praetor.Model.Operations;
 
 namespace Praetor.Cli.Operators;
 
-/// <summary>Lists the servers of the Raft group: <c>operator raft list-peers</c>.</summary>
+/// <summary>Lists the Raft peers: <c>operator raft list-peers</c>.</summary>
 internal sealed class RaftListPeersCommand : ApiCommand
 {
     private const string Unknown = "-";
@@ -65,7 +65,7 @@ internal sealed class RaftListPeersCommand : ApiCommand
 
     private static string Trails(RaftServerEntry server, RaftServerEntry leader)
     {
-        // The follower may have got an entry between the two answers.
+        // The two indexes are read at different times, so the follower may appear to be ahead.
         var entries = leader.LastIndex > server.LastIndex ? leader.LastIndex - server.LastIndex : 0;
         return string.Create(CultureInfo.InvariantCulture, $"{entries} {(entries == 1 ? "commit" : "commits")}");
     }

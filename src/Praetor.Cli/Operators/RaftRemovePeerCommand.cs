@@ -4,7 +4,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Operators;
 
-/// <summary>Removes a server from the Raft group: <c>operator raft remove-peer</c>.</summary>
+/// <summary>Removes a server from the Raft peers: <c>operator raft remove-peer</c>.</summary>
 internal sealed class RaftRemovePeerCommand : ApiCommand
 {
     private readonly GoFlag<string> _address;

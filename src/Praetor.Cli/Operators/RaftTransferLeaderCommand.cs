@@ -41,7 +41,7 @@ internal sealed class RaftTransferLeaderCommand : ApiCommand
                 }
                 catch (ApiException refused)
                 {
-                    // Without a colon, as Consul's.
+                    // Consul's message also has no colon before the cause.
                     return Fail(context, $"{Failure}: Failed to transfer leadership {refused.Message}");
                 }
 
@@ -51,8 +51,8 @@ internal sealed class RaftTransferLeaderCommand : ApiCommand
         );
 
     /// <summary>
-    /// Consul's command ignores the ID and transfers the leadership to any server. Here the ID counts if it names a
-    /// server; with any other text scripts get what they get from Consul.
+    /// Uses the ID only if it belongs to a server. Otherwise any server may become the leader, as with Consul's
+    /// command, which always ignores the ID.
     /// </summary>
     private async Task TransferAsync(ApiClient client, CancellationToken cancellationToken)
     {

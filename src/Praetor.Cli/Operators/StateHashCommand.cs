@@ -54,8 +54,8 @@ internal sealed class StateHashCommand : ApiCommand
         );
 
     /// <summary>
-    /// A server that is down is no sign of damage, and servers that differ are: scripts can tell them apart by the exit
-    /// code.
+    /// Differing hashes indicate damage, but an unreachable server does not. The exit code lets scripts tell the two
+    /// apart.
     /// </summary>
     private static int Evaluate(CommandContext context, IReadOnlyList<ServerState> servers)
     {

@@ -3,7 +3,8 @@ using System.Text;
 namespace Praetor.Cli.Output;
 
 /// <summary>
-/// Lays out a table: every column as wide as its widest cell, two blanks between columns, none at a line's end.
+/// Formats a table. Each column is as wide as its widest cell, with two spaces between columns. The last column is not
+/// padded.
 /// </summary>
 public static class Columns
 {
@@ -41,12 +42,11 @@ public static class Columns
     }
 
     /// <summary>
-    /// A text that others have written, with blanks for its control characters: they could move the cursor or add
-    /// lines.
+    /// Replaces control characters in untrusted text with spaces, so that they cannot move the cursor or add lines.
     /// </summary>
     public static string Printable(string text) =>
         string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it));
 
-    /// <summary>Characters, not UTF-16 units: node names may be any.</summary>
+    /// <summary>Counts code points instead of UTF-16 units, because node names may contain any character.</summary>
     private static int Width(string cell) => cell.EnumerateRunes().Count();
 }

@@ -3,13 +3,13 @@ using System.Text;
 namespace Praetor.Cli.Output;
 
 /// <summary>
-/// One of a process's outputs. Texts go out as UTF-8 without a mark before them, and bytes as they are, since a value
-/// of the KV store is any bytes. A command writes from one thread.
+/// Standard output or standard error. Text is written as UTF-8 without a byte order mark. Bytes are not re-encoded,
+/// because a KV value may be binary. Not thread-safe.
 /// </summary>
 /// <param name="stream">Receives the bytes. It should be buffered; it is flushed when the command has ended.</param>
 public sealed class CommandOutput(Stream stream)
 {
-    /// <summary>The same output as a stream that does not wait for more, for what comes over time.</summary>
+    /// <summary>The same output, flushed after every write, for streaming.</summary>
     public Stream Unbuffered { get; } = new UnbufferedStream(stream);
 
     /// <summary>Whether the output is a terminal that understands escape sequences.</summary>
@@ -31,7 +31,7 @@ public sealed class CommandOutput(Stream stream)
     public void Write(ReadOnlySpan<byte> bytes) =>
         stream.Write(EscapesControls ? ControlCharacters.Escape(bytes) : bytes);
 
-    /// <summary>Writes an escape sequence of the command's own.</summary>
+    /// <summary>Writes a trusted escape sequence without escaping it.</summary>
     public void WriteControl(ReadOnlySpan<byte> sequence) => stream.Write(sequence);
 
     /// <summary>Writes a text and a line end.</summary>
@@ -50,7 +50,7 @@ public sealed class CommandOutput(Stream stream)
         WriteControl(isColoured ? "\e[0m\n"u8 : "\n"u8);
     }
 
-    /// <summary>Writes a line of a command that keeps running: at once, or not at all if the output fails.</summary>
+    /// <summary>Writes and flushes a log line of a long-running command. I/O errors are ignored.</summary>
     public void Log(string line)
     {
         try
@@ -60,7 +60,7 @@ public sealed class CommandOutput(Stream stream)
         }
         catch (IOException)
         {
-            // A full disk must not end the work, and there is no other place to say so.
+            // A full disk must not stop the command, and there is nowhere else to report it.
         }
     }
 

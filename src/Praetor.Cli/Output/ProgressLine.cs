@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Output;
 
-/// <summary>One line on standard error that tells a person at a terminal how far a slow command is.</summary>
+/// <summary>Shows the progress of a slow command in one line on standard error, if that is a terminal.</summary>
 internal static class ProgressLine
 {
     // Also the time before the first line, so that a quick command shows none.
@@ -18,7 +18,7 @@ internal static class ProgressLine
         return string.Create(CultureInfo.InvariantCulture, $"[{new string('#', percent / 5), -20}] {percent} %");
     }
 
-    /// <summary>How far a stream is read; empty for a pipe, and for a stream that its reader has closed.</summary>
+    /// <summary>A progress bar for a stream's position; empty for a pipe or a closed stream.</summary>
     public static string Bar(Stream stream)
     {
         try

@@ -3,8 +3,8 @@ using System.Text;
 namespace Praetor.Cli.Output;
 
 /// <summary>
-/// Lays out a table as Go's <c>text/tabwriter</c> does with a padding of six: a cell that is followed by another is
-/// padded, also an empty one, to the widest of the adjacent rows that have such a cell.
+/// Formats a table as Go's <c>text/tabwriter</c> does with a padding of six. Every cell except a row's last is padded,
+/// even if it is empty. A column's width comes from the adjacent rows that also pad that column.
 /// </summary>
 internal static class TabbedText
 {

@@ -22,7 +22,8 @@ public sealed class TableFormat
     public bool IsJson { get; private set; }
 
     /// <summary>
-    /// Prints columns, or a list with an object of texts for each row, whose names are the headings without blanks.
+    /// Prints a table, or a JSON array with one object per row. The keys are the headings without spaces, and all
+    /// values are strings.
     /// </summary>
     /// <param name="rows">The headings first.</param>
     public void Write(CommandOutput output, IReadOnlyList<IReadOnlyList<string>> rows)
@@ -51,9 +52,7 @@ public sealed class TableFormat
         output.WriteLine("");
     }
 
-    /// <summary>
-    /// The same for cells that others have written: in columns they are <see cref="Columns.Printable"/>.
-    /// </summary>
+    /// <summary>Prints untrusted cells. In a table, they are sanitized with <see cref="Columns.Printable"/>.</summary>
     public void WriteUntrusted(CommandOutput output, IReadOnlyList<IReadOnlyList<string>> rows) =>
         Write(output, IsJson ? rows : [.. rows.Select(static row => row.Select(Columns.Printable).ToList())]);
 }

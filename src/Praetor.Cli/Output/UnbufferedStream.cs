@@ -1,8 +1,6 @@
 namespace Praetor.Cli.Output;
 
-/// <summary>
-/// Passes on what is written at once, through a stream that would buffer it: for what comes over time.
-/// </summary>
+/// <summary>Flushes the inner stream after every write, for streaming output.</summary>
 internal sealed class UnbufferedStream(Stream inner) : Stream
 {
     public override bool CanRead => false;

@@ -6,7 +6,7 @@ using Praetor.RestClient;
 namespace Praetor.Cli.Peerings;
 
 /// <summary>
-/// What the sub-commands of <c>peering</c> share: required flags, the format of the output, and one conversation with
+/// The base of the <c>peering</c> subcommands. It validates the required flags and the output format, and connects to
 /// the agent.
 /// </summary>
 internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Partition)
@@ -14,7 +14,7 @@ internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | Htt
     private readonly List<(string Name, GoFlag<string> Flag)> _required = [];
     private GoFlag<string>? _format;
 
-    /// <summary>Begins the message when the agent refuses.</summary>
+    /// <summary>The prefix of the error message for a failed request.</summary>
     protected abstract string Failure { get; }
 
     protected bool WritesJson => _format?.Value == "json";

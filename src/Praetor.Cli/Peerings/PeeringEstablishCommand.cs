@@ -4,7 +4,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
-/// <summary>Uses the token of another cluster: <c>peering establish</c>.</summary>
+/// <summary>Establishes a peering with another cluster's token: <c>peering establish</c>.</summary>
 internal sealed class PeeringEstablishCommand : PeeringCommand
 {
     private readonly GoFlag<string> _name;

@@ -6,7 +6,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
-/// <summary>Lists what a peer is sent: <c>peering exported-services</c>.</summary>
+/// <summary>Lists the services that are exported to a peer: <c>peering exported-services</c>.</summary>
 internal sealed class PeeringExportsCommand : PeeringCommand
 {
     private readonly GoFlag<string> _name;

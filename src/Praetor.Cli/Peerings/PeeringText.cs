@@ -14,7 +14,7 @@ internal static class PeeringText
             .. peerings.Select(RowOf),
         ])[..^1];
 
-    /// <summary>Consul's lines, and for a failing stream two of our own.</summary>
+    /// <summary>Consul's output, with two additional lines if the stream is failing.</summary>
     public static string Of(PeeringDetails peering)
     {
         var status = peering.StreamStatus;

@@ -25,7 +25,9 @@ internal sealed class HostResolver(HostSystem host)
 
     /// <summary>Configures the resolver, and verifies the result with a lookup.</summary>
     /// <returns>The report for the user.</returns>
-    /// <exception cref="CommandException">It has failed, and the old configuration is back.</exception>
+    /// <exception cref="CommandException">
+    /// A step has failed. The message says whether the changes were undone.
+    /// </exception>
     public Task<string> EnableAsync(string domain, IPEndPoint agent, CancellationToken cancellationToken) =>
         Rollback.RunAsync(
             async rollback =>
@@ -161,7 +163,7 @@ internal sealed class HostResolver(HostSystem host)
         }
     }
 
-    // In a new process, which reads the configuration as every other program does.
+    // The lookup runs in a new process, which reads the new configuration as any other program would.
     private async Task<bool> ResolvesAsync(string name) =>
         (await host.RunAsync(["getent", "hosts", name])).Fault is null;
 }

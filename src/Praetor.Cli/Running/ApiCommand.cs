@@ -51,11 +51,13 @@ public abstract class ApiCommand : Command
         }
     }
 
-    /// <summary>A further client of the same agent, with the token in a file. The caller disposes it.</summary>
+    /// <summary>
+    /// Creates another client for the same agent, with the token from a file. The caller disposes it.
+    /// </summary>
     /// <exception cref="ApiException">The file cannot be read.</exception>
     protected ApiClient ConnectWith(CommandContext context, string tokenFile) => _http.Connect(context, tokenFile);
 
-    /// <summary>A further client of the same agent, with another token. The caller disposes it.</summary>
+    /// <summary>Creates another client for the same agent, with a different token. The caller disposes it.</summary>
     protected ApiClient ConnectWithToken(CommandContext context, string secret) =>
         _http.Connect(context, tokenFile: "", token: secret);
 

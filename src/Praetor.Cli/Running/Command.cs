@@ -7,7 +7,7 @@ namespace Praetor.Cli.Running;
 /// </summary>
 public abstract class Command : ICommand
 {
-    /// <summary>The flags it understands; subclasses declare them when they are made.</summary>
+    /// <summary>The command's flags, which subclasses declare in their constructors.</summary>
     protected GoFlagSet Flags { get; } = new();
 
     /// <summary>The flags that this command does not share with the others.</summary>
@@ -16,7 +16,7 @@ public abstract class Command : ICommand
     /// <summary>The first line of the help: <c>praetor kv get [options] KEY</c>.</summary>
     protected abstract string Usage { get; }
 
-    /// <summary>What it does, for the help: wrapped sentences, and then examples, indented by four.</summary>
+    /// <summary>The help text, as wrapped sentences followed by examples that are indented by four spaces.</summary>
     protected abstract string Description { get; }
 
     /// <summary>
@@ -48,7 +48,10 @@ public abstract class Command : ICommand
         }
     }
 
-    /// <summary>Parses flags. Returns null if the command can go on, and otherwise prints the help.</summary>
+    /// <summary>
+    /// Parses the flags. Returns null if the command can continue. Otherwise it prints the help and returns the exit
+    /// code.
+    /// </summary>
     private protected int? ExitCodeOfFlags(CommandContext context, IReadOnlyList<string> arguments)
     {
         switch (Flags.Parse(arguments))
@@ -79,7 +82,7 @@ public abstract class Command : ICommand
 
     /// <summary>Does the command's work, with its flags read.</summary>
     /// <param name="arguments">What follows the flags.</param>
-    /// <exception cref="CommandException">It has failed; the message is printed.</exception>
+    /// <exception cref="CommandException">The command has failed. The message is printed.</exception>
     protected abstract Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,

@@ -29,23 +29,21 @@ public sealed class CommandContext
     public required TimeProvider Clock { get; init; }
 
     /// <summary>
-    /// Calls an action when the process is asked to end (SIGINT, SIGTERM) instead of ending it, until the result is
-    /// disposed.
+    /// Handles SIGINT and SIGTERM with an action instead of terminating the process, until the result is disposed.
     /// </summary>
     public required Func<Action, IDisposable> OnEndSignal { get; init; }
 
-    /// <summary>Asks the process with this ID, and those that it has started, to end.</summary>
+    /// <summary>Asks the process with this ID and its descendants to terminate.</summary>
     public required Action<int> RequestProcessEnd { get; init; }
 
     /// <summary>
-    /// Asks a process and those that it has started to end, waits for all of them, and kills those that are left after
-    /// the time.
+    /// Asks a process and its descendants to terminate, waits for them, and kills those that remain after the timeout.
     /// </summary>
     public required Func<Process, TimeSpan, Task> EndProcess { get; init; }
 
     /// <summary>
-    /// Runs a command in the place of this process, and returns its exit code if it returns at all. The command is made
-    /// from the path of a file with the bytes, which other users cannot read.
+    /// Replaces this process with a command, and returns the exit code if it returns at all. The bytes are put into a
+    /// file that other users cannot read. The function builds the command from that file's path.
     /// </summary>
     public required Func<Func<string, IReadOnlyList<string>>, byte[], int> HandOver { get; init; }
 
@@ -55,15 +53,15 @@ public sealed class CommandContext
     public required Func<string, string> ExpandAddress { get; init; }
 
     /// <summary>
-    /// Makes a file durable, or fails with an <see cref="IOException"/>, which <see cref="FileStream.Flush(bool)"/>
-    /// does not.
+    /// Makes a file durable. Unlike <see cref="FileStream.Flush(bool)"/>, it throws an <see cref="IOException"/> if
+    /// that fails.
     /// </summary>
     public required Action<SafeFileHandle> SyncFile { get; init; }
 
     /// <summary>Finds AWS credentials and signs a login with them; fails with an <see cref="IOException"/>.</summary>
     public required Func<AwsLoginOptions, CancellationToken, Task<string>> CreateAwsBearerToken { get; init; }
 
-    /// <summary>The store of a folder or a bucket with backups.</summary>
+    /// <summary>Opens the backup store for a directory or a bucket.</summary>
     public required Func<BackupPlace, IBackupStore> BackupStoreOf { get; init; }
 
     /// <summary>Replaces the network in tests; otherwise null.</summary>
@@ -74,7 +72,9 @@ public sealed class CommandContext
         help.Replace("Usage: praetor ", $"Usage: {Name} ", StringComparison.Ordinal)
             .Replace("$ praetor ", $"$ {Name} ", StringComparison.Ordinal);
 
-    /// <summary>Adds a line that Consul does not print, only on a terminal: scripts compare the output.</summary>
+    /// <summary>
+    /// Prints advice that Consul does not print. It appears only on a terminal, because scripts compare the output.
+    /// </summary>
     internal void Advise(string advice)
     {
         if (Error.IsTerminal)

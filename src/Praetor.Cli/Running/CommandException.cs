@@ -5,7 +5,7 @@ namespace Praetor.Cli.Running;
 /// <summary>Ends a <see cref="Command"/> with a failure. The message is the whole error output.</summary>
 public sealed class CommandException(string message) : Exception(message);
 
-/// <summary>Puts what the command was doing before the error of a request.</summary>
+/// <summary>Prefixes the error of a request with what the command was doing.</summary>
 public static class FailedRequests
 {
     public static async Task OrFailAsync(this Task request, string failure)

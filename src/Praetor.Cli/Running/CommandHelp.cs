@@ -32,7 +32,7 @@ public static class CommandHelp
             + Section("HTTP API Options", [.. httpFlags]);
     }
 
-    /// <summary>Every line moved right by two, which is how Consul sets running text.</summary>
+    /// <summary>Indents every line by two spaces, as in Consul's help.</summary>
     internal static string Indent(string text) =>
         "  "
         + text.ReplaceLineEndings("\n")

@@ -5,8 +5,8 @@ namespace Praetor.Cli.Running;
 /// <summary>Lists commands with a line about each.</summary>
 internal static class CommandList
 {
-    /// <summary>One line per command, the synopses below each other.</summary>
-    /// <param name="skip">How many characters of the names are left out: those of the group.</param>
+    /// <summary>One line per command, with the synopses aligned.</summary>
+    /// <param name="skip">The length of the group's prefix, which is omitted from the names.</param>
     public static string Of(IEnumerable<CommandEntry> entries, int skip)
     {
         var list = entries.ToList();

@@ -4,15 +4,15 @@ using Praetor.Cli.Completion;
 namespace Praetor.Cli.Running;
 
 /// <summary>
-/// Finds the command that a line names and runs it. Help and version flags are looked for before any command reads its
-/// own, anywhere in the line up to <c>--</c>: scripts write <c>kv get KEY -h</c> too.
+/// Finds and runs the command for a command line. It handles the help and version flags before the command parses its
+/// own. A help flag may appear anywhere before <c>--</c>, because scripts also write <c>kv get KEY -h</c>.
 /// </summary>
 public sealed class CommandRunner(CommandTable table)
 {
     private const string InstallFlag = "autocomplete-install";
     private const string UninstallFlag = "autocomplete-uninstall";
 
-    /// <summary>Runs a command line, without the program's name; answers the exit code.</summary>
+    /// <summary>Runs a command line, given without the program's name, and returns the exit code.</summary>
     public async Task<int> RunAsync(
         CommandContext context,
         IReadOnlyList<string> line,
@@ -98,7 +98,7 @@ public sealed class CommandRunner(CommandTable table)
         return ExitCodes.UnknownCommand;
     }
 
-    /// <summary>A shell asks what may follow in a line.</summary>
+    /// <summary>Prints the completions that a shell has requested.</summary>
     private int Complete(CommandContext context, string line)
     {
         var point = context.Environment(CommandCompletion.PointVariable);

@@ -3,15 +3,15 @@ namespace Praetor.Cli.Running;
 /// <summary>One command of the program.</summary>
 /// <param name="Name">The words that name it: <c>kv get</c>.</param>
 /// <param name="Synopsis">One line about it, for lists of commands.</param>
-/// <param name="Make">Makes it for one run.</param>
+/// <param name="Make">Creates the command for one run.</param>
 public sealed record CommandEntry(string Name, string Synopsis, Func<ICommand> Make);
 
-/// <summary>The commands there are, by name.</summary>
+/// <summary>All commands, indexed by name.</summary>
 public sealed class CommandTable
 {
     private readonly SortedList<string, CommandEntry> _entries = new(StringComparer.Ordinal);
 
-    /// <summary>A table of the given commands; their names differ.</summary>
+    /// <summary>The names of the commands must be unique.</summary>
     public CommandTable(IEnumerable<CommandEntry> entries)
     {
         foreach (var entry in entries)
@@ -21,7 +21,7 @@ public sealed class CommandTable
     }
 
     /// <summary>
-    /// The command that the most words at the front of a line name, and how many those are; null for none.
+    /// Finds the command whose name matches the most leading words. Returns it with the number of words, or null.
     /// </summary>
     public (CommandEntry Entry, int Words)? Find(IReadOnlyList<string> words)
     {

@@ -1,8 +1,7 @@
 namespace Praetor.Cli.Running;
 
 /// <summary>
-/// For a command that runs until it is interrupted: SIGINT and SIGTERM cancel its token, so that it can clean up, and
-/// don't end the process.
+/// Turns SIGINT and SIGTERM into a cancellation, so that a command can clean up instead of being terminated.
 /// </summary>
 public sealed class EndSignal : IDisposable
 {

@@ -10,13 +10,13 @@ public static class ExitCodes
     /// <summary>Wrong arguments, or the command failed.</summary>
     public const int Failure = 1;
 
-    /// <summary>Done, and there is nothing to show.</summary>
+    /// <summary>The command succeeded, but found nothing to show.</summary>
     public const int Nothing = 2;
 
     /// <summary>The command ran on other nodes, and failed on one of them.</summary>
     public const int FailedRemotely = 2;
 
-    /// <summary>The command that ran under a lock failed, and its exit code was asked for.</summary>
+    /// <summary>The child of <c>lock</c> failed, and <c>-child-exit-code</c> is set.</summary>
     public const int ChildFailed = 2;
 
     /// <summary>There is no such command. Shells use the same code.</summary>

@@ -12,13 +12,13 @@ public enum HttpFlagKinds
     /// <summary>The address, token and TLS of the agent: every command has these flags.</summary>
     Client = 0,
 
-    /// <summary>Which servers answer: <c>-datacenter</c>, <c>-stale</c>.</summary>
+    /// <summary><c>-datacenter</c> and <c>-stale</c>, which select the responding servers.</summary>
     Server = 1,
 
-    /// <summary><c>-namespace</c>, which only Consul Enterprise answers.</summary>
+    /// <summary><c>-namespace</c>, which only Consul Enterprise supports.</summary>
     Namespace = 2,
 
-    /// <summary><c>-partition</c>, which only Consul Enterprise answers.</summary>
+    /// <summary><c>-partition</c>, which only Consul Enterprise supports.</summary>
     Partition = 4,
 }
 
@@ -105,8 +105,8 @@ internal sealed class HttpFlags
     /// <summary>The read options that these flags set.</summary>
     public ReadOptions Reading => new() { AllowStale = _stale?.Value ?? false };
 
-    /// <summary>A client of the agent that environment and flags name.</summary>
-    /// <exception cref="ApiException">They name a scheme or a file that is not there.</exception>
+    /// <summary>Creates a client from the environment and the flags, which take precedence.</summary>
+    /// <exception cref="ApiException">The address has an unknown scheme, or a file cannot be read.</exception>
     public ApiClient Connect(CommandContext context, string? tokenFile = null, string? token = null)
     {
         void Warn(string variable, string error)

@@ -4,7 +4,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Running;
 
-/// <summary>One run of a program of the machine that ends by itself, such as <c>nft</c>.</summary>
+/// <summary>The result of running a short-lived external program, such as <c>nft</c>.</summary>
 /// <param name="Output">Its standard output.</param>
 /// <param name="Fault">Why it did not start or did not succeed, with its standard error; null if it succeeded.</param>
 internal sealed record ProgramRun(string Output, string? Fault)
@@ -65,7 +65,7 @@ internal sealed record ProgramRun(string Output, string? Fault)
         }
         catch (IOException)
         {
-            // The program has ended without reading; its exit code says why.
+            // The program has exited without reading its input. Its exit code says why.
         }
     }
 }

@@ -6,9 +6,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Running;
 
-/// <summary>
-/// Follows the answers that a command gets, and then tells a person at a terminal what to do about them.
-/// </summary>
+/// <summary>Observes a command's responses, and then advises a user at a terminal about common problems.</summary>
 internal sealed class RequestAdvice
 {
     // Serf's number for a member that is alive.
@@ -29,7 +27,7 @@ internal sealed class RequestAdvice
         };
     }
 
-    // The agent does not tell a caller without a token that it has left something out.
+    // The agent does not tell a client without a token that it has filtered the results.
     private bool LacksToken =>
         _client.Transport.Secret.Length == 0
         && _last is { DeniesByDefault: true } last
@@ -72,7 +70,7 @@ internal sealed class RequestAdvice
 
     private async Task<string> MissingServersAsync(TimeProvider clock)
     {
-        // The command has waited long already.
+        // Keep the timeout short, because the command has already waited for a leader.
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(2), clock);
         try
         {

@@ -6,7 +6,7 @@ internal static class UnknownWord
     // Two letters in the wrong order are two edits.
     private const int EditsMax = 2;
 
-    /// <summary>Names the word, and the nearest of the commands that could stand there.</summary>
+    /// <summary>Reports the unknown word, and suggests the most similar command.</summary>
     public static string AdviceFor(string word, IEnumerable<CommandEntry> candidates)
     {
         var nearest = candidates

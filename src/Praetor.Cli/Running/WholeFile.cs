@@ -4,16 +4,14 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Running;
 
-/// <summary>
-/// Replaces a file, such as that of a token, so that a reader finds the old text or the whole new text.
-/// </summary>
+/// <summary>Replaces a file atomically, so that a reader sees either the old or the complete new content.</summary>
 internal static class WholeFile
 {
-    /// <summary>Creates missing folders too.</summary>
+    /// <summary>Also creates missing directories.</summary>
     /// <param name="mode">The umask does not restrict a mode that lets other users read.</param>
     /// <param name="sync">See <see cref="CommandContext.SyncFile"/>.</param>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    /// <exception cref="UnauthorizedAccessException">The folder does not permit it.</exception>
+    /// <exception cref="UnauthorizedAccessException">The directory's permissions do not allow the write.</exception>
     public static void Write(string path, string text, UnixFileMode mode, Action<SafeFileHandle> sync)
     {
         RefuseSpecialFile(new FileInfo(path));
@@ -43,7 +41,8 @@ internal static class WholeFile
     }
 
     /// <summary>
-    /// .NET does not tell the type of a file. Pipes and devices have the length 0, and their length cannot be set.
+    /// Rejects pipes and devices. .NET does not report a file's type, but these files have length 0, and their length
+    /// cannot be set.
     /// </summary>
     private static void RefuseSpecialFile(FileInfo target)
     {
@@ -59,7 +58,7 @@ internal static class WholeFile
         }
         catch (UnauthorizedAccessException)
         {
-            // Replacing a file needs only the permission of its folder.
+            // Replacing a file needs only write permission on its directory.
         }
     }
 }

@@ -6,16 +6,16 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.Services;
 
 /// <summary>
-/// Converts a service definition of a configuration file to the JSON of the HTTP API. The two have the
-/// same members but for <see cref="DefinitionMembers"/>; files write their names in lower case with underscores between
-/// the words, and HCL writes a list of one where an object is meant.
+/// Converts a service definition from a configuration file to the JSON of the HTTP API. The fields are the same, except
+/// for those in <see cref="DefinitionMembers"/>. Files use snake_case names, and HCL represents an object as a list
+/// with one block.
 /// </summary>
 internal static class DefinitionJson
 {
     /// <summary>Members that are lists; the blocks of every other name are merged into one object.</summary>
     private static readonly string[] Lists = ["CHECKS", "UPSTREAMS", "PATHS", "PORTS", "ENVOYEXTENSIONS"];
 
-    /// <summary>Members whose own members have names of the author's, which stay as they are.</summary>
+    /// <summary>Maps with user-defined keys, which are not renamed.</summary>
     private static readonly string[] OwnNames = ["META", "HEADER", "CONFIG", "TAGGEDADDRESSES", "ARGUMENTS"];
 
     /// <summary>The JSON of one definition.</summary>
@@ -33,7 +33,7 @@ internal static class DefinitionJson
     private static void WriteObject(Utf8JsonWriter writer, IEnumerable<ObjectEntry> members, bool keepsNames)
     {
         writer.WriteStartObject();
-        // Of a key that occurs twice the last value counts, as in a file that the agent reads.
+        // For a repeated key, the last value wins, as in the agent's configuration.
         foreach (
             var same in members.GroupBy(
                 entry => entry.Key,
@@ -55,7 +55,7 @@ internal static class DefinitionJson
         switch (node)
         {
             case ObjectNode single:
-                // The addresses are named by the author, what is in them is not.
+                // The user chooses the names of tagged addresses, but not the names of their fields.
                 WriteObject(
                     writer,
                     isWithinOwnNames ? single.Entries : DefinitionMembers.Of(name, single),

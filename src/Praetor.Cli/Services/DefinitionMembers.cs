@@ -3,13 +3,12 @@ using Praetor.Foundation.Hcl;
 namespace Praetor.Cli.Services;
 
 /// <summary>
-/// The members in which a service definition of a file differs from one of the HTTP API by more than spelling.
+/// Converts the fields of a service definition that differ between files and the HTTP API by more than their spelling.
 /// </summary>
 internal static class DefinitionMembers
 {
     /// <summary>The members of an object of a definition, as the API wants them.</summary>
     /// <param name="name">The name of the object, in upper case and without underscores.</param>
-    /// <param name="node">The object.</param>
     public static IEnumerable<ObjectEntry> Of(string name, ObjectNode node) =>
         name switch
         {
@@ -23,8 +22,8 @@ internal static class DefinitionMembers
         };
 
     /// <summary>
-    /// A file may have any number of checks under either name, and those under <c>checks</c> are numbered first. The
-    /// API takes one under <c>check</c>, and numbers that first.
+    /// Moves all checks into <c>checks</c> to preserve their numbering. A file may have several checks under either
+    /// key, and numbers <c>checks</c> first. The API accepts only one under <c>check</c>, and numbers it first.
     /// </summary>
     private static IEnumerable<ObjectEntry> OfService(ObjectNode service)
     {

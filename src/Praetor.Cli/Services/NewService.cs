@@ -72,14 +72,16 @@ internal sealed record NewService : INewInstance
             ],
         };
 
-    /// <summary>Whether a text can be a service identity, and part of the names of a unit, a user and a file.</summary>
+    /// <summary>
+    /// Whether the text is valid as a service identity, and within the names of a systemd unit, a user and a file.
+    /// </summary>
     public static bool IsName(string text) =>
         text.Length is > 0 and <= NameLengthMax
         && text.All(static it => char.IsAsciiLetterLower(it) || char.IsAsciiDigit(it) || it is '-' or '_')
         && char.IsAsciiLetterOrDigit(text[0])
         && char.IsAsciiLetterOrDigit(text[^1]);
 
-    /// <summary>Why the flags describe no service; null if they do.</summary>
+    /// <summary>Returns an error if the flags are invalid, or null.</summary>
     public string? Fault()
     {
         if (!IsName(Name) || !IsName(Id))

@@ -5,13 +5,13 @@ namespace Praetor.Cli.Services;
 
 /// <summary>A service that a command line or a file defines.</summary>
 /// <param name="Id">Empty if the ID is the same as the name.</param>
-/// <param name="Json">What the agent is to register.</param>
+/// <param name="Json">The body of the registration request.</param>
 internal sealed record NamedDefinition(string Name, string Id, byte[] Json);
 
 /// <summary>Finds the service definitions in configuration files, as an agent would read them.</summary>
 internal static class ServiceDefinitionFile
 {
-    /// <summary>The definitions in a file, or in the files of a folder in the order of their names.</summary>
+    /// <summary>Reads the definitions from a file, or from the files of a directory in name order.</summary>
     /// <returns>Consul's error text, or null.</returns>
     public static string? Read(string path, List<NamedDefinition> definitions)
     {

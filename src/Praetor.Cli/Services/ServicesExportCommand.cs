@@ -7,7 +7,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
-/// <summary>Adds peers to those that may use a service: <c>services export</c>.</summary>
+/// <summary>Exports a service to additional peers: <c>services export</c>.</summary>
 internal sealed class ServicesExportCommand : ApiCommand
 {
     private readonly GoFlag<string> _name;

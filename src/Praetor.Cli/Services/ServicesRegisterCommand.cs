@@ -168,7 +168,7 @@ internal sealed class ServicesRegisterCommand : ApiCommand
     }
 
     /// <summary>
-    /// An address and the port behind its last colon; 0 where there is none, as in a bare IPv6 address.
+    /// Splits off the port after the last colon. The port is 0 if there is none, as in a bare IPv6 address.
     /// </summary>
     private static (string Address, int Port) Split(string text)
     {

@@ -30,7 +30,8 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
             "Error reading the settings",
             async client =>
             {
-                // First, because it fails for an unknown token, which the lookup of the DNS token would not report.
+                // Read this first, because it fails for an unknown ACL token. The lookup of the DNS token would not
+                // report that.
                 var backups = await client.Settings.BackupsAsync(cancellationToken);
                 context.Output.WriteLine($"DNS:     {await DnsAsync(client, cancellationToken)}");
                 context.Output.WriteLine(SettingsText.Of(backups));

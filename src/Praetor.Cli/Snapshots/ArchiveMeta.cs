@@ -5,22 +5,23 @@ using Praetor.Links.Archives;
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>The metadata of an archive.</summary>
-/// <param name="Json">All of it.</param>
+/// <param name="Json">The complete metadata.</param>
 internal sealed record ArchiveMeta(string Id, long Size, ulong Index, ulong Term, int Version, JsonElement Json)
 {
-    // A small archive can unpack to anything, but only a disk of this size holds one that does not fit.
+    // Bounds decompression, because a small archive can expand to any size. A real state above this limit would need a
+    // disk of more than 1 TiB.
     private const long StateBytesMax = 1L << 40;
 
-    /// <summary>Reads an archive to its end and checks it whole.</summary>
+    /// <summary>Reads and verifies a whole archive.</summary>
     /// <param name="state">Gets the state.</param>
-    /// <exception cref="SnapshotArchiveException">It is no archive, or damaged.</exception>
+    /// <exception cref="SnapshotArchiveException">The input is not an archive, or is damaged.</exception>
     public static async Task<ArchiveMeta> ReadAsync(
         Stream archive,
         Stream state,
         CancellationToken cancellationToken
     ) => Parse(await SnapshotArchive.ReadAsync(archive, state, StateBytesMax, cancellationToken));
 
-    /// <exception cref="SnapshotArchiveException">It is no metadata.</exception>
+    /// <exception cref="SnapshotArchiveException">The metadata is malformed.</exception>
     public static ArchiveMeta Parse(byte[] json)
     {
         try

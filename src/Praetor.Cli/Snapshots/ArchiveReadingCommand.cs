@@ -14,8 +14,7 @@ internal abstract class ArchiveReadingCommand : Command
     private const string MetaName = "meta.json";
 
     /// <summary>
-    /// Reads an archive to its end and checks it whole; or a server's own snapshot if the file is called
-    /// <c>state.bin</c>.
+    /// Reads and verifies a whole archive. A file named <c>state.bin</c> is read as a server's Raft snapshot instead.
     /// </summary>
     /// <param name="context">Gets the error if it cannot be read.</param>
     /// <param name="path">The file.</param>

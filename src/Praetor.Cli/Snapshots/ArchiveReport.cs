@@ -9,7 +9,7 @@ namespace Praetor.Cli.Snapshots;
 /// <summary>Shows what an archive holds, as tables or as JSON.</summary>
 internal static class ArchiveReport
 {
-    // Consul's tables have a margin of one blank and six blanks between columns.
+    // Consul's tables have a margin of one space, and six spaces between columns.
     private const int Gap = 6;
     private const string Rule = "----";
 

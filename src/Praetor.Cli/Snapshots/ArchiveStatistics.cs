@@ -7,11 +7,13 @@ namespace Praetor.Cli.Snapshots;
 /// <summary>How many records of a kind there are, and how many bytes they take.</summary>
 internal sealed record RecordCount(string Name, long Sum, int Count);
 
-/// <summary>Counts the records of a state that is written into it, and keeps none.</summary>
+/// <summary>
+/// A stream that counts the records of the snapshot state that is written to it, without storing them.
+/// </summary>
 /// <param name="keyDepth">
-/// Into how many parts, separated by slashes, keys are cut to be counted together; 0: keys are not counted.
+/// The number of leading path segments by which keys are grouped. 0 disables the key statistics.
 /// </param>
-/// <param name="keyPrefix">Only keys that begin so are counted.</param>
+/// <param name="keyPrefix">Only keys with this prefix are counted.</param>
 internal sealed class ArchiveStatistics(int keyDepth, string keyPrefix) : RecordStream
 {
     private readonly SortedDictionary<string, RecordCount> _types = new(StringComparer.Ordinal);
@@ -21,14 +23,14 @@ internal sealed class ArchiveStatistics(int keyDepth, string keyPrefix) : Record
     /// <summary>By type, the largest sum first.</summary>
     public IReadOnlyList<RecordCount> Types => Ordered(_types);
 
-    /// <summary>By the beginning of keys, the largest sum first.</summary>
+    /// <summary>By key prefix, the largest sum first.</summary>
     public IReadOnlyList<RecordCount> Keys => Ordered(_keys);
 
     private protected override void OnHeader(int length) => _headerBytes = length;
 
     private protected override void OnRecord(MessageType type, ReadOnlySpan<byte> record)
     {
-        // Consul counts the header of the state to its first record.
+        // Consul adds the size of the state's header to the first record.
         var size = 1 + record.Length + _headerBytes;
         _headerBytes = 0;
         Add(_types, MessageTypes.NameOf(type), size);

@@ -7,16 +7,19 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Writes any msgpack value as JSON, as near to what Go writes for the record as its bytes tell.</summary>
+/// <summary>
+/// Converts any msgpack value to JSON. The result is as close to Go's output as is possible without the record's type.
+/// </summary>
 /// <remarks>
-/// Msgpack's old form has one type for texts and bytes. Bytes that are a time in Go's binary form become that time,
-/// those of an address in a field with that name its text, and others that are no readable text base64.
+/// The old msgpack format has one type for strings and bytes, so the type is guessed. A time in Go's binary encoding
+/// becomes a timestamp, and the field <c>IP</c> becomes an address. Other bytes become base64 unless they are readable
+/// text.
 /// </remarks>
 internal static class RecordJson
 {
     private const string AddressField = "IP";
 
-    /// <exception cref="WireFormatException">The bytes are no msgpack.</exception>
+    /// <exception cref="WireFormatException">The bytes are not valid msgpack.</exception>
     public static void Write(Utf8JsonWriter json, ref MsgPackReader reader, string field = "")
     {
         switch (reader.NextKind)
@@ -70,7 +73,7 @@ internal static class RecordJson
         json.WriteEndObject();
     }
 
-    /// <summary>The keys of some maps in gateways are records themselves: their JSON is the name.</summary>
+    /// <summary>Some gateway maps have records as keys. The JSON of such a key becomes the property name.</summary>
     private static string ReadName(ref MsgPackReader reader)
     {
         if (reader.NextKind == MsgPackKind.Raw)
@@ -105,7 +108,7 @@ internal static class RecordJson
         }
     }
 
-    // JSON has no form for them.
+    // JSON cannot represent NaN or infinity.
     private static void WriteFraction(Utf8JsonWriter json, double value)
     {
         if (double.IsFinite(value))

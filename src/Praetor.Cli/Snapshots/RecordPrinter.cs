@@ -10,14 +10,14 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>
-/// Prints each record of a state that is written into it, as a line of JSON: <c>{"Data":{...},"Type":"KVS"}</c>.
+/// A stream that prints each record of a snapshot's state as a line of JSON: <c>{"Data":{...},"Type":"KVS"}</c>.
 /// </summary>
 /// <param name="output">Gets the lines.</param>
 internal sealed class RecordPrinter(CommandOutput output) : RecordStream
 {
     private readonly ArrayBufferWriter<byte> _line = new();
 
-    /// <summary>Prints what the archive says of the state.</summary>
+    /// <summary>Prints the archive's metadata.</summary>
     public void PrintMeta(JsonElement meta) => Print("SnapshotHeader", meta.WriteTo);
 
     private protected override void OnRecord(MessageType type, ReadOnlySpan<byte> record)
@@ -30,7 +30,7 @@ internal sealed class RecordPrinter(CommandOutput output) : RecordStream
     {
         switch (type)
         {
-            // Values may look like text, and are bytes all the same.
+            // KV values are always bytes, even if they look like text.
             case MessageType.Kvs or MessageType.Tombstone:
                 WireRecords.Decode<DirEntry>(record).WriteJson(json);
                 break;

@@ -5,7 +5,7 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>
-/// Cuts a snapshot's state, which is written into it, into its records. At most the largest record is held.
+/// A stream that splits a snapshot's state into records. Between writes, it buffers only the incomplete record.
 /// </summary>
 internal abstract class RecordStream : Stream
 {
@@ -74,7 +74,6 @@ internal abstract class RecordStream : Stream
     private protected virtual void OnHeader(int length) { }
 
     /// <summary>Called for each record.</summary>
-    /// <param name="type">Its type.</param>
     /// <param name="record">The record, without its type.</param>
     /// <exception cref="WireFormatException">The record does not match its type.</exception>
     private protected abstract void OnRecord(MessageType type, ReadOnlySpan<byte> record);

@@ -3,7 +3,7 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>The flags that say how S3 is reached, under the names that Consul's snapshot agent has for them.</summary>
+/// <summary>The flags for access to S3, with the same names as in Consul's snapshot agent.</summary>
 /// <param name="hasCredentials">Whether the command accepts an access key.</param>
 public sealed class S3Flags(GoFlagSet flags, bool hasCredentials = true)
 {
@@ -38,7 +38,7 @@ public sealed class S3Flags(GoFlagSet flags, bool hasCredentials = true)
         )
         : null;
 
-    /// <summary>A place without folder or bucket.</summary>
+    /// <summary>The access settings, without a directory or a bucket.</summary>
     public BackupPlace Access =>
         new()
         {

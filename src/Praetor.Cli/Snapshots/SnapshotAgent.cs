@@ -16,10 +16,11 @@ namespace Praetor.Cli.Snapshots;
 internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, BackupPlan plan, CommandContext context)
     : IBackupSource
 {
-    // Before it asks for the lock again. After it has given the lock up, another process gets it in this time.
+    // The delay before the next attempt to acquire the lock. It lets another process take a lock that this process has
+    // released.
     public static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
-    // An election or a restart of the agent does not cost the lock.
+    // With these retries, the lock survives an election or a restart of the agent.
     private static readonly LockSettings Locking = new() { SessionName = "Consul snapshot agent", MonitorRetries = 10 };
 
     private int _failures;
@@ -42,7 +43,10 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         }
     }
 
-    /// <summary>Returns true when a signal ends it. It never gives up: the agent may be away for long.</summary>
+    /// <summary>
+    /// Runs until a signal arrives, and then returns true. It retries forever, because the agent may be down for a long
+    /// time.
+    /// </summary>
     public async Task<bool> RunAsync(string lockKey, int failuresMax, CancellationToken ended)
     {
         try
@@ -83,7 +87,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         }
     }
 
-    /// <summary>Takes the lock and works until it is lost or given up; returns why.</summary>
+    /// <summary>Acquires the lock, and takes backups until the lock is lost or released. Returns the reason.</summary>
     private async Task<string> LeadAsync(string lockKey, int failuresMax, CancellationToken ended)
     {
         try
@@ -99,8 +103,8 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
             }
             finally
             {
-                // Without this the next process would wait for the lock delay. A session that cannot be reached ends by
-                // its TTL.
+                // Release the lock, so that the next process need not wait for the lock delay. If that fails, the
+                // session expires after its TTL.
                 await held.ReleaseAsync()
                     .WaitAsync(Retries.First, context.Clock, CancellationToken.None)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

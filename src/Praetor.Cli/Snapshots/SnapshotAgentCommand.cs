@@ -97,7 +97,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
     private BackupPlace Place =>
         _s3.Access with
         {
-            // The whole path: the key of the last backup is read on other machines.
+            // Use an absolute path, because other hosts read it from the KV entry about the last backup.
             Folder =
                 _localPath.Value.Length > 0 || _bucket.Value.Length == 0
                     ? Path.GetFullPath(Path.Combine(".", _localPath.Value))

@@ -32,7 +32,7 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
             return await PrintAsync(context, arguments[0], cancellationToken);
         }
 
-        // It is read twice.
+        // Copy standard input to a temporary file, because the archive is read twice.
         var options = new FileStreamOptions
         {
             Mode = FileMode.CreateNew,
@@ -51,7 +51,7 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
 
     private static async Task<int> PrintAsync(CommandContext context, string path, CancellationToken cancellationToken)
     {
-        // The checksums are at the end of the archive: nothing of a damaged one is shown.
+        // Verify first, so that nothing from a damaged archive is printed. The checksums are at its end.
         if (await ReadAsync(context, path, Stream.Null, cancellationToken) is not { } meta)
         {
             return ExitCodes.Failure;

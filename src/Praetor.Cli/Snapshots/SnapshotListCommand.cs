@@ -6,7 +6,7 @@ using Praetor.Foundation.Backups;
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>
-/// Lists the backups in a folder or a bucket, the newest last: <c>snapshot list</c>. It asks no agent, since the
+/// Lists the backups in a directory or a bucket, newest last: <c>snapshot list</c>. It needs no agent, because the
 /// cluster may be lost.
 /// </summary>
 internal sealed class SnapshotListCommand : Command

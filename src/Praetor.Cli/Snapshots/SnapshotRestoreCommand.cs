@@ -5,7 +5,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Replaces the state of a datacenter by that of an archive: <c>snapshot restore</c>.</summary>
+/// <summary>Replaces the state of a datacenter with the contents of an archive: <c>snapshot restore</c>.</summary>
 internal sealed class SnapshotRestoreCommand : ApiCommand
 {
     private readonly S3Flags _s3;

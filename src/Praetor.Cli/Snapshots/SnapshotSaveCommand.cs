@@ -53,8 +53,8 @@ internal sealed class SnapshotSaveCommand : ApiCommand
     }
 
     /// <summary>
-    /// The file has its name only when it is whole and checked: a backup that is copied away meanwhile is never half of
-    /// one.
+    /// Saves under a temporary name, and renames the file after verifying it. A concurrent copy therefore never sees a
+    /// partial backup.
     /// </summary>
     private async Task<int> SaveAsync(
         CommandContext context,
@@ -135,7 +135,7 @@ internal sealed class SnapshotSaveCommand : ApiCommand
         return path[..^extension.Length] + string.Concat(details) + extension;
     }
 
-    // File.Delete ignores a missing file, but throws for a missing folder.
+    // File.Delete ignores a missing file, but throws for a missing directory.
     private static void DeleteIfThere(string path)
     {
         if (File.Exists(path))

@@ -21,7 +21,7 @@ internal sealed record CertificateFiles(string Certificate, string Key)
 
     /// <summary>Writes both. Neither may exist.</summary>
     /// <exception cref="IOException">A file cannot be created.</exception>
-    /// <exception cref="UnauthorizedAccessException">The folder cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">The directory is not writable.</exception>
     public void Write(X509Certificate2 certificate)
     {
         using var key =
@@ -32,7 +32,7 @@ internal sealed record CertificateFiles(string Certificate, string Key)
 
     /// <param name="path">The new file.</param>
     /// <param name="pem">Its content.</param>
-    /// <param name="mode">Its mode, from which the process's umask is taken.</param>
+    /// <param name="mode">The file mode, before the umask is applied.</param>
     private static void WriteNew(string path, string pem, UnixFileMode mode)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };

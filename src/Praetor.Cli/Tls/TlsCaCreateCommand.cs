@@ -5,7 +5,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Tls;
 
-/// <summary>Makes the authority whose certificates the agents of a cluster trust: <c>tls ca create</c>.</summary>
+/// <summary>Creates the CA that the agents of a cluster trust: <c>tls ca create</c>.</summary>
 internal sealed class TlsCaCreateCommand : Command
 {
     private readonly GoFlag<long> _days;

@@ -20,7 +20,7 @@ internal sealed class TlsCertCreateCommand : Command
             that are not server nodes. Store them as securely as CA keys.
         """;
 
-    // Bounds the search for a free number in a folder.
+    // Bounds the search for an unused file number in the directory.
     private const int FilesMax = 10_000;
 
     private readonly GoFlag<string> _ca;
@@ -156,8 +156,8 @@ internal sealed class TlsCertCreateCommand : Command
     private CertificateOptions OptionsOf(List<IPAddress> addresses)
     {
         var name = $"{Kind}.{_datacenter.Value}.{_domain.Value}";
-        // Agents of a datacenter verify that a server has the name; the node's own name is verified through mesh
-        // gateways.
+        // Agents verify the name server.DATACENTER.DOMAIN. Connections through mesh gateways verify the node's own
+        // name.
         IEnumerable<string> ofNode = _node.Value.Length > 0 ? [$"{_node.Value}.{name}"] : [];
         return new CertificateOptions
         {

@@ -7,7 +7,7 @@ internal sealed class ConfigDump(JsonElement dump)
 {
     private const string TransparentListener = "outbound_listener:";
 
-    /// <summary>Envoy's reasons for the listeners that it has refused.</summary>
+    /// <summary>Envoy's errors for the listeners that it has rejected.</summary>
     public IEnumerable<string> Refusals => dump.TextsAt("configs.dynamic_listeners.error_state.details");
 
     /// <summary>One for each outbound listener, and for each filter chain of the transparent one.</summary>
@@ -22,7 +22,9 @@ internal sealed class ConfigDump(JsonElement dump)
 
     public bool HasCluster(string name) => ClustersNamed(name).Any();
 
-    /// <summary>The clusters that have the endpoints of this one: itself, or the targets of its failover.</summary>
+    /// <summary>
+    /// The clusters that hold a cluster's endpoints: its failover targets, or else the cluster itself.
+    /// </summary>
     public IReadOnlyList<string> MembersOf(string cluster) =>
         [
             .. ClustersNamed(cluster)

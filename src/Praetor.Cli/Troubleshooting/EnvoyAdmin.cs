@@ -9,7 +9,7 @@ namespace Praetor.Cli.Troubleshooting;
 /// <summary>The flag that names Envoy's admin interface, and requests to it. They carry no token.</summary>
 internal sealed class EnvoyAdmin(GoFlagSet flags)
 {
-    // Envoy answers from memory; a dump of thousands of clusters takes seconds.
+    // Envoy responds from memory, but a dump of thousands of clusters takes seconds.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
     private readonly GoFlag<string> _address = flags.AddString(
@@ -18,7 +18,7 @@ internal sealed class EnvoyAdmin(GoFlagSet flags)
         "The `address` of Envoy's admin interface."
     );
 
-    /// <exception cref="ApiException">There is no answer in JSON.</exception>
+    /// <exception cref="ApiException">The request failed or timed out, or the response is not JSON.</exception>
     public async Task<JsonElement> RequestAsync(
         CommandContext context,
         ApiRequest request,
@@ -50,10 +50,7 @@ internal sealed class EnvoyAdmin(GoFlagSet flags)
 /// <summary>Reads Envoy's JSON, in which any member may be missing.</summary>
 internal static class JsonPaths
 {
-    /// <summary>
-    /// The values at a path of names with dots between them. A list on the way, or at the end, stands for each of its
-    /// items.
-    /// </summary>
+    /// <summary>Returns the values at a dotted path. Each array along the path is expanded to its items.</summary>
     public static IEnumerable<JsonElement> At(this JsonElement root, string path) =>
         path.Split('.')
             .Aggregate(

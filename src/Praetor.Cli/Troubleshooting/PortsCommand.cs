@@ -9,7 +9,7 @@ namespace Praetor.Cli.Troubleshooting;
 /// <summary>Connects to the TCP ports of an agent, and says which accept: <c>troubleshoot ports</c>.</summary>
 internal sealed class PortsCommand : Command
 {
-    // Enough for two lost SYN packets. A firewall that drops packets never answers.
+    // Enough for two lost SYN packets. A firewall that drops packets never responds.
     private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);
 
     private readonly GoFlag<string> _host;

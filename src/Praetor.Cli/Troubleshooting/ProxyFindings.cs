@@ -11,7 +11,7 @@ internal sealed record Finding(string Text, string? Advice = null)
     public bool IsHistory { get; init; }
 }
 
-/// <summary>Judges the answers of Envoy's admin interface.</summary>
+/// <summary>Evaluates the responses of Envoy's admin interface.</summary>
 internal static class ProxyFindings
 {
     public const string RejectedCounter = "update_rejected";
@@ -19,7 +19,7 @@ internal static class ProxyFindings
 
     private const string SeeAgent = "Look for the cause in the logs of the agent and of Envoy";
 
-    /// <param name="response">That of <c>/certs</c>.</param>
+    /// <param name="response">The response from <c>/certs</c>.</param>
     public static Finding OfCertificates(JsonElement response, DateTimeOffset now)
     {
         var leaves = response.At("certificates.cert_chain").ToList();
@@ -44,7 +44,7 @@ internal static class ProxyFindings
             : new("Certificates are valid");
     }
 
-    /// <param name="response">That of <c>/stats</c>.</param>
+    /// <param name="response">The response from <c>/stats</c>.</param>
     public static IEnumerable<Finding> OfCounters(JsonElement response)
     {
         long Sum(string counter) =>
@@ -70,7 +70,7 @@ internal static class ProxyFindings
     }
 
     /// <summary>Follows an upstream from its listener to its endpoints.</summary>
-    /// <param name="clusters">The answer of <c>/clusters</c>.</param>
+    /// <param name="clusters">The response from <c>/clusters</c>.</param>
     /// <param name="wanted">The upstream's ID, or one of its IP addresses.</param>
     public static IEnumerable<Finding> OfUpstream(ConfigDump dump, JsonElement clusters, string wanted)
     {

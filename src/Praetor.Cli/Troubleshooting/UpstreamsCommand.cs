@@ -5,7 +5,7 @@ using Praetor.RestClient.Requests;
 namespace Praetor.Cli.Troubleshooting;
 
 /// <summary>
-/// Lists the upstreams of an Envoy, as <c>troubleshoot proxy</c> takes them: <c>troubleshoot upstreams</c>.
+/// Lists an Envoy's upstreams in the form that <c>troubleshoot proxy</c> accepts: <c>troubleshoot upstreams</c>.
 /// </summary>
 internal sealed class UpstreamsCommand : Command
 {

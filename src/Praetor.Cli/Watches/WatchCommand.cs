@@ -105,7 +105,7 @@ internal sealed class WatchCommand : ApiCommand
         }
     }
 
-    /// <summary>What the flags say is watched; null with an error text if they do not fit.</summary>
+    /// <summary>Builds the query from the flags. Returns null and an error text if they are invalid.</summary>
     private WatchQuery? Query(out string fault)
     {
         var parameters = new SortedList<string, object?>(StringComparer.Ordinal) { ["type"] = _type.Value };
@@ -132,7 +132,7 @@ internal sealed class WatchCommand : ApiCommand
             parameters["tag"] = _tag.Value;
         }
 
-        // Consul has this flag as text.
+        // In Consul, this flag is a string instead of a boolean.
         if (_passingOnly.Value.Length > 0)
         {
             if (GoNumber.ParseBool(_passingOnly.Value, out var isPassingOnly) is var wrong and not GoNumberFault.None)

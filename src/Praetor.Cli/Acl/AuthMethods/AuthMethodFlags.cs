@@ -8,7 +8,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.Cli.Acl.AuthMethods;
 
-/// <summary>The members of an auth method that can be changed.</summary>
+/// <summary>The flags for the editable fields of an auth method.</summary>
 internal sealed class AuthMethodFlags(GoFlagSet flags)
 {
     private readonly GoFlag<string> _displayName = flags.AddString(

@@ -4,7 +4,7 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Acl.BindingRules;
 
-/// <summary>The members of a binding rule that can be changed.</summary>
+/// <summary>The flags for the editable fields of a binding rule.</summary>
 internal sealed class BindingRuleFlags(GoFlagSet flags)
 {
     private readonly GoFlag<string> _description = flags.AddString(

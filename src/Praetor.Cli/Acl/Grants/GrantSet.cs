@@ -2,7 +2,7 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Acl.Grants;
 
-/// <summary>What gives a token or a role its permissions.</summary>
+/// <summary>The policies, roles and identities of a token or a role.</summary>
 internal sealed record GrantSet
 {
     public IReadOnlyList<AclLink> Policies { get; init; } = [];
@@ -56,8 +56,8 @@ internal sealed record GrantSet
         };
 
     /// <summary>
-    /// A service identity replaces that of the same service, so that its datacenters can be reduced. The server removes
-    /// other duplicates.
+    /// Merges two sets. An added service identity replaces the existing one for the same service, so that its
+    /// datacenters can be reduced. The server removes other duplicates.
     /// </summary>
     public GrantSet With(GrantSet added) =>
         new()

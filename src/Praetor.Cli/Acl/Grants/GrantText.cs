@@ -2,7 +2,7 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Acl.Grants;
 
-/// <summary>The permissions in the text of a token or a role.</summary>
+/// <summary>Formats the policies, roles and identities of a token or a role.</summary>
 internal static class GrantText
 {
     public static TextBlock AddGrants(this TextBlock block, GrantSet grants) =>

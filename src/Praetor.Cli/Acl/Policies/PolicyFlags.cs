@@ -3,7 +3,7 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Acl.Policies;
 
-/// <summary>The members of a policy besides its name.</summary>
+/// <summary>The flags for a policy's fields other than its name.</summary>
 internal sealed class PolicyFlags(GoFlagSet flags)
 {
     private const string Failure = "Error loading rules";

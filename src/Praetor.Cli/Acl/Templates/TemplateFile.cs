@@ -5,9 +5,9 @@ using Praetor.Model.Acl;
 namespace Praetor.Cli.Acl.Templates;
 
 /// <summary>
-/// Reads templated policies from HCL or JSON: blocks <c>TemplatedPolicy "TEMPLATE" { Name = "web" }</c>, or the list
-/// <c>TemplatedPolicies</c> as the HTTP API has it. Unknown keys are refused, because a misspelled <c>Datacenters</c>
-/// would grant more than was meant.
+/// Reads templated policies from HCL or JSON. It accepts blocks such as <c>TemplatedPolicy "TEMPLATE" { Name = "web"
+/// }</c>, and the HTTP API's list <c>TemplatedPolicies</c>. Unknown keys are rejected, because a misspelled
+/// <c>Datacenters</c> would grant more than was intended.
 /// </summary>
 internal static class TemplateFile
 {

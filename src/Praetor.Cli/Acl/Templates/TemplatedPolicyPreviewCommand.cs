@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Acl.Templates;
 
-/// <summary>Shows the policy that a template gives: <c>acl templated-policy preview</c>.</summary>
+/// <summary>Shows the policy that a template generates: <c>acl templated-policy preview</c>.</summary>
 internal sealed class TemplatedPolicyPreviewCommand : AclCommand
 {
     private readonly TemplateFlags _templates;

@@ -10,8 +10,8 @@ namespace Praetor.Cli.Acl.Tokens;
 /// The names of the flags that replace these entries. Each exists with <c>append-</c> too.
 /// </param>
 /// <param name="isOfIdentities">
-/// As in Consul, an update keeps identities only if it merges or appends them, and these flags are not warned of.
-/// Policies and roles are kept unless others are given.
+/// As in Consul, an update keeps identities only if it merges or appends them, and their merge flags print no
+/// deprecation warning. Policies and roles are kept unless replacements are given.
 /// </param>
 internal sealed class MergeFlag(GoFlagSet flags, string name, string[] replacing, bool isOfIdentities = false)
 {

@@ -5,14 +5,14 @@ using static Praetor.Cli.Connect.Envoy.EnvoyJson;
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
-/// The file with which Envoy starts: who it is, where it gets the rest of its configuration, and how it reports. It is
-/// built as data, so no value can change the structure around it. tests/recordings/bootstraps has what Consul writes.
+/// Builds Envoy's bootstrap configuration, with its identity, its xDS server and its telemetry. It is built as a JSON
+/// tree, so no value can inject structure. tests/recordings/bootstraps has Consul's output.
 /// </summary>
 internal static class Bootstrap
 {
     public const string AgentCluster = "local_agent";
 
-    /// <summary>The text of the file, which holds the token.</summary>
+    /// <summary>Returns the bootstrap as JSON text, which contains the ACL token.</summary>
     /// <exception cref="CommandException">A key of the proxy's configuration is wrong.</exception>
     public static string TextOf(BootstrapSettings settings, CancellationToken cancellationToken)
     {
@@ -142,7 +142,7 @@ internal static class Bootstrap
 }
 
 /// <summary>
-/// What the keys of a proxy's configuration add to a bootstrap, whether it is ours or a user's template.
+/// The parts that a proxy's <c>envoy_*</c> keys add to the default bootstrap or to a user's template.
 /// </summary>
 internal sealed record BootstrapParts
 {

@@ -89,7 +89,9 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
         return _logPath.Value;
     }
 
-    /// <summary>That of the flag, else that of the proxy's configuration; null if neither has one.</summary>
+    /// <summary>
+    /// The access log from the flag, or else from the proxy's configuration; null if neither has one.
+    /// </summary>
     public JsonObject? AdminLog(AccessLogsConfig? configured) =>
         _log.Value.Length > 0
             ? ProxyKeys.JsonOf("-admin-access-log-config", () => UserJson.ObjectOf(_log.Value))

@@ -8,15 +8,15 @@ internal sealed record BootstrapSettings
 {
     public required string ProxyId { get; init; }
 
-    /// <summary>The service beside a sidecar, or the name of a gateway.</summary>
+    /// <summary>The name of a sidecar's service, or of a gateway.</summary>
     public required string Service { get; init; }
 
-    /// <summary>The node in the catalog; empty for a proxy of the agent.</summary>
+    /// <summary>The node in the catalog; empty if the proxy is registered with the agent.</summary>
     public required string Node { get; init; }
 
     public required string Datacenter { get; init; }
 
-    /// <summary>The secret with which Envoy asks for its configuration; empty for none.</summary>
+    /// <summary>The ACL token for Envoy's xDS requests; empty for none.</summary>
     public required string Token { get; init; }
 
     public required XdsAddress Agent { get; init; }
@@ -28,7 +28,9 @@ internal sealed record BootstrapSettings
 
     public required string AdminLogPath { get; init; }
 
-    /// <summary>Where <c>/ready</c> is served unless a key names another place; null for nowhere.</summary>
+    /// <summary>
+    /// The address for <c>/ready</c>, unless <c>envoy_ready_bind_addr</c> overrides it; null for none.
+    /// </summary>
     public required HostAndPort? Ready { get; init; }
 
     public required PrometheusSettings Prometheus { get; init; }
@@ -42,12 +44,12 @@ internal sealed record BootstrapSettings
 }
 
 /// <summary>
-/// How the listener of <c>envoy_prometheus_bind_addr</c> serves. Empty texts were not given; the files are read by
-/// Envoy.
+/// The settings of the <c>envoy_prometheus_bind_addr</c> listener. Empty strings are unset. Envoy itself reads the
+/// files.
 /// </summary>
 internal sealed record PrometheusSettings
 {
-    /// <summary>A port on the loopback address that answers instead of Envoy's admin interface.</summary>
+    /// <summary>A loopback port that serves the metrics instead of Envoy's admin interface.</summary>
     public required int? BackendPort { get; init; }
 
     public required string ScrapePath { get; init; }
@@ -56,7 +58,7 @@ internal sealed record PrometheusSettings
 
     public required string CADirectory { get; init; }
 
-    /// <summary>Set exactly if the listener uses TLS.</summary>
+    /// <summary>Set if and only if the listener uses TLS.</summary>
     public required string CertificateFile { get; init; }
 
     public required string KeyFile { get; init; }

@@ -14,10 +14,10 @@ internal static class BootstrapTemplate
 {
     public const string Key = "envoy_bootstrap_json_tpl";
 
-    // A bootstrap has about a hundred actions. A loop without end fails, and does not hang the start of the proxy.
+    // A bootstrap has about a hundred template actions. The limit makes an endless loop fail instead of hanging.
     private static readonly TemplateOptions Options = new() { Name = "bootstrap", StepsMax = 1_000_000 };
 
-    /// <exception cref="CommandException">The template fails, or its output is no JSON object.</exception>
+    /// <exception cref="CommandException">The template fails, or its output is not a JSON object.</exception>
     public static JsonObject Render(
         string template,
         BootstrapSettings settings,
@@ -48,8 +48,8 @@ internal static class BootstrapTemplate
         BootstrapParts parts
     )
     {
-        // Templates put these between quotes. Escaped, a value from a registration cannot add members to the operator's
-        // template.
+        // Templates put these values in quotes. Escaping prevents a registration from injecting JSON into the
+        // operator's template.
         foreach (var (name, text) in TextsOf(settings).Append(("StatsFlushInterval", parts.FlushInterval)))
         {
             yield return (name, GoType.String, EnvoyJson.TextOf(text ?? "")[1..^1]);

@@ -108,7 +108,7 @@ internal sealed class EnvoyCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        // Before the gateway is registered, so that a wrong flag leaves nothing behind.
+        // Validate the flags first, so that an invalid flag does not leave a registered gateway behind.
         var (admin, ready, prometheus) = (
             await _bootstrap.AdminAsync(cancellationToken),
             _bootstrap.Ready(),
@@ -132,7 +132,7 @@ internal sealed class EnvoyCommand : ApiCommand
         await WarnOfMissingTokenAsync(context, client, cancellationToken);
         var service = await choice.FetchAsync(client, id, cancellationToken);
 
-        // As in Consul, only a proxy of the catalog takes its kind from the registration.
+        // As in Consul, the kind comes from the registration only with -node-name.
         var kind = choice.Node.Length > 0 ? service.Kind : choice.GatewayKind;
         return new BootstrapSettings
         {
@@ -145,7 +145,7 @@ internal sealed class EnvoyCommand : ApiCommand
             Admin = admin,
             AdminLog = _bootstrap.AdminLog(service.Proxy?.AccessLogs),
             AdminLogPath = _bootstrap.AdminLogPath(context),
-            // An ingress gateway has no listener on its own port, which its check connects to.
+            // An ingress gateway's check connects to the gateway's own port, which would otherwise have no listener.
             Ready =
                 ready is null && kind == ServiceKinds.IngressGateway
                     ? _gateway.LanAddress(context).Or(HostAndPort.Loopback)
@@ -185,7 +185,7 @@ internal sealed class EnvoyCommand : ApiCommand
         }
     }
 
-    // A node that was registered through the catalog may have none.
+    // A node that was registered through the catalog API may have no datacenter.
     private static async Task<string> DatacenterOfAsync(
         AgentService service,
         ApiClient client,

@@ -6,8 +6,8 @@ using Praetor.Cli.Connect.Proxies;
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
-/// The small messages of Envoy that several parts of a bootstrap have. Names are spelled as Consul spells them; Envoy
-/// takes both styles.
+/// Builds the small Envoy messages that several parts of a bootstrap share. Field names follow Consul's spelling. Envoy
+/// accepts both snake_case and camelCase.
 /// </summary>
 internal static class EnvoyJson
 {

@@ -6,14 +6,14 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Connect.Envoy;
 
-/// <summary>The flags that choose Envoy's executable, and its start.</summary>
+/// <summary>Defines the flags that select Envoy's executable, and starts Envoy.</summary>
 internal sealed partial class EnvoyProgram(GoFlagSet flags)
 {
-    // The agent ends the stream of an older one. There is no upper bound: Envoy keeps its API.
+    // The agent closes the xDS stream of an older Envoy. There is no maximum, because Envoy's API is stable.
     private static readonly Version VersionMin = new(1, 23, 0);
 
-    // With one of these the user manages hot restarts. Without, a second Envoy on the machine would fail on the first
-    // one's shared memory.
+    // With any of these options, the user manages hot restarts. Otherwise hot restarts are disabled, because a second
+    // Envoy on the host would conflict with the first one's shared memory.
     private static readonly string[] HotRestartOptions =
     [
         "--disable-hot-restart",
@@ -36,7 +36,9 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
 
     private string Path => _path.Value.Length > 0 ? _path.Value : "envoy";
 
-    /// <summary>Replaces this process with Envoy; where the system cannot, returns Envoy's exit code.</summary>
+    /// <summary>
+    /// Replaces this process with Envoy. On systems that cannot do that, it returns Envoy's exit code.
+    /// </summary>
     /// <param name="arguments">The user's options for Envoy.</param>
     /// <exception cref="CommandException">Envoy is too old, or cannot be started.</exception>
     public async Task<int> RunAsync(

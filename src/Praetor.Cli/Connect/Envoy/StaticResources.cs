@@ -5,8 +5,8 @@ using static Praetor.Cli.Connect.Envoy.EnvoyJson;
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
-/// The clusters, listeners and secrets of a bootstrap beside the agent's cluster: the user's own, and listeners that
-/// each publish one path of the admin interface.
+/// The static clusters, listeners and secrets of a bootstrap, except the agent's cluster. They include the user's
+/// resources, and listeners that each expose one path of the admin interface.
 /// </summary>
 internal sealed class StaticResources
 {
@@ -90,7 +90,9 @@ internal sealed class StaticResources
         };
     }
 
-    /// <summary>Adds the cluster too, unless the user or an earlier route has: Envoy refuses two of one name.</summary>
+    /// <summary>
+    /// Builds a route, and adds its cluster if that is missing. Envoy rejects duplicate cluster names.
+    /// </summary>
     private JsonObject RouteOf(JsonObject match, string cluster, HostAndPort backend, string rewrite)
     {
         if (!Clusters.Exists(it => it["name"]?.ToString() == cluster))

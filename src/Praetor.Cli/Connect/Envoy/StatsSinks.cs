@@ -22,7 +22,7 @@ internal sealed class StatsSinks
 
         if (TelemetrySocket.FolderOf(keys.Text) is { } folder)
         {
-            // The interval holds for all sinks, so the collector's default must not slow down the others.
+            // The interval applies to all sinks, so the collector's default must not slow down the other sinks.
             FlushInterval = FlushInterval.Length == 0 && Sinks.Count == 0 ? "60s" : FlushInterval;
             AddCollector(TelemetrySocket.PathOf(folder, settings.ProxyId));
         }
@@ -69,8 +69,8 @@ internal sealed class StatsSinks
     }
 
     /// <summary>
-    /// The whole URL may be any variable. Within a URL only HOST_IP is replaced, so that no secret is sent to a host
-    /// that the key names.
+    /// Any variable may supply the whole URL. Inside a URL, only HOST_IP is expanded, so that the key's author cannot
+    /// send a secret to a host of their choice.
     /// </summary>
     private static string Expand(string url, Func<string, string?> environment) =>
         url is ['$', .. var name]

@@ -53,7 +53,8 @@ internal static class StatsTags
     ];
 
     /// <summary>
-    /// The bootstrap's <c>stats_config</c>. A tag of the user replaces ours of the same name: Envoy refuses two.
+    /// Builds <c>stats_config</c>. A user's tag replaces the built-in tag of the same name, because Envoy rejects
+    /// duplicates.
     /// </summary>
     public static JsonObject ConfigOf(BootstrapSettings settings)
     {

@@ -55,12 +55,14 @@ public sealed class GatewayFlags(GoFlagSet flags)
     public bool Registers => _registers.Value;
 
     /// <summary>Where the gateway listens; the host is empty for the agent's address.</summary>
-    /// <exception cref="CommandException">The flag is no address.</exception>
+    /// <exception cref="CommandException">The flag is not a valid address.</exception>
     public HostAndPort LanAddress(CommandContext context) =>
         _lan.Value.Length > 0 ? AddressOf(context, _lan.Value, "-address") : new("", DefaultPort);
 
     /// <summary>Registers the gateway if the flags ask for that, and returns its ID; otherwise null.</summary>
-    /// <exception cref="CommandException">The flags do not fit the choice, or the agent refuses.</exception>
+    /// <exception cref="CommandException">
+    /// The flags conflict with the selected proxy, or the agent rejects the registration.
+    /// </exception>
     public async Task<string?> RegisterAsync(
         CommandContext context,
         ApiClient client,
@@ -121,7 +123,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
             ["TaggedAddresses"] = MapOf(tagged.Where(static it => it.Address is { Host.Length: > 0 })),
             ["Meta"] = _exposesServers.Value ? new JsonObject { ["consul-wan-federation"] = "1" } : null,
             ["Proxy"] = new JsonObject { ["Config"] = BindingOf(context, lan, wan) },
-            // An api gateway listens only on the ports of its entry.
+            // An API gateway listens only on the ports in its config entry.
             ["Check"] =
                 kind == ServiceKinds.ApiGateway
                     ? null
@@ -174,7 +176,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
         }
         catch (SocketException)
         {
-            // No interface of this machine has the address.
+            // No interface of this host has the address.
             return false;
         }
     }

@@ -103,7 +103,7 @@ public sealed record GrpcPortSearch(string Host)
         }
         catch (ApiException)
         {
-            // The token of a service usually lacks agent:read. If the agent is away, the next request says so.
+            // A service's token usually lacks agent:read. If the agent is unreachable, the next request reports that.
             return null;
         }
     }

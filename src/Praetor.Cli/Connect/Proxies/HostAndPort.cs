@@ -12,7 +12,7 @@ public sealed record HostAndPort(string Host, int Port)
 {
     public const string Loopback = "127.0.0.1";
 
-    /// <summary>Takes <c>host:port</c>, <c>[IPv6]:port</c> or <c>:port</c> apart; null for anything else.</summary>
+    /// <summary>Parses <c>host:port</c>, <c>[IPv6]:port</c> or <c>:port</c>. Returns null for anything else.</summary>
     public static HostAndPort? Of(string address)
     {
         var colon = address.LastIndexOf(':');
@@ -36,7 +36,7 @@ public sealed record HostAndPort(string Host, int Port)
     }
 
     /// <param name="source">The flag or key that has the address, for the error.</param>
-    /// <exception cref="CommandException">It is no host and port.</exception>
+    /// <exception cref="CommandException">The address is not of the form host:port.</exception>
     public static HostAndPort Require(string address, string source) =>
         Of(address) ?? throw new CommandException($"Invalid {source} {GoQuote.Quote(address)}: expected host:port");
 
@@ -44,7 +44,7 @@ public sealed record HostAndPort(string Host, int Port)
     public HostAndPort Or(string host) => Host.Length > 0 ? this : this with { Host = host };
 
     /// <summary>
-    /// With an IP address as host, which Envoy needs in a bootstrap. IPv4 is preferred, as by Consul.
+    /// Resolves the host to an IP address, which Envoy needs in a bootstrap. IPv4 is preferred, as in Consul.
     /// </summary>
     /// <param name="source">The flag or key that has the address, for the error.</param>
     /// <exception cref="CommandException">The name has no address.</exception>

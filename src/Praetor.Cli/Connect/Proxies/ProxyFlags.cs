@@ -8,8 +8,8 @@ using Praetor.RestClient;
 namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>
-/// The flags and variables that say which registered sidecar or gateway a proxy's process is. They do not depend on the
-/// kind of proxy.
+/// The flags and environment variables that select the registered sidecar or gateway to run. Envoy and the built-in
+/// proxy share them.
 /// </summary>
 public sealed class ProxyFlags(GoFlagSet flags)
 {
@@ -51,7 +51,7 @@ public sealed class ProxyFlags(GoFlagSet flags)
     public string ServiceAlone =>
         _id.Value.Length + _sidecarFor.Value.Count + GatewayKind().Length == 0 ? _service.Value : "";
 
-    /// <summary>One choice for each <c>-sidecar-for</c>, for a process that can be several proxies.</summary>
+    /// <summary>One choice for each <c>-sidecar-for</c>, for a process that can run several proxies.</summary>
     /// <inheritdoc cref="ChoiceOf"/>
     public IReadOnlyList<ProxyChoice> ChoicesOf(CommandContext context) =>
         (ChoiceOf(context), _sidecarFor.Value.Count) switch
@@ -64,8 +64,8 @@ public sealed class ProxyFlags(GoFlagSet flags)
             _ => throw new CommandException("Several -sidecar-for cannot be used with -proxy-id or -gateway"),
         };
 
-    /// <summary>What the flags and variables choose. Of several <c>-sidecar-for</c> the last counts.</summary>
-    /// <exception cref="CommandException">They name no proxy, or contradict each other.</exception>
+    /// <summary>Returns the selected proxy. If <c>-sidecar-for</c> is repeated, the last value is used.</summary>
+    /// <exception cref="CommandException">The flags select no proxy, or contradict each other.</exception>
     public ProxyChoice ChoiceOf(CommandContext context)
     {
         string Text(string flag, string variable) => flag.Length > 0 ? flag : context.Environment(variable) ?? "";
@@ -102,8 +102,8 @@ public sealed class ProxyFlags(GoFlagSet flags)
 }
 
 /// <summary>
-/// Names a proxy: by its ID, else by the service beside it, else as the agent's only gateway of a kind. Empty texts
-/// were not given.
+/// Selects a proxy by its ID, or else by its service instance, or else as the agent's only gateway of a kind. Empty
+/// strings are unset.
 /// </summary>
 public sealed record ProxyChoice
 {
@@ -111,7 +111,7 @@ public sealed record ProxyChoice
 
     public string SidecarFor { get; init; } = "";
 
-    /// <summary>The node of the catalog; empty for a proxy of the agent.</summary>
+    /// <summary>The node in the catalog; empty if the proxy is registered with the agent.</summary>
     public string Node { get; init; } = "";
 
     /// <summary>One of <see cref="ServiceKinds"/>.</summary>
@@ -151,7 +151,7 @@ public sealed record ProxyChoice
     }
 
     /// <summary>The registration with that ID, with the central configuration merged in.</summary>
-    /// <exception cref="CommandException">There is none, it cannot be read, or it is no proxy.</exception>
+    /// <exception cref="CommandException">The registration is missing, unreadable or not a proxy.</exception>
     public async Task<AgentService> FetchAsync(ApiClient client, string id, CancellationToken cancellationToken)
     {
         var service =

@@ -17,10 +17,10 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
     public const string PrometheusAddress = "envoy_prometheus_bind_addr";
     public const string StatsAddress = "envoy_stats_bind_addr";
 
-    /// <summary>A text, or a number as text; empty if the key is not set.</summary>
+    /// <summary>Reads a string or a number as text; empty if the key is not set.</summary>
     public string Text(string key) => TextOf(key, ProxySettings.Find(config, key));
 
-    /// <summary>A list of texts; one text counts as a list of one.</summary>
+    /// <summary>Reads a list of strings. A single string counts as a list with one item.</summary>
     public IReadOnlyList<string> Texts(string key) =>
         ProxySettings.Find(config, key) switch
         {
@@ -40,7 +40,7 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
     public JsonObject? Object(string key) =>
         Text(key) is { Length: > 0 } text ? JsonOf(key, () => UserJson.ObjectOf(text)) : null;
 
-    /// <summary>Runs what reads a user's JSON, and names its source if that fails.</summary>
+    /// <summary>Runs a parser for a user's JSON, and adds the source's name to its error.</summary>
     public static T JsonOf<T>(string source, Func<T> read)
     {
         try

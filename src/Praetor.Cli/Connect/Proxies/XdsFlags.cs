@@ -104,7 +104,8 @@ public sealed class XdsFlags(GoFlagSet flags)
             : ("http", address);
         if (scheme == "unix")
         {
-            // The address of a socket has no place to ask for TLS. Nomad forwards such a socket to the port with TLS.
+            // A socket address cannot specify TLS, so a gRPC CA certificate enables it. Nomad forwards such a socket to
+            // the TLS port.
             return new XdsAddress(null, rest, hasOwnCACertificates ? CACertificatesOf(file, folder) : null);
         }
 
@@ -138,7 +139,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         }
         catch (ApiException)
         {
-            // The token of a service usually lacks agent:read. If the agent is away, the next request says so.
+            // A service's token usually lacks agent:read. If the agent is unreachable, the next request reports that.
             return Default(context);
         }
     }
@@ -180,7 +181,8 @@ public sealed class XdsFlags(GoFlagSet flags)
 /// <param name="Port">An IP address and a port; null for a socket.</param>
 /// <param name="SocketPath">The Unix socket; empty for a port.</param>
 /// <param name="CACertificates">
-/// What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.
+/// The trusted CA certificates in PEM. Null means no TLS. Empty means TLS without CA certificates, in which case Envoy
+/// does not verify the agent.
 /// </param>
 public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? CACertificates)
 {

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Praetor.Cli.Connect.Redirection;
 
 /// <summary>
-/// A plan in the languages of the two firewalls. The kernel applies a script as a whole or not at all, and it replaces
-/// an earlier one.
+/// Translates a redirection plan into scripts for nftables and iptables. The kernel applies a script atomically, and
+/// the script replaces the rules of an earlier run.
 /// </summary>
 internal static partial class FirewallScripts
 {
@@ -83,7 +83,7 @@ internal static partial class FirewallScripts
         return lines;
     }
 
-    // The priority is that of iptables' table nat.
+    // Priority -100 matches the nat table of iptables.
     private static IEnumerable<string> NftChain(string hook, IEnumerable<NatRule> rules) =>
         rules
             .Select(rule => $"add rule {Table} {hook} {NftRule(rule)}")

@@ -84,7 +84,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
     }
 
     /// <summary>
-    /// Takes the ports from the registration, and excludes the proxy's listeners that serve without mutual TLS.
+    /// Reads the ports from the registration, and excludes the proxy's listeners that do not use mTLS.
     /// </summary>
     private async Task<RedirectionPlan> WithProxyAsync(
         RedirectionPlan plan,
@@ -123,7 +123,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         };
     }
 
-    /// <summary>Only an agent exposes checks, so a proxy of the catalog has none.</summary>
+    /// <summary>Only an agent exposes checks, so a proxy that is selected with <c>-node-name</c> has none.</summary>
     private async Task<IEnumerable<int>> PortsOfChecksAsync(
         AgentServiceProxy proxy,
         ApiClient client,

@@ -65,7 +65,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
         "Rejects inbound TCP connections over IPv6, which would bypass the proxy. Excluded inbound ports stay open."
     );
 
-    /// <summary>What the flags alone say.</summary>
+    /// <summary>Builds the plan from the flags alone.</summary>
     /// <param name="hasProxy">Whether a registration will give the two ports.</param>
     /// <exception cref="CommandException">A flag is missing or has a wrong value.</exception>
     public RedirectionPlan PlanOf(bool hasProxy)
@@ -118,7 +118,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
         [.. flag.Value.Select(value => Checked(flag, value, form))];
 
     /// <summary>
-    /// The form keeps a value from adding words to a script that root runs. The firewall's program checks the ranges.
+    /// Prevents injection into a script that root runs. The firewall's program checks the numeric ranges.
     /// </summary>
     private static string Checked(GoFlag flag, string value, Regex form) =>
         form.IsMatch(value) ? value : throw Invalid(flag, value);

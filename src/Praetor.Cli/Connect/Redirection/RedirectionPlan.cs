@@ -1,8 +1,8 @@
 namespace Praetor.Cli.Connect.Redirection;
 
 /// <summary>
-/// Which IPv4 traffic of a network namespace goes to a transparent proxy. All texts are checked: they become part of a
-/// script.
+/// Describes which IPv4 traffic of a network namespace goes to a transparent proxy. All strings must be validated,
+/// because they become part of a script.
 /// </summary>
 internal sealed record RedirectionPlan
 {
@@ -14,17 +14,18 @@ internal sealed record RedirectionPlan
     public required int OutboundPort { get; init; }
 
     /// <summary>
-    /// The users whose connections go out directly, the proxy's among them: IDs, ranges of IDs, or names.
+    /// The users whose outbound connections bypass the proxy, including the proxy's own user. Each is an ID, a range of
+    /// IDs or a name.
     /// </summary>
     public required IReadOnlyList<string> ExcludedUsers { get; init; }
 
-    /// <summary>Ports, ranges as <c>first:last</c>, or names of services.</summary>
+    /// <summary>Ports, ranges as <c>first:last</c>, or names from /etc/services.</summary>
     public required IReadOnlyList<string> ExcludedInboundPorts { get; init; }
 
     /// <inheritdoc cref="ExcludedInboundPorts"/>
     public required IReadOnlyList<string> ExcludedOutboundPorts { get; init; }
 
-    /// <summary>Host names, or addresses with or without the length of a prefix.</summary>
+    /// <summary>Host names, IP addresses or CIDR ranges.</summary>
     public required IReadOnlyList<string> ExcludedNetworks { get; init; }
 
     /// <summary>The address of the agent's DNS; null if none was given.</summary>
@@ -36,7 +37,7 @@ internal sealed record RedirectionPlan
     /// <summary>Whether inbound TCP connections over IPv6 are rejected, except on the excluded ports.</summary>
     public required bool RejectsInboundIPv6 { get; init; }
 
-    /// <summary>The rules for new connections that arrive; the first that matches decides.</summary>
+    /// <summary>The rules for new inbound connections. The first match wins.</summary>
     public IEnumerable<NatRule> Inbound() => [.. InboundExclusions(), new() { LocalPort = InboundPort }];
 
     /// <summary>The rules that let inbound connections bypass the proxy, over both IPv4 and IPv6.</summary>
@@ -44,7 +45,7 @@ internal sealed record RedirectionPlan
         ExcludedInboundPorts.Select(static port => new NatRule { Port = port });
 
     /// <summary>
-    /// The rules for new connections that leave. Those for DNS are first, so they hold for the proxy's user too.
+    /// The rules for new outbound connections. The DNS rules come first, so they also apply to the proxy's user.
     /// </summary>
     public IEnumerable<NatRule> Outbound() =>
         [
@@ -59,7 +60,8 @@ internal sealed record RedirectionPlan
 
     private NatRule? DnsRule()
     {
-        // With a port, other name servers stay reachable: the agent may be the one that queries them.
+        // With a port, only queries to the agent's address are redirected. The agent itself may need to query other
+        // name servers.
         if (AgentDnsPort > 0)
         {
             var address = AgentDnsAddress ?? Loopback;
@@ -76,8 +78,8 @@ internal sealed record RedirectionPlan
 }
 
 /// <summary>
-/// A condition, of which null parts match everything, and where a connection goes. Without a port or a target it keeps
-/// its destination.
+/// One NAT rule. Null conditions match everything. Without <c>LocalPort</c> or <c>Target</c>, a connection keeps its
+/// destination.
 /// </summary>
 internal sealed record NatRule
 {
@@ -89,7 +91,7 @@ internal sealed record NatRule
 
     public string? Port { get; init; }
 
-    /// <summary>The port of this machine to which the connection is redirected.</summary>
+    /// <summary>The port on this host to which the connection is redirected.</summary>
     public int? LocalPort { get; init; }
 
     /// <summary>The address, perhaps with a port, that replaces the destination.</summary>
