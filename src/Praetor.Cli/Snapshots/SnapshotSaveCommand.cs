@@ -74,6 +74,10 @@ internal sealed class SnapshotSaveCommand : ApiCommand
             {
                 var saving = client.Snapshots.SaveAsync(file, Reading, interrupted.Token);
                 await ProgressLine.ShowAsync(context, saving, () => $"Saving snapshot: {file.Position / 1e6:F1} MB");
+
+                // Otherwise a power failure after the rename could lose both the old and the new snapshot.
+                await file.FlushAsync(interrupted.Token);
+                context.SyncFile(file.SafeFileHandle);
             }
 
             var meta = await VerifyAsync(context, unfinished, interrupted.Token);
