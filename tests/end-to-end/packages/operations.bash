@@ -69,6 +69,7 @@ replace_server() {
   local other token
   read -r other _ <<<"${servers/$1/}"
   wipe "$1"
+  eventually "gossip has noticed the loss" count 0 "^$1 .* alive" at "$other" praetor members
   eventually "the other servers have a leader" at "$other" praetor kv put replaced "$1"
   token=$(follow "$other" 'machine revoke s3' "s/s3/$1/" | grep -o 'praetor1+.*')
   join_server "$1" "$token"
