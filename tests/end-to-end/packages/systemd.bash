@@ -31,6 +31,7 @@ create_host() {
   mount -t tmpfs -o mode=755 tmpfs "$TMPDIR/$1"
   tar -xf "$PRAETOR_SYSTEMD_ROOT" -C "$TMPDIR/$1"
   echo "$1" >"$TMPDIR/$1/etc/hostname"
+  echo "127.0.0.1 localhost" >"$TMPDIR/$1/etc/hosts"
   if declare -F prepare_root >/dev/null; then prepare_root "$1" "$TMPDIR/$1"; fi
   # Each systemd needs a control group of its own.
   mkdir "/sys/fs/cgroup/$1"
