@@ -81,7 +81,8 @@ internal sealed class ServedProxy : IDisposable
         }
 
         _build = $"{node.UserAgent} {(version.Length > 0 ? version : node.UserAgentVersion)}".Trim();
-        _isOutdated = node.UserAgent == ProxyStatus.BuiltIn && node.UserAgentVersion != Release.Version;
+        IsBuiltIn = node.UserAgent == ProxyStatus.BuiltIn;
+        _isOutdated = IsBuiltIn && node.UserAgentVersion != Release.Version;
         _envoyVersion = node.UserAgent == "envoy" && Version.TryParse(version, out var parsed) ? parsed : null;
         _registrations = server.Graph.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Permissions, wake);
     }
@@ -90,7 +91,7 @@ internal sealed class ServedProxy : IDisposable
     public string Id { get; }
 
     /// <summary>Whether the proxy identifies itself as the built-in proxy, which can report its traffic.</summary>
-    public bool IsBuiltIn => _build == "praetor";
+    public bool IsBuiltIn { get; }
 
     /// <summary>Why it waits, or what is wrong with its resources, as of the last update.</summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];

@@ -70,6 +70,7 @@ verify "new tokens"
 
 without_failed_calls rotate_gossip_key
 without_failed_calls rotate_ca
+eventually "the leader has seen those calls" output 'calls succeed' admin praetor troubleshoot call web api
 follow s1 'praetor health'
 eventually "troubleshoot finds no problem" follow s1 'troubleshoot call'
 

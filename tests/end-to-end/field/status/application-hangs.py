@@ -1,7 +1,6 @@
 """An application passes its checks, but stops responding, so its clients give up.
 Expected: `status` and `troubleshoot call` report failing calls. Streams that their clients close are no failures."""
 
-# full: proxies report their traffic every five seconds
 import contextlib
 import socket
 
