@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Gateways;
@@ -11,6 +12,19 @@ internal sealed class GatewayCertificate
     public required string Chain { get; init; }
 
     public required string Key { get; init; }
+
+    /// <summary>The servers accept an expired certificate, as Consul does.</summary>
+    /// <exception cref="CommandException">The certificate has expired.</exception>
+    public void RequireUnexpired(DateTimeOffset now)
+    {
+        var end = new InlineCertificate { Certificate = Chain }
+            .Validity()
+            ?.NotAfter;
+        if (end?.ToDateTimeOffset() < now)
+        {
+            throw new CommandException($"The certificate expired at {end}. Pass a current certificate with -cert.");
+        }
+    }
 
     /// <summary>Sets the fields of an <c>inline-certificate</c> config entry, and returns that entry.</summary>
     public JsonNode PutInto(JsonNode entry)

@@ -36,6 +36,14 @@ internal sealed class GatewayConfig(ApiClient client, string name)
     /// <summary>Creates the configuration, or verifies that the existing configuration fits the flags.</summary>
     public async Task EnsureAsync(NewGateway gateway, Rollback rollback, CancellationToken cancellationToken)
     {
+        var instances = await client.Catalog.ServiceAsync(name, new(), cancellationToken);
+        if (instances.Value.FirstOrDefault(it => it.ServiceKind != gateway.Kind) is { } other)
+        {
+            throw new CommandException(
+                $"Another kind of service on {other.Node} has the name {name}. Choose another name for the gateway."
+            );
+        }
+
         if (gateway.Kind == ServiceKinds.MeshGateway)
         {
             await EnsurePolicyAsync(rollback, cancellationToken);

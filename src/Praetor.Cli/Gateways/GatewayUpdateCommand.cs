@@ -38,6 +38,7 @@ internal sealed class GatewayUpdateCommand : ApiCommand
         }
 
         var certificate = _certificate.Read() ?? throw new CommandException("Pass -cert and -key.");
+        certificate.RequireUnexpired(context.Clock.GetUtcNow());
         return await RequestAsync(
             context,
             "Error replacing the certificate",

@@ -22,7 +22,9 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     public TimeSpan StartTimeMax { get; init; } = TimeSpan.FromSeconds(60);
 
     private string TokenAdvice =>
-        $"Run `{kind.Command} token` on a server, and put the token that it prints into CONSUL_HTTP_TOKEN on this host.";
+        _proxy.Exists
+            ? $"To use the token of {id}, pass -token-file {_proxy.TokenFile}."
+            : $"Run `{kind.Command} token` on a server, and put the token that it prints into CONSUL_HTTP_TOKEN on this host.";
 
     /// <returns>The report for the user.</returns>
     /// <exception cref="CommandException">A step has failed, and the earlier steps were undone.</exception>
@@ -84,10 +86,18 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     public async Task<string> AddAsync(INewInstance service, Rollback rollback, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
-        if (found.Registration is not null || found.HasToken || _proxy.Exists)
+        if (found is { Registration: null, HasToken: true } && !_proxy.Exists)
+        {
+            // For example, the host was rebuilt. `gateway remove` would also delete the routes and the certificate.
+            throw new CommandException(
+                $"{id} already has an ACL token for {found.Node}. Put that token into CONSUL_HTTP_TOKEN, or first run `praetor acl token delete -accessor-id {found.Accessor}`."
+            );
+        }
+
+        if (found.Registration is not null || _proxy.Exists)
         {
             throw new CommandException(
-                $"{id} already has a registration, an ACL token or a proxy on {found.Node}. To replace them, first run `{kind.Command} remove {id}`."
+                $"{id} already has a registration or a proxy on {found.Node}. To replace them, first run `{kind.Command} remove {id}`."
                     + (kind == SetupKind.Service ? " To add another instance, pass -id." : "")
             );
         }

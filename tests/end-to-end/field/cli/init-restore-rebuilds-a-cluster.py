@@ -116,6 +116,10 @@ check("Backups are paused" not in first.cli("status").out, "and the warning disa
 rejected(max(glob.glob(f"{backups}/*.snap")), key, "still responds: s1")
 
 before = max(glob.glob(f"{backups}/*.snap"))
+must(client, "connect", "ca", "rotate")
+check(until(lambda: not os.path.exists(before)), "a rotation of the CA triggers a backup")
+
+before = max(glob.glob(f"{backups}/*.snap"))
 replaced = re.search(r"praetor-recovery1\S+", must(client, "settings", "recovery-key"))[0]
 check(until(lambda: not os.path.exists(before)), "a new recovery key triggers a backup")
 rejected(max(glob.glob(f"{backups}/*.snap")), replaced, "still responds: s1")

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Praetor.Cli.Gateways;
 using Praetor.Cli.Hosts;
@@ -37,6 +39,31 @@ public sealed class GatewayConfigTests : IDisposable
 
         Assert.Contains($"{protocol}-route", _agent.Entries.Keys);
         Assert.True(await RemoveAsync());
+        Assert.Empty(_agent.Entries);
+    }
+
+    [Fact]
+    public void Expired_certificate_is_rejected()
+    {
+        var end = DateTimeOffset.UnixEpoch.AddYears(50);
+        using var key = ECDsa.Create();
+        using var issued = new CertificateRequest("CN=shop", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            end.AddDays(-9),
+            end
+        );
+        var certificate = new GatewayCertificate { Chain = issued.ExportCertificatePem(), Key = "" };
+
+        certificate.RequireUnexpired(end);
+        Assert.Throws<CommandException>(() => certificate.RequireUnexpired(end.AddSeconds(1)));
+    }
+
+    [Fact]
+    public async Task Gateway_cannot_take_the_name_of_a_service()
+    {
+        _agent.Instance = """{"Node": "c2"}""";
+
+        await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge));
+
         Assert.Empty(_agent.Entries);
     }
 

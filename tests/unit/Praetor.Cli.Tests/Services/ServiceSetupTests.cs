@@ -54,6 +54,18 @@ public sealed class ServiceSetupTests : IDisposable
         AssertNothingIsLeft();
     }
 
+    [Fact]
+    public async Task Rebuilt_host_is_advised_to_delete_only_the_old_token()
+    {
+        await AddAsync();
+        _agent.Registration = null;
+        _host.System.Write(TokenFile, null);
+
+        var error = await Assert.ThrowsAsync<CommandException>(() => AddAsync());
+
+        Assert.Contains("acl token delete", error.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>Bug: every application's host needed a token with <c>acl:write</c>.</summary>
     [Fact]
     public async Task Token_of_the_service_is_enough_to_add_and_remove_it()
