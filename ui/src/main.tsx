@@ -11,6 +11,7 @@ forgetTokenWithOtherTabs();
 
 const root = document.getElementById('root');
 
-// With `user:password@` in its address, the page would load modules twice, under two URLs. The browser remembers the password.
+// With `user:password@` in its URL, the page would load each module twice, under two URLs. Reload without the
+// credentials, which the browser remembers.
 if (new URL(document.baseURI).username) location.replace(location.origin + location.pathname + location.search);
 else if (root) void finishOidcLogin().then(() => createRoot(root).render(<App />));

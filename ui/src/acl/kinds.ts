@@ -1,7 +1,7 @@
 import { tokenName } from './names';
 import type { AuthMethod, BindingRule, Policy, Role, Token } from './types';
 
-/** A kind of object. `one` and `many` are segments of the API's paths and names of texts. */
+/** A kind of ACL object. `one` and `many` are both API path segments and message keys. */
 export interface Kind<T> {
   one: 'token' | 'policy' | 'role' | 'auth-method' | 'binding-rule';
   many: 'tokens' | 'policies' | 'roles' | 'auth-methods' | 'binding-rules';

@@ -25,7 +25,7 @@ export interface Grants {
 
 export interface Token extends AclObject, Grants {
   AccessorID: string;
-  /** `<hidden>` for a reader without acl:write. */
+  /** `<hidden>` if the user lacks acl:write. */
   SecretID: string;
   Local?: boolean;
   AuthMethod?: string;
@@ -47,7 +47,7 @@ export interface AuthMethod extends AclObject {
   DisplayName?: string;
   MaxTokenTTL?: string;
   TokenLocality?: string;
-  /** Text once it has been edited. */
+  /** Becomes a string when the user edits it. */
   Config?: object | string;
 }
 

@@ -1,6 +1,6 @@
 export type Failure = 'disconnected' | 'denied' | 'unreachable' | 'noLeader' | 'proxy' | 'other';
 
-/** A request that failed. The status is 0 when the agent did not answer. */
+/** A failed request. The status is 0 if the agent did not respond. */
 export class ApiError extends Error {
   constructor(
     readonly status: number,
@@ -10,20 +10,20 @@ export class ApiError extends Error {
   }
 }
 
-/** A reverse proxy answered instead of the agent. */
+/** A reverse proxy responded instead of the agent. */
 export class ProxyError extends ApiError {}
 
-/** Throws for an error page or a sign-in page of a proxy, which must not be taken for a missing key or for success. */
+/** Throws `ProxyError` for a proxy's error or sign-in page, which could be mistaken for a missing key or success. */
 export function rejectProxyResponse(status: number, header: (name: string) => string | null) {
   if (header('X-Consul-Default-Acl-Policy') !== null) return;
   if ([404, 502, 503, 504].includes(status) || header('Content-Type')?.startsWith('text/html'))
     throw new ProxyError(status, `HTTP ${status}`);
 }
 
-/** Work that ended early although no request failed. The message is for the reader. */
+/** An action stopped early although no request failed. The message is shown to the user. */
 export class Interruption extends Error {}
 
-/** Sorts an error by what the reader can do about it. */
+/** Classifies an error by what the user can do about it. */
 export function failureOf(error: unknown): Failure {
   if (!(error instanceof ApiError)) return 'other';
   if (error instanceof ProxyError) return error.status >= 502 ? 'disconnected' : 'proxy';
@@ -33,7 +33,7 @@ export function failureOf(error: unknown): Failure {
   return /No cluster leader|No known \w+ servers/i.test(error.message) ? 'noLeader' : 'other';
 }
 
-/** The token that was asked for does not exist. The status is 403, not 404. */
+/** Whether the requested token does not exist. The API reports this with status 403, not 404. */
 export const isMissingToken = (error: unknown) => messageOf(error).includes('token does not exist');
 
 /** A token never existed, has expired or was deleted. */

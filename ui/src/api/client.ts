@@ -9,18 +9,18 @@ export interface RequestOptions {
   body?: BodyInit;
   json?: unknown;
   signal?: AbortSignal;
-  /** Sent instead of the token in use; empty for none. */
+  /** Overrides the current ACL token. An empty string sends no token. */
   secret?: string;
-  /** Statuses besides 2xx that are an answer and not an error. */
+  /** Status codes besides 2xx that are not treated as errors. */
   accept?: number[];
 }
 
 export const authorization = (secret = token.get()): Record<string, string> =>
   secret ? { 'X-Consul-Token': secret } : {};
 
-/** Sends one request to the agent that serves the console. Throws `ApiError`. */
+/** Sends one request to the agent that serves the web UI. Throws `ApiError`. */
 export async function request(method: string, target: string, options: RequestOptions = {}): Promise<Response> {
-  // The browser, a proxy or the agent would resolve these, and the request would act on something else than was named.
+  // The browser, a proxy or the agent would normalize such a path, so the request would act on the wrong object.
   if (/\/(\/|\.\.?(\/|$))/.test(target.replace(/\?.*/, '').replaceAll('%2F', '/')))
     throw new ApiError(400, 'A name with "//", or with "." or ".." between slashes, cannot be requested.');
 

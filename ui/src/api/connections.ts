@@ -1,13 +1,14 @@
-// A browser has six connections to a host for all its tabs, and the blocking queries of three visible windows take them all.
-// A request that waits therefore has the other tabs send their blocking queries again, which queues those behind it.
+// All tabs share the browser's six connections to a host, and the blocking queries of three visible windows use them
+// all. When a request is delayed, this channel tells the other tabs to restart their blocking queries. The browser then
+// queues those queries behind the delayed request.
 const otherTabs = new BroadcastChannel('praetor.connections');
 
 const releaseAfterSeconds = 1;
 
-/** Far above the 7 s for which a server holds a request during an election. A stopped agent would never answer. */
+/** Far above the 7 s for which a server holds a request during an election. A stopped agent would never respond. */
 const headersSecondsMax = 60;
 
-/** For a request that the agent answers at once. Fails if the answer does not begin in time. */
+/** Sends a non-blocking request. Fails if the response headers do not arrive in time. */
 export async function fetchPromptly(url: string, init: RequestInit): Promise<Response> {
   const timeout = new AbortController();
   const timers = [
@@ -17,7 +18,7 @@ export async function fetchPromptly(url: string, init: RequestInit): Promise<Res
   return fetchUntil(timeout.signal, url, init).finally(() => timers.forEach(clearTimeout));
 }
 
-/** For a blocking query. Until its answer begins, it is sent again whenever another tab needs the connection. */
+/** Sends a blocking query. Until the headers arrive, it restarts whenever another tab needs the connection. */
 export async function fetchBlocking(url: string, init: RequestInit): Promise<Response> {
   for (;;) {
     const released = new AbortController();

@@ -1,4 +1,4 @@
-/** What the agent that serves the console writes into index.html. */
+/** The settings that the agent writes into index.html. */
 interface Settings {
   ContentPath: string;
   /** The path below which a reverse proxy serves the agent, or empty. `ContentPath` begins with it. */
@@ -20,7 +20,7 @@ const meta = (name: string) => document.querySelector<HTMLMetaElement>(`meta[nam
 
 export const settings: Settings = JSON.parse(meta('praetor-settings'));
 
-/** What comes before `/v1/`. */
+/** The part of an API URL before `/v1/`. */
 export const apiRoot = location.origin + settings.ProxyPrefix;
 
 /** Whether `praetor demo` relays this page, and therefore also serves the demo's buttons. */

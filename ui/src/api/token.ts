@@ -2,13 +2,13 @@ import { recall, remember } from '../state/preferences';
 import { createStore } from '../state/store';
 import { settings } from './settings';
 
-/** One host can serve several clusters, and none may be sent the token of another. */
+/** One host can serve several clusters, and a cluster must not receive another cluster's token. */
 const storedName = `token${settings.ProxyPrefix}`;
 
 /** The ACL token of every request; empty for none. */
 export const token = createStore(recall(storedName, 'sessionStorage') ?? recall(storedName) ?? '');
 
-/** A remembered token that another tab forgets or replaces is no longer used in this one. */
+/** Stops using a remembered token when another tab removes or replaces it. */
 export function forgetTokenWithOtherTabs() {
   addEventListener('storage', ({ oldValue }) => {
     if (oldValue === token.get() && oldValue !== recall(storedName)) token.set('');

@@ -5,7 +5,10 @@ import type { Live } from '../live/follow';
 import { Loaded, NothingVisible } from '../live/Loaded';
 import { countsOf, type Summary } from './summary';
 
-/** Every catalog has its servers, so an empty one was filtered. The agent does not say so to a request without a token. */
+/**
+ * The catalog always contains the servers, so an empty catalog means that ACLs filtered it. The agent does not report
+ * filtering if the request has no token.
+ */
 export function LoadedCatalog({ live, children }: { live: Live<Summary>; children: (summary: Summary) => ReactNode }) {
   const isHidden = settings.AclsEnabled && live.data && totalOf(countsOf(live.data.NodeCounts)) === 0;
   return isHidden ? <NothingVisible /> : <Loaded live={live}>{children}</Loaded>;

@@ -15,7 +15,7 @@ const nodeIn = (nodes: NodeDump[], name: string) => nodes.find(({ Node }) => Nod
 const instancesIn = (nodes: NodeDump[], name: string): Instance[] =>
   nodes.flatMap(instancesOf).filter(({ Service }) => Service.Service === name);
 
-/** The rare name that the agent would refuse or redirect in a path is looked for in the whole catalog. */
+/** If the agent would reject or redirect a path with this name, which is rare, searches the whole catalog instead. */
 function useNamed<T>(dc: string, prefix: string, name: string, find: (nodes: NodeDump[], name: string) => T | null) {
   const fits = fitsInPath(name);
   const live = useLive(fits ? prefix + path`${name}` : '/v1/internal/ui/nodes', {

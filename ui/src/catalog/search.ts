@@ -1,6 +1,6 @@
 import { compareNames } from '../i18n/format';
 
-/** Whether each word of the search occurs in one of the texts, in any case. */
+/** Whether each word of the search occurs in one of the texts, ignoring case. */
 export function matches(search: string, texts: readonly string[]): boolean {
   if (!search) return true;
   const all = texts.join('\n').toLowerCase();

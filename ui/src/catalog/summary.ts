@@ -14,7 +14,7 @@ export interface ServiceRow {
   Tags: string[];
   Kinds: string[];
   Sources: string[];
-  /** What all instances have in common, as `key=value`. */
+  /** The metadata that all instances share, as `key=value`. */
   Meta: string[];
 }
 
@@ -28,7 +28,7 @@ export interface NodeRow {
   Cause: Check | null;
 }
 
-/** The rows are ordered by damage. */
+/** The least healthy rows come first. */
 export interface Summary {
   ServiceCounts: StateCounts;
   InstanceCounts: StateCounts;
@@ -39,7 +39,7 @@ export interface Summary {
 
 export const summaryPath = '/v1/praetor/summary';
 
-/** The limits of the servers. */
+/** The servers enforce these limits. */
 export const rowsMax = 2000;
 export const searchLengthMax = 256;
 
@@ -50,7 +50,7 @@ export const countsOf = (counts: StateCounts): Counts => ({
   passing: counts.Passing,
 });
 
-/** The rows of one search stay until those of the next have arrived, so that the list does not flicker while the reader types. */
+/** Keeps the previous rows until the new results arrive, so that the list does not flicker while the user types. */
 export function useSummary(dc: string, rows: { services?: number; nodes?: number }, search = '') {
   const live = useLive<Summary>(summaryPath, { dc, ...rows, search: search.slice(0, searchLengthMax) || undefined });
   const [shown, setShown] = useState({ live, search });

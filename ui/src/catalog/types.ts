@@ -1,4 +1,4 @@
-// The fields of the API's answers that the console reads.
+// The fields of API responses that the web UI reads.
 
 export interface Check {
   Node: string;
@@ -8,7 +8,7 @@ export interface Check {
   Output: string;
   Notes: string;
   Type: string;
-  /** Empty for a check of the node, which counts for every instance on it. */
+  /** Empty for a node check, which applies to every instance on the node. */
   ServiceID: string;
   ServiceName: string;
   Interval?: string;

@@ -8,7 +8,7 @@ import { useText } from './messages';
 import { type Position, roundTrip } from './roundTrip';
 import { usePositions } from './usePositions';
 
-/** The page of a node lists the times to all others. */
+/** A node's own page lists its round-trip times to all other nodes. */
 const farthestMax = 7;
 
 /** The times from each server to the other servers and to the nodes that are farthest from them. */

@@ -1,5 +1,5 @@
 import { useLive } from '../live/useLive';
 import type { Position } from './roundTrip';
 
-/** Polled: coordinates change with every batch of updates, and by little. */
+/** Polls, because every batch of updates changes the coordinates, but only slightly. */
 export const usePositions = (dc: string) => useLive<Position[]>('/v1/coordinate/nodes', { dc }, 10);

@@ -6,7 +6,9 @@ const tones = { asking: '', reachable: 'passing', noLeader: 'critical', unreacha
 
 type State = keyof typeof tones;
 
-/** Short, because a datacenter that does not answer holds one of the browser's six connections that long. */
+/**
+ * The timeout is short, because a request to an unresponsive datacenter occupies one of the browser's six connections.
+ */
 const timeoutMilliseconds = 4000;
 const intervalMilliseconds = 5000;
 
@@ -20,7 +22,10 @@ export function Reachability({ dc }: { dc: string }) {
   );
 }
 
-/** Asks one datacenter after another for its leader. Not by `useLive`: here a failure is an answer, and the page is not out of date. */
+/**
+ * Requests the leader of each datacenter in turn. It does not use `useLive`, because a failure is a valid result here
+ * and must not mark the page as outdated.
+ */
 export function useReachability(datacenters: string[]): Map<string, State | undefined> {
   const [states, setStates] = useState(new Map<string, State>());
   const names = JSON.stringify(datacenters);

@@ -10,7 +10,7 @@ interface Props {
   isDestructive?: boolean;
   isDisabled?: boolean;
   isWide?: boolean;
-  /** A word that must be typed first, for actions that destroy much. */
+  /** A word that the user must type to confirm a highly destructive action. */
   word?: string;
   /** The dialog closes when this succeeds, and shows the error when it throws. */
   onConfirm: () => Promise<unknown>;

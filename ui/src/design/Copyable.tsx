@@ -10,7 +10,7 @@ export function Copyable({ text }: { text: string }) {
   const [copied, setCopied] = useState<string>();
   const label = copied === text ? t.copied : t.copy;
 
-  // navigator.clipboard does not exist on plain HTTP, over which many consoles are served.
+  // navigator.clipboard is unavailable over plain HTTP, which is a common way to serve the web UI.
   function copy() {
     if (shown.current) getSelection()?.selectAllChildren(shown.current);
     if (!document.execCommand('copy')) return toast(t.copyFailed, 'critical');

@@ -5,7 +5,7 @@ import { useText } from './messages';
 interface Props {
   title: string;
   isWide?: boolean;
-  /** A click beside the dialog closes it. For dialogs in which no work can be lost. */
+  /** Whether a click outside the dialog closes it. Use it only where no work can be lost. */
   isLight?: boolean;
   onClose: () => void;
   children: ReactNode;
@@ -19,7 +19,8 @@ export function Dialog({ title, isWide, isLight, onClose, children }: Props) {
     const dialog = ref.current;
     const show = () => dialog?.showModal();
     show();
-    // A browser closes the element at a repeated Escape even if that is refused, which would hide how running work ends.
+    // Browsers close the dialog on a second Escape despite preventDefault(). Reopen it, so that the user sees the
+    // result of a running action.
     dialog?.addEventListener('close', show);
     // Enter confirms at once, unless the action is destructive.
     dialog?.querySelector<HTMLElement>('input, textarea, [type="submit"]:not(.danger)')?.focus();

@@ -10,7 +10,7 @@ interface Props {
   onChange: (value: string) => void;
 }
 
-/** More choices than a person reads in a menu; the search finds the others. */
+/** A longer menu would be unreadable. The user can search for the other choices. */
 const choicesMax = 300;
 
 /** The search field of a page. The `/` key moves the focus to it. */

@@ -4,7 +4,7 @@ import { useText } from './messages';
 interface Props<T> {
   items: readonly T[];
   keyOf: (item: T) => string;
-  /** How many are shown before the reader asks for more. */
+  /** The number of items shown until the user asks for more. */
   first: number;
   empty: string;
   children: (item: T) => ReactNode;

@@ -10,7 +10,7 @@ interface Props {
   summary?: ReactNode;
   crumbs?: { label: string; to: string }[];
   actions?: ReactNode;
-  /** The request that gives what the page shows. */
+  /** The request that returns the page's data. */
   question?: ShownQuery;
   children: ReactNode;
 }

@@ -20,7 +20,7 @@ interface Props<T> {
   rows: readonly T[];
   columns: Column<T>[];
   keyOf: (row: T) => string;
-  /** The id of the column that sorts until the reader chooses another. */
+  /** The ID of the default sort column. */
   sortedBy?: string;
 }
 
@@ -34,7 +34,7 @@ function watchPhone(listener: () => void) {
 /** On a phone a row has two lines and no columns. */
 const useIsPhone = () => useSyncExternalStore(watchPhone, () => phone.matches);
 
-/** A table of any length: only the rows near the window are rendered. The order is kept in the address. */
+/** A table of any length. Only the rows near the viewport are rendered. The sort order is stored in the URL. */
 export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
   const isPhone = useIsPhone();
   const [chosen, setSort] = useSearchParam('sort');
@@ -73,7 +73,7 @@ export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
   );
 }
 
-/** A component of its own, so that scrolling does not sort again. */
+/** This is a separate component so that scrolling does not sort the rows again. */
 function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
   const rowHeight = useIsPhone() ? 64 : 44;
   const { ref, start, end, before, after } = useVisibleRows<HTMLTableSectionElement>(rows.length, rowHeight);

@@ -1,4 +1,4 @@
-/** The first few tags and the number of the others, for one line of a table. */
+/** Shows the first few tags and a count of the remaining tags, to fit one table row. */
 export function Tags({ tags, shownMax = 4 }: { tags: readonly string[] | null; shownMax?: number }) {
   const all = [...new Set(tags)];
   if (all.length === 0) return null;

@@ -1,4 +1,4 @@
-/** Hands a file to the browser's downloads. */
+/** Makes the browser download `content` as a file. */
 export function download(name: string, content: Blob) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(content);

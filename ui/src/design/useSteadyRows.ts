@@ -1,8 +1,8 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 
 /**
- * Scrolls with the rows in the window when an update adds or removes rows above them. The browser's own scroll
- * anchoring cannot, because those rows are not rendered.
+ * Keeps the visible rows in place when an update adds or removes rows above them. The browser's scroll anchoring cannot
+ * do this, because the rows above are not rendered.
  */
 export function useSteadyRows(list: RefObject<HTMLElement | null>, keys: readonly string[], rowHeight: number) {
   const previous = useRef(keys);
@@ -17,7 +17,10 @@ export function useSteadyRows(list: RefObject<HTMLElement | null>, keys: readonl
 /** About one window of rows. */
 const sampleLength = 15;
 
-/** By how many places the rows from `first` on have moved. The median, so that one row that was sorted elsewhere is not followed. */
+/**
+ * Returns how many positions the rows starting at `first` have moved. It uses the median, so that the view does not
+ * follow a single row that was sorted elsewhere.
+ */
 export function shiftOf(before: readonly string[], after: readonly string[], first: number): number {
   const shifts = before.slice(first, first + sampleLength).flatMap((key, offset) => {
     const position = after.indexOf(key);

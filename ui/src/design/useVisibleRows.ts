@@ -7,8 +7,8 @@ const margin = 20;
 const wholeMax = 100;
 
 /**
- * The rows from `start` to `end` of a long list that scrolls with the page. Put `ref` on the list, and keep
- * `before` and `after` pixels free inside it for the rows that are left out.
+ * Returns the range of rows to render, `start` to `end`, for a long list that scrolls with the page. Put `ref` on the
+ * list, and add spacers of `before` and `after` pixels for the omitted rows.
  */
 export function useVisibleRows<E extends HTMLElement>(count: number, rowHeight: number) {
   const ref = useRef<E>(null);

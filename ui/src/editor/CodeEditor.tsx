@@ -21,7 +21,7 @@ const options = new Compartment();
 const extensions = [
   EditorView.cspNonce.of(cspNonce),
   EditorView.lineWrapping,
-  // By default the editor would turn every carriage return of a value into a line feed. Only pasted ones are.
+  // By default, the editor converts every carriage return to a line feed. Convert line endings only in pasted text.
   EditorState.lineSeparator.of('\n'),
   EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
   lineNumbers(),

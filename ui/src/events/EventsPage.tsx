@@ -16,7 +16,7 @@ interface UserEvent {
   TagFilter: string;
 }
 
-/** Polled: the index of this list is a hash, which does not fit into a number. */
+/** The page polls, because the index of this list is a hash that does not fit into a JavaScript number. */
 const pollSeconds = 2;
 
 export function EventsPage() {

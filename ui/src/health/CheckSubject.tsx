@@ -5,7 +5,7 @@ import { paths } from '../routing/paths';
 /** A link to the instance or the node that a check is about. */
 export function CheckSubject({ dc, check }: { dc: string; check: Pick<Check, 'Node' | 'ServiceID' | 'ServiceName'> }) {
   const { Node, ServiceID, ServiceName } = check;
-  // Schedulers generate ids that are long and do not say which service it is.
+  // Schedulers generate long IDs that do not name the service.
   const isReadable = ServiceID.startsWith(ServiceName) && ServiceID.length <= ServiceName.length + 12;
   return (
     <Link

@@ -4,13 +4,13 @@ import { useText } from './messages';
 
 export const stateIcons = { critical: CircleX, warning: TriangleAlert, maintenance: Wrench, passing: CircleCheck };
 
-/** A whole service is down or degraded where a check is critical or warns. */
+/** For a whole service, the states critical and warning are labelled "down" and "degraded". */
 export function useStateNames(isOfServices?: boolean): Record<State, string> {
   const t = useText();
   return isOfServices ? { ...t, critical: t.down, warning: t.degraded } : t;
 }
 
-/** A state as colour, shape and word, so that it can be read without one of them. */
+/** Shows a state as a colour, an icon and a word, so that the user does not depend on any one of them. */
 export function StateBadge({ state, label, isOfServices }: { state: State; label?: string; isOfServices?: boolean }) {
   const names = useStateNames(isOfServices);
   const Icon = stateIcons[state];

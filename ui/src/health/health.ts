@@ -2,7 +2,7 @@ import { isAgentFailure } from '../catalog/instances';
 import type { Check } from '../catalog/types';
 import { reasonIn } from './output';
 
-/** In the order in which they need attention. */
+/** The most urgent state comes first. */
 export const states = ['critical', 'warning', 'maintenance', 'passing'] as const;
 
 export type State = (typeof states)[number];
@@ -10,7 +10,7 @@ export type Counts = Record<State, number>;
 
 export const compareStates = (a: State, b: State) => states.indexOf(a) - states.indexOf(b);
 
-/** The check that marks maintenance of an instance or, without an id, of the node. */
+/** The ID of an instance's maintenance check, or of the node's if `serviceId` is absent. */
 export const maintenanceCheckId = (serviceId?: string) =>
   serviceId ? `_service_maintenance:${serviceId}` : '_node_maintenance';
 
@@ -41,7 +41,10 @@ export function countStates(all: readonly State[]): Counts {
 
 export const totalOf = (counts: Counts) => states.reduce((sum, state) => sum + counts[state], 0);
 
-/** Critical only if the service is down: an instance has failed, and DNS has none left to answer with. The servers rank by the same rule. */
+/**
+ * A service is critical only if an instance has failed and DNS has no instance left to return. The servers rank
+ * services by the same rule.
+ */
 export function stateOfService(counts: Counts): State {
   if (counts.critical > 0 && counts.passing + counts.warning > 0) return 'warning';
   return states.find((state) => counts[state] > 0) ?? 'passing';

@@ -18,7 +18,7 @@ export function formatOutput(output: string): string {
   const text = withoutColours(output);
   const start = text.search(/(?<=^|\s)[{[]/);
   if (start < 0 || !isJson(text.slice(start))) return text;
-  // The text is indented and not parsed and written again, which would round large numbers.
+  // Indent the text directly, because parsing and serializing it would round large numbers.
   let depth = 0;
   const line = (change: number) => {
     depth += change;

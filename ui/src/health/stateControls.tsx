@@ -34,7 +34,7 @@ export function useStateColumn({ isOfServices = false } = {}): Column<{ state: S
   };
 }
 
-/** Says so if a list has as many rows as the servers give. */
+/** Shows a notice if a list has reached the servers' row limit. */
 export function OnlyWorst({ count }: { count: number }) {
   const t = useText();
   return count >= rowsMax && <p className="notice">{t.onlyWorst(count)}</p>;

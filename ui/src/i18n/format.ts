@@ -8,7 +8,7 @@ export const plural = (count: number, noun: string) => `${formatNumber(count)} $
 
 export const formatTime = (time: number) => new Date(time).toTimeString().slice(0, 8);
 
-/** `2026-03-01 14:05` in the reader's time zone; Swedish is the locale that writes it so. */
+/** Formats a time as `2026-03-01 14:05` in the user's time zone. The Swedish locale has this format. */
 export const formatDate = (time: string) => new Date(time).toLocaleString('sv').slice(0, 16);
 
 export const formatMilliseconds = (value: number) => `${value < 1 ? value.toFixed(2) : formatNumber(value)} ms`;

@@ -10,8 +10,8 @@ export const language = preference(
 type Messages = Record<string, string | ((...values: never[]) => string)>;
 
 /**
- * Declares the texts of a feature and returns the hook that gives them in the reader's language.
- * The compiler rejects a translation that lacks a text or has one too many.
+ * Declares the messages of a feature, and returns a hook that provides them in the user's language. The compiler
+ * rejects a translation with a missing or extra message.
  */
 export function defineMessages<T extends Messages>(en: T, zh: NoInfer<T>): () => T {
   return function useMessages() {

@@ -7,7 +7,7 @@ import { useText } from './messages';
 
 const namesMax = 4;
 
-/** One row for a cause, which the reader can expand to all of its events. */
+/** One row for a cause, which the user can expand to all of its events. */
 export function CauseRow({
   dc,
   cause: { lead, events },

@@ -11,7 +11,7 @@ import { Moment } from './Moment';
 import { useText } from './messages';
 import { RestoreEntry, RestoreKey } from './Restore';
 
-/** What one event changed. Of a key or a configuration entry, the version before it can be restored. */
+/** Shows what an event changed. For a KV entry or a config entry, the user can restore the previous version. */
 export default function ChangeDialog({ dc, event, onClose }: { dc: string; event: JournalEvent; onClose: () => void }) {
   const t = useText();
   const versions = useResponse(useCallback(() => readVersions(dc, event), [dc, event]));

@@ -84,7 +84,7 @@ function Outcome({ event }: { event: JournalEvent }) {
   return <span className={`badge ${Action === 'created' ? '' : 'accent'}`}>{t[Action]}</span>;
 }
 
-/** What an event is about, and the page of that. */
+/** Returns the label of the object that an event is about, and the path of its page. */
 export function subjectOf(
   dc: string,
   { Kind, Name, Node, Service, Detail }: JournalEvent,

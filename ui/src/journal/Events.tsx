@@ -25,7 +25,7 @@ interface Props {
   aside?: (page: JournalPage) => ReactNode;
 }
 
-/** The selected events of the servers' journal, a page at a time. Another selection begins with its newest page. */
+/** Shows the selected journal events, one page at a time. Changing the selection returns to the newest page. */
 export const Events = (props: Props) => <Pages key={JSON.stringify([props.dc, props.of])} {...props} />;
 
 function Pages({ dc, of, title, limit = 50, aside }: Props) {
@@ -33,7 +33,8 @@ function Pages({ dc, of, title, limit = 50, aside }: Props) {
   const [starts, setStarts] = useState<(string | undefined)[]>([]);
   const [opened, setOpened] = useState<JournalEvent>();
   const [eventCount, setEventCount] = useState(limit);
-  // Servers may know different parts of the past, so all pages come from the leader. Without one, the agent asks another.
+  // The servers' journals may cover different periods, so all pages come from the leader. If there is no leader, the
+  // agent queries another server.
   const live = useLive<JournalPage>(
     journalPath,
     { dc, ...of, limit: eventCount, before: starts.at(-1), stale: false },

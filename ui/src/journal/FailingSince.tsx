@@ -5,7 +5,10 @@ import { useText } from './messages';
 
 const pollSeconds = 5;
 
-/** Since when a check has had its present status. Nothing if the journal does not go back so far. The checks of a node share one request. */
+/**
+ * Shows when a check entered its current status, or nothing if the journal does not go back that far. The checks of a
+ * node share one request.
+ */
 export function FailingSince({ dc, check }: { dc: string; check: { Node: string; CheckID: string; Status: string } }) {
   const t = useText();
   const { data } = useLive<JournalPage>(journalPath, { dc, node: check.Node, failing: true }, pollSeconds);

@@ -22,7 +22,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** A restore is the editor's save, which shows the difference from the present value and replaces only that. */
+/** Restores a key through the editor's save dialog, which shows a diff and overwrites only the version shown. */
 export function RestoreKey(props: Props) {
   const t = useText();
   const { dc, name, onClose } = props;
@@ -35,7 +35,7 @@ export function RestoreKey(props: Props) {
   );
 }
 
-/** Like a key, an entry is replaced only if it is still the one that is shown. */
+/** Restores a config entry with check-and-set, so that only the version shown is overwritten. */
 export function RestoreEntry({ dc, name, content, onClose }: Props) {
   const t = useText();
   const present = useResponse(useCallback(() => readEntry(dc, name), [dc, name]));

@@ -8,7 +8,7 @@ import { useText } from './messages';
 import { PrefixesButton } from './PrefixesButton';
 
 const periods = ['10m', '1h', '24h', '168h'] as const;
-// Where a program such as Vault writes keys all the time, they would fill every page.
+// `others` omits KV events, which would fill every page if a program such as Vault writes constantly.
 const kinds = { ...topics, others: [...new Set(Object.values(topics).flat())].filter((kind) => kind !== 'key') };
 const topicNames = Object.keys(kinds) as (keyof typeof kinds)[];
 

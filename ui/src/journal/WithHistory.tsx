@@ -3,7 +3,10 @@ import { useSearchParam } from '../routing/location';
 import { Events } from './Events';
 import { useText } from './messages';
 
-/** Gives the page of an object, also of a deleted one, a tab with its past. The children stay mounted, with their unsaved edits. */
+/**
+ * Adds a history tab to the page of an object, even a deleted one. The children stay mounted, so they keep unsaved
+ * edits.
+ */
 export function WithHistory({ children, ...events }: ComponentProps<typeof Events> & { children: ReactNode }) {
   const t = useText();
   const [tab, setTab] = useSearchParam('tab');

@@ -11,7 +11,7 @@ import { WithHistory } from './WithHistory';
 interface Props {
   dc: string;
   name: string;
-  /** The name is a folder, and means all keys in it. */
+  /** Whether `name` is a prefix that selects all keys below it. */
   recurse?: boolean;
 }
 

@@ -4,7 +4,7 @@ import { type Content, parseWithFlags } from '../kv/store/entry';
 
 export const journalPath = '/v1/praetor/journal';
 
-/** The kinds of events, by the choices of the timeline's filter. */
+/** The event kinds for each choice of the timeline's filter. */
 export const topics = {
   health: ['check', 'member'],
   registrations: ['service', 'node'],
@@ -60,13 +60,16 @@ export type Selection = Partial<Record<'kind' | 'name' | 'prefix' | 'node' | 'se
 
 export const isOfEntry = ({ Kind }: JournalEvent) => Kind === 'config-entry' || Kind === 'intention';
 
-/** A configuration entry as it is compared and written: indented, and without what the servers compute. */
+/** Formats a config entry for comparing and writing: indented, and without the fields that the servers compute. */
 export function contentOfEntry(json: string): Content {
   const fields = { ...JSON.parse(json), CreateIndex: undefined, ModifyIndex: undefined, Hash: undefined };
   return { value: encodeText(JSON.stringify(fields, null, 2)), flags: '0' };
 }
 
-/** The versions around an event, each null where the object did not exist. Null if they have been purged or dropped since. */
+/**
+ * Reads the versions before and after an event. A version is null if the object did not exist. Returns null if the
+ * versions have been purged or dropped.
+ */
 export async function readVersions(dc: string, event: JournalEvent) {
   const query = {
     dc,

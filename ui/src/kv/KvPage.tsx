@@ -16,7 +16,7 @@ import { apiPathOf, asFolder, fitsInPath, lastPartOf, parentOf, shownFoldersIn }
 import { TreePanel } from './tree/TreePanel';
 import { useKeys } from './useKeys';
 
-// These two load the editor and the parsers.
+// These panels load lazily, because they import the editor and the parsers.
 const KeyPanel = lazy(() => import('./editor/KeyPanel'));
 const NewKeyPanel = lazy(() => import('./editor/NewKeyPanel'));
 
@@ -25,7 +25,8 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
   const t = useText();
   const { view, name } = placeOf(useSearchParam('path')[0] || rest);
   const { live, keys } = useKeys(dc);
-  // A new token empties the list of keys, or may not read it. An editor must stay, with its unsaved text.
+  // Changing the token clears the key list, and the new token may be denied access to it. An open editor must stay
+  // mounted to keep its unsaved text.
   const [wasListed, setListed] = useState(false);
   if (!wasListed && live.data !== undefined) setListed(true);
   const keepsEditor = wasListed && view !== 'folder';

@@ -9,7 +9,7 @@ interface Props {
   onChange: (value: string) => void;
 }
 
-/** A field for a new name. The console handles keys of any name, but creates none that `/v1/kv/` cannot read. */
+/** A field for a new key name. The web UI handles any existing key, but creates only keys that `/v1/kv/` can read. */
 export function NameField({ label, value, takesFocus, onChange }: Props) {
   const t = useText();
   const input = useRef<HTMLInputElement>(null);

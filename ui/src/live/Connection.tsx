@@ -6,7 +6,7 @@ import { useText } from './messages';
 import { isOutdated } from './queries';
 import { useLive } from './useLive';
 
-/** The leader's address, empty when there is none. Polled, it also detects a connection that has stopped silently. */
+/** The leader's address, or empty if there is no leader. Polling it also detects a silently dropped connection. */
 export const useLeader = (dc: string) => useLive<string>('/v1/status/leader', { dc }, 3);
 
 function useConnection(dc: string) {
@@ -34,7 +34,7 @@ export function ConnectionState({ dc }: { dc: string }) {
   );
 }
 
-/** Lies over the page instead of in it, so that the page does not move when the connection fails. */
+/** The banner overlays the page, so that the layout does not shift when the connection fails. */
 export function ConnectionBanner({ dc }: { dc: string }) {
   const t = useText();
   const state = useConnection(dc);

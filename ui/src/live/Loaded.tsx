@@ -14,7 +14,7 @@ interface Props<T> {
   children: (data: T) => ReactNode;
 }
 
-/** Shows the answer of a query or, while there is none, that it is loading or why it failed. */
+/** Shows the result of a query. Until there is a result, it shows a loading indicator or the error. */
 export function Loaded<T>({ live, missing, children }: Props<T>) {
   const t = useText();
   if (live.data === null && live.isFiltered) return <NothingVisible />;
@@ -36,7 +36,7 @@ export function Loading() {
   );
 }
 
-/** For an empty answer that must not be read as "there is nothing" or "all is well". */
+/** Shown when ACLs may have hidden all results, so that the user does not assume that nothing exists or fails. */
 export function NothingVisible() {
   const t = useText();
   return (

@@ -27,7 +27,10 @@ function Alarm({ dc }: { dc: string }) {
   );
 }
 
-/** When the server that answers last heard from a leader, however much later the page was opened. Null if it never has. */
+/**
+ * Returns when the responding server last heard from a leader, even if that was before the page was opened. Returns
+ * null if the server has never heard from a leader.
+ */
 async function readLastContact(dc: string): Promise<string | null> {
   const response = await request('GET', summaryPath, { query: { dc, stale: true } });
   const milliseconds = Number(response.headers.get('X-Consul-LastContact'));

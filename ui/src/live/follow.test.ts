@@ -10,7 +10,7 @@ afterEach(() => {
 const answer = (value: string, index: number, hasLeader = true) =>
   Response.json(value, { headers: { 'X-Consul-Index': `${index}`, 'X-Consul-KnownLeader': `${hasLeader}` } });
 
-/** Follows an agent that gives these answers. Returns the index of each request, and each state that was published. */
+/** Runs `follow` against these responses. Returns the index of each request, and each published state. */
 async function run(...answers: Response[]) {
   const stop = new AbortController();
   const state = createStore<Live<unknown>>({});

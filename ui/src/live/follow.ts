@@ -4,12 +4,15 @@ import type { Store } from '../state/store';
 import { nextIndex, pauseAfterFailures, pauseAfterResponse } from './pacing';
 
 export interface Live<T> {
-  /** The last answer, which stays through errors. Undefined before the first answer, null after a 404. */
+  /**
+   * The last response, which is kept after errors other than a denial. It is undefined before the first response, and
+   * null after a 404.
+   */
   data?: T | null;
   error?: unknown;
-  /** The answer came from a server that knows no leader. */
+  /** The response came from a server that knows no leader. */
   isStale?: boolean;
-  /** The token's permissions removed entries from the answer. */
+  /** ACLs filtered entries out of the response. */
   isFiltered?: boolean;
 }
 
@@ -17,7 +20,7 @@ const waitSeconds = 45; // With the agent's jitter, below the timeouts that hapr
 const answerSecondsMax = 20; // Above the 7 s for which a server holds a request during an election.
 const pollSecondsWithoutIndex = 5;
 
-/** Keeps `state` equal to the answer of `url` until `stop`: by blocking queries, or by polling if `pollSeconds` is not 0. */
+/** Updates `state` from `url` until `stop` aborts. Uses blocking queries, or polls if `pollSeconds` is not 0. */
 export async function follow(url: string, pollSeconds: number, state: Store<Live<unknown>>, stop: AbortSignal) {
   let index = 0;
   let failures = 0;
@@ -31,13 +34,13 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
         state.set({ data: JSON.parse(text), isStale, isFiltered });
       previous = answer;
       failures = 0;
-      // The end of an election does not wake a blocking query, so a stale answer is polled.
+      // The end of an election does not wake a blocking query, so poll while the response is stale.
       const seconds = pollSeconds || (isStale || !answer.index ? pollSecondsWithoutIndex : 0);
       index = seconds ? 0 : nextIndex(index, answer.index);
       await pause(Math.max(seconds * 1000, pauseAfterResponse(text.length)));
     } catch (error) {
       if (stop.aborted) return;
-      // When a proxy ends a blocking query, the retry, which does not block, shows whether anything is wrong.
+      // A proxy may time out a blocking query. The retry does not block, so it shows whether there is a real error.
       const isWaitEnded = index > 0 && error instanceof ProxyError && error.status === 504;
       if (!isWaitEnded) state.set({ data: failureOf(error) === 'denied' ? undefined : state.get().data, error });
       previous = undefined;
@@ -58,7 +61,7 @@ async function read(url: string, index: number, stop: AbortSignal) {
   return {
     text: response.ok ? text : 'null',
     index: Number(response.headers.get('X-Consul-Index')),
-    // An answer from the subscription of a client agent never reports a leader.
+    // A response from a client agent's streaming backend never reports a leader.
     isStale:
       response.headers.get('X-Consul-KnownLeader') === 'false' &&
       response.headers.get('X-Consul-Query-Backend') !== 'streaming',

@@ -3,7 +3,7 @@ export function nextIndex(previous: number, answered: number): number {
   return answered < previous ? 0 : answered;
 }
 
-/** Milliseconds before the next request: a busy catalog costs at most four answers or 2 MB a second. */
+/** Milliseconds before the next request. Limits a busy query to four responses or 2 MB per second. */
 export const pauseAfterResponse = (bytes: number) => Math.max(250, bytes / 2000);
 
 /** Milliseconds before a retry. */

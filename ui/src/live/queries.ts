@@ -2,15 +2,15 @@ import { token } from '../api/token';
 import { createStore, type Store } from '../state/store';
 import { follow, type Live } from './follow';
 
-/** Answers kept without a reader, so that the Back button shows a page at once. The oldest is dropped. */
+/** How many queries without subscribers stay cached, so that the Back button is instant. The oldest is evicted. */
 const unreadMax = 16;
 
 const queries = new Map<string, LiveQuery>();
 
-/** Whether a query that has a reader shows an answer that may no longer be true. */
+/** Whether any query with a subscriber has data that may be outdated. */
 export const isOutdated = createStore(false);
 
-/** One URL, shared by its readers. It holds a connection only while it has a reader and the tab is visible. */
+/** A query that all subscribers to a URL share. It runs only while it has a subscriber and the tab is visible. */
 class LiveQuery {
   readonly state: Store<Live<unknown>> = createStore({});
   readers = 0;
@@ -61,7 +61,7 @@ export function liveQuery(url: string, pollSeconds: number): LiveQuery {
   return query;
 }
 
-/** Asks every open query again at once. */
+/** Restarts every active query immediately. */
 export function refresh() {
   for (const query of queries.values()) {
     query.stop();
@@ -81,7 +81,7 @@ function publishOutdated() {
 
 document.addEventListener('visibilitychange', refresh);
 
-// What one token was allowed to read must not be shown under another.
+// Data that was read with one token must not be shown after a switch to another token.
 token.subscribe(() => {
   for (const query of [...queries.values()]) query.state.set({});
   refresh();

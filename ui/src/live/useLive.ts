@@ -7,10 +7,12 @@ import { liveQuery } from './queries';
 const unasked = createStore<Live<unknown>>({});
 
 /**
- * The current answer to a GET, followed by blocking queries, or polled if `pollSeconds` is given. Without a target nothing is asked.
+ * Returns the current response to a GET request. It uses blocking queries, or polls if `pollSeconds` is given. A null
+ * `target` sends no request.
  *
- * A browser has six connections to a host for all its tabs, so a page blocks on two queries at most and polls the others.
- * Any server may answer (unless the query says `stale: false`), because the console is needed most when there is no leader.
+ * All tabs share the browser's six connections to a host, so a page should use at most two blocking queries and poll
+ * the rest. Reads are stale unless the query sets `stale: false`, because the web UI is needed most when there is no
+ * leader.
  */
 export function useLive<T>(target: string | null, query: Query, pollSeconds = 0): Live<T> {
   const live = target === null ? undefined : liveQuery(withQuery(target, { stale: true, ...query }), pollSeconds);

@@ -3,7 +3,7 @@ import { requestJson } from '../api/client';
 import type { Live } from './follow';
 import { useResponse } from './useResponse';
 
-/** For a GET that makes many agents work: it is sent once for each token, and not repeated after a failure. */
+/** Sends a GET request once per token, without retries. Use it for requests that put load on many agents. */
 export function useOnce<T>(target: string): Live<T> {
   const ask = useCallback(
     (): Promise<Live<T>> =>

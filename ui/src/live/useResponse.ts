@@ -5,8 +5,8 @@ import type { Live } from './follow';
 import { pauseAfterFailures } from './pacing';
 
 /**
- * Asks again when `ask`, `revision` or the token changes, and after a failure. The last answer stays until the next has
- * arrived, unless it was given to another token.
+ * Calls `ask`, and calls it again after a failure or when `ask`, `revision` or the token changes. The last result is
+ * kept until the next one arrives, unless the token has changed.
  */
 export function useResponse<T>(ask: () => Promise<T | null>, revision?: unknown): Live<T> {
   const [answer, setAnswer] = useState<Live<T>>({});

@@ -18,7 +18,7 @@ interface Props {
 
 const height = 180;
 
-// A canvas cannot use the variables of the style sheets. These can be told apart on both backgrounds.
+// A canvas cannot use CSS variables. These colours are distinguishable in both the light and the dark theme.
 const colours = ['#3b8fd9', '#e08a1e', '#2fa57a'];
 
 export function Chart({ title, times, lines, format }: Props) {

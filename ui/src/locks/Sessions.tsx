@@ -31,7 +31,7 @@ interface Session {
 /** Polled, because a blocking query would return at each write to any key. */
 const locksPollSeconds = 3;
 
-/** The sessions of a node or of the datacenter, those that hold locks first. */
+/** Lists the sessions of a node or of the datacenter. Sessions that hold locks come first. */
 export function Sessions({ dc, node, search = '' }: { dc: string; node?: CatalogNode; search?: string }) {
   const t = useText();
   const live = useLive<Session[]>(node ? path`/v1/session/node/${node.Node}` : '/v1/session/list', { dc });

@@ -2,7 +2,7 @@ import { type ComponentProps, useId } from 'react';
 import { TextField } from '../design/Fields';
 import { useTopology } from './useTopology';
 
-/** Suggests the services of the mesh, and takes any other name too. */
+/** Suggests the services in the mesh, but accepts any name. */
 export function ServiceField({ dc, ...field }: { dc: string } & ComponentProps<typeof TextField>) {
   const id = useId();
   const services = useTopology(dc).data?.Services ?? [];

@@ -9,7 +9,10 @@ export const formatShare = (share: number) => (share > 0 && share < 0.01 ? '<1%'
 
 export const rateOf = ({ Traffic }: MeshEdge) => Traffic?.Rate ?? 0;
 
-/** The shares of the calls, from 0 to 1. A denied TCP connection is a failure to its caller, and counts here only as denied. */
+/**
+ * The shares of denied and failed calls, from 0 to 1. The source sees a denied TCP connection as a failure, but it
+ * counts here only as denied.
+ */
 export function errorsOf({ Traffic, Action }: MeshEdge) {
   if (!Traffic?.Rate) return { denied: 0, failed: 0 };
   const denied = Traffic.DeniedRate / Traffic.Rate;

@@ -5,7 +5,7 @@ export interface MeshService {
   Kind?: `${'api' | 'ingress' | 'mesh' | 'terminating'}-gateway`;
   /** The terminating gateways through which the mesh reaches the service. */
   Gateways?: string[];
-  /** For a gateway, its instances. */
+  /** For a gateway, the number of its instances. */
   Sidecars: number;
   Healthy: number;
 }
@@ -15,7 +15,7 @@ export interface Hits {
   Last: string;
 }
 
-/** Rates are requests and new connections a second. */
+/** Rates count requests and new connections per second. */
 export interface Traffic {
   Rate: number;
   FailedRate: number;
@@ -32,7 +32,7 @@ export interface MeshEdge {
   Destination: string;
   Declared: boolean;
   Action: 'allow' | 'deny' | 'conditional' | 'unknown';
-  /** The one that decides. */
+  /** The intention that determines `Action`. */
   Intention?: [source: string, destination: string];
   Traffic?: Traffic;
 }

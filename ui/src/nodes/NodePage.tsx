@@ -89,7 +89,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
   );
 }
 
-/** A running agent would register its node again at once, so only other nodes can be removed. */
+/** A running agent would register its node again at once, so only nodes without a live agent can be removed. */
 function Actions({ dc, node }: TabProps) {
   const props = { subject: { dc, node, checks: nodeChecksOf(node) }, instances: node.Services?.length ?? 0 };
   return (
@@ -100,7 +100,7 @@ function Actions({ dc, node }: TabProps) {
   );
 }
 
-/** The state of a node is that of its own checks, so failing checks of its services are named beside it. */
+/** A node's state depends only on its node checks, so failing service checks get a separate badge. */
 function Badges({ node }: { node: NodeDump }) {
   const t = useText();
   const failing = (node.Checks ?? []).filter(

@@ -15,13 +15,13 @@ import { type Finding, pageOf } from './findings';
 import { useText } from './messages';
 import { useFindings } from './useFindings';
 
-/** Only these say since when they have failed, which takes a request each. */
+/** Only the first findings show when their check began to fail, because each one needs a request. */
 const shownFirst = 5;
 
 const keyOf = ({ Kind, Service, Source, Node, Cause, Problem }: Finding) =>
   JSON.stringify(Service || Node ? [Kind, Service, Source, Node, Cause?.ServiceName] : Problem);
 
-/** What is wrong, the worst first. The lack of a leader ranks above it all, and is shown by `NoLeaderAlarm` on every page. */
+/** Lists the findings, worst first. A missing leader is more urgent, and `NoLeaderAlarm` shows it on every page. */
 export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
   const t = useText();
   const isLeaderless = useLeader(dc).data === '';
@@ -35,7 +35,7 @@ export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
         </Items>
       </section>
     );
-  // Without a leader no check can change, so that all of them pass says nothing.
+  // Without a leader, no check can change its status, so passing checks prove nothing.
   return (
     !isLeaderless && (
       <div className="finding headline card passing">

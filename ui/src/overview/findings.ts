@@ -27,8 +27,8 @@ export interface ClusterStatus {
 }
 
 /**
- * The kinds that the overview takes from the status of the servers. Its other kinds repeat a finding of the datacenter or
- * `NoLeaderAlarm`, or are choices of the operator, such as running without TLS.
+ * The finding kinds that the overview takes from the cluster status. The other kinds repeat a datacenter finding or
+ * `NoLeaderAlarm`, or reflect the operator's choices, such as running without TLS.
  */
 const serverKinds = [
   'split-brain',
@@ -59,7 +59,7 @@ export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | u
   return [...ofDatacenter, ...ofServers].sort((a, b) => rank(a) - rank(b));
 }
 
-/** The page on which the reader finds out more. */
+/** The path of the page with details about a finding. */
 export function pageOf(dc: string, { Kind, Service, Source, Node }: Finding): string {
   if (Source && Service) return meshPath(dc, 'explain', { source: Source, destination: Service });
   if (/^(proxy|gateway)-/.test(Kind)) return meshPath(dc, 'proxies', { search: Service });

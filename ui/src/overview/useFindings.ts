@@ -8,7 +8,7 @@ import { useLive } from '../live/useLive';
 import { type ClusterStatus, type Finding, merged } from './findings';
 import { useText } from './messages';
 
-/** For each status, the servers test each other's ports. */
+/** Each status request makes the servers test each other's ports. */
 const statusPollSeconds = 15;
 
 /** Undefined until the first response, so that the page is never green without evidence. */

@@ -1,4 +1,4 @@
-/** How well a name matches, both in lower case: lower is better, and undefined is no match. */
+/** Scores a match of two lowercase strings. A lower score is better, and undefined means no match. */
 function distance(name: string, typed: string): number | undefined {
   const at = name.indexOf(typed);
   if (at >= 0) return name === typed ? 0 : at === 0 ? 1 : 2;
@@ -11,8 +11,8 @@ function distance(name: string, typed: string): number | undefined {
 }
 
 /**
- * The best matches: the name itself, names that begin with the text, contain it, or contain its letters in order.
- * An address matches by its beginning.
+ * Returns the best matches in this order: exact, prefix, substring, and names that contain the typed letters in order.
+ * An address matches only by prefix.
  */
 export function rank<T extends { name: string; address?: string }>(
   entries: readonly T[],

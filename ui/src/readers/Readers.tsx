@@ -22,7 +22,7 @@ interface Reader {
   Blocking: boolean;
 }
 
-/** Asks only on request, because most tokens that read a key or a service lack agent:read. */
+/** Loads only on demand, because most tokens that can read a key or a service lack agent:read. */
 export function Readers(props: Props) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);

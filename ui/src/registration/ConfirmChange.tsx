@@ -14,7 +14,7 @@ interface Props extends ComponentProps<typeof Confirm> {
   advice?: string;
 }
 
-/** Confirms a change of registrations. If it would have to pass an agent of Consul, the dialog gives the command instead. */
+/** Confirms a registration change. If the change would go through a Consul agent, shows the CLI command instead. */
 export function ConfirmChange({ subject, command, advice, onConfirm, children, ...dialog }: Props) {
   const t = useText();
   const [isManual, setManual] = useState(false);

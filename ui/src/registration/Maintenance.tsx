@@ -13,7 +13,7 @@ export function Maintenance({ subject, instances }: { subject: Subject; instance
   const offered = subject.checks.some((check) => check.CheckID === maintenanceCheckId(subject.service?.ID))
     ? 'end'
     : 'start';
-  // Fixed when the dialog opens, so that a live update cannot turn the question into its opposite.
+  // Captured when the dialog opens, so that a live update cannot reverse the action that the user is confirming.
   const [asked, setAsked] = useState<Change>();
   return (
     <>

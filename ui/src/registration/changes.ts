@@ -7,10 +7,11 @@ import type { CatalogNode, Check, Service } from '../catalog/types';
 import { maintenanceCheckId } from '../health/health';
 import { fitsInPath } from '../kv/store/names';
 
-// A running agent owns the registrations of its node, and its anti-entropy undoes what others write about that node to the
-// catalog. So it gets a command through the servers. For any other node the console writes to the catalog.
+// A running agent owns its node's registrations, and its anti-entropy sync reverts direct catalog writes. The web UI
+// therefore sends that agent a command through the servers. For a node without a running agent, it writes to the
+// catalog.
 
-/** A node or, with a service, an instance on it. */
+/** A node, or an instance on that node if `service` is set. */
 export interface Subject {
   dc: string;
   node: Pick<CatalogNode, 'Node'>;
@@ -18,7 +19,7 @@ export interface Subject {
   checks: readonly Check[];
 }
 
-/** The node's agent or the leader is one of Consul, which knows no commands. */
+/** Whether the error means that the node's agent or the leader runs Consul, which has no agent commands. */
 export const isUnsupported = (error: unknown) =>
   /does not support agent commands|rpc: can't find /.test(messageOf(error));
 
@@ -63,17 +64,20 @@ export function registerInstance(subject: Required<Subject>, ofAgent: { CheckPor
       });
 }
 
-/** The leader would register a failed member again, so it leaves the gossip pool first. */
+/** Forces the member out of the gossip pool first, because the leader would register a failed member again. */
 export async function removeNode(subject: Subject) {
   if (hasAgent(subject.checks)) await sendCommand(subject, 'force-leave');
   await writeCatalog(subject, 'deregister', {});
 }
 
-/** The agent that serves the console is asked directly, which needs no leader. False if another agent is meant, or has answered. */
+/**
+ * Sends the request directly to the agent that serves the web UI, which works without a leader. Returns false if the
+ * subject belongs to another agent, another agent responded, or the service ID cannot appear in a path.
+ */
 async function tryThisAgent({ dc, node, service }: Subject, target: string, query: Query): Promise<boolean> {
   if (dc !== settings.LocalDatacenter || node.Node !== settings.NodeName || !fitsInPath(service?.ID ?? ''))
     return false;
-  // Behind a load balancer another agent may get the request. The parameter makes that agent refuse it.
+  // Behind a load balancer, another agent may receive the request. The parameter makes that agent reject it.
   return (await request('PUT', target, { query: { ...query, 'praetor-agent': `${dc}/${node.Node}` }, accept: [409] }))
     .ok;
 }

@@ -1,7 +1,7 @@
 import type { ComponentProps, MouseEvent } from 'react';
 import { hrefOf, navigate } from './location';
 
-/** A link to a page of the console; `to` comes from `paths`. */
+/** A link to a page of the web UI. Build `to` with `paths`. */
 export function Link({ to, ...rest }: { to: string } & Omit<ComponentProps<'a'>, 'href' | 'onClick'>) {
   function open(event: MouseEvent) {
     if (event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;

@@ -4,7 +4,7 @@ import { createStore, useStore } from '../state/store';
 
 const read = () => ({ path: location.pathname.slice(settings.ContentPath.length), search: location.search });
 
-/** The address below the content path, still encoded: `dc1/services/web`. */
+/** The location relative to the content path, still URL-encoded. For example, `dc1/services/web`. */
 const current = createStore(read());
 
 let leaveQuestion: string | undefined;
@@ -14,7 +14,7 @@ export const useLocation = () => useStore(current);
 
 export const hrefOf = (to: string) => settings.ContentPath + to;
 
-/** Opens a page. `force` skips the question of `useLeaveGuard`. */
+/** Opens a page. `force` skips the confirmation prompt of `useLeaveGuard`. */
 export function navigate(to: string, { replace = false, force = false } = {}) {
   if (!force && !mayLeave()) return;
   history[replace ? 'replaceState' : 'pushState'](null, '', hrefOf(to));
@@ -22,7 +22,7 @@ export function navigate(to: string, { replace = false, force = false } = {}) {
   if (!replace) scrollTo(0, 0);
 }
 
-/** State that is kept in the address, so that it survives a reload and can be sent to a colleague. */
+/** State that is stored in the URL, so that it survives a reload and can be shared. */
 export function useSearchParam(name: string): [string, (value: string) => void] {
   const { search } = useLocation();
   const set = (value: string) => {
@@ -34,7 +34,7 @@ export function useSearchParam(name: string): [string, (value: string) => void] 
   return [new URLSearchParams(search).get(name) ?? '', set];
 }
 
-/** Asks the question, while there is one, before the reader leaves the page. */
+/** While `question` is set, the user must confirm before leaving the page. */
 export function useLeaveGuard(question: string | undefined) {
   useLayoutEffect(() => {
     leaveQuestion = question;

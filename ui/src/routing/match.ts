@@ -19,7 +19,7 @@ function decode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    // An address that was typed by hand may have a percent sign that encodes nothing.
+    // A URL that was typed by hand may contain a percent sign that is not a valid escape.
     return text;
   }
 }

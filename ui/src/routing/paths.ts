@@ -1,7 +1,7 @@
 import { path } from '../api/url';
 import { encodeName, fitsInPath, isFolder } from '../kv/store/names';
 
-/** The addresses of pages. They have the shapes of Consul's console, so that bookmarks keep working. */
+/** The paths of the pages. They match those of Consul's web UI, so that bookmarks keep working. */
 export const paths = {
   section: (dc: string, section: string) => path`${dc}/${section}`,
   service: (dc: string, name: string) => path`${dc}/services/` + segmentOf(name),
@@ -22,7 +22,7 @@ export const paths = {
     path`${dc}/acls/${segment}/${id}` + (id === 'create' ? '/edit' : ''),
 };
 
-/** What the agent would redirect or refuse in a path is given as a parameter. */
+/** Uses a query parameter for a name that the agent would redirect or reject in a path. */
 function kv(dc: string, rest: string): string {
   return path`${dc}/kv/` + (fitsInPath(rest) ? '' : '?path=') + encodeName(rest);
 }

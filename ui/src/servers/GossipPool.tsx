@@ -12,7 +12,7 @@ import { useText } from './messages';
 
 const memberStatus = { alive: 1, failed: 4 };
 
-/** The LAN pool as the agent that serves the console sees it. */
+/** Shows the LAN gossip pool as seen by the agent that serves the web UI. */
 export function GossipPool({ dc }: { dc: string }) {
   const t = useText();
   // A suspicion lasts only a few seconds.

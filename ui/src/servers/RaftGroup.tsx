@@ -37,7 +37,10 @@ function WithLeader({ dc }: { dc: string }) {
   );
 }
 
-/** Autopilot's last state would still name a leader. Any server can say which servers are needed for an election. */
+/**
+ * Lists the voters from the Raft configuration, which any server can return. Autopilot's last state would still show a
+ * leader.
+ */
 function WithoutLeader({ dc }: { dc: string }) {
   const t = useText();
   const live = useLive<{ Servers: { Node: string; Address: string; Voter: boolean }[] | null }>(

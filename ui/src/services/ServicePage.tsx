@@ -80,7 +80,7 @@ function summarize(instances: readonly Instance[]) {
   };
 }
 
-/** The name of the service, and the name that selects by its first tag as an example for the others. */
+/** Shows the DNS name of the service, and one name with a tag as an example. */
 function DnsNames({ dc, name, tags }: { dc: string; name: string; tags: string[] }) {
   const t = useText();
   const names = [[name], ...tags.map((tag) => [tag, name])]

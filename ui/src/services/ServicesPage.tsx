@@ -120,7 +120,7 @@ function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string) {
     passing: count('Passing'),
   };
   const [own, ofSidecars] = [stateOfService(counts), stateOfService(sidecars)];
-  // Maintenance fails the alias check of a sidecar, which is no outage.
+  // Maintenance makes a sidecar's alias check fail, but that is not an outage.
   const isWorse = sidecars.critical + sidecars.warning > counts.maintenance && compareStates(ofSidecars, own) < 0;
   const Cause = isWorse ? proxies[0]?.Cause : service.Cause;
   return { ...service, counts, sidecars, group, Cause, state: isWorse ? ofSidecars : own };

@@ -54,7 +54,7 @@ export function App() {
   );
 }
 
-/** When the link that was followed is gone with its page, the keyboard continues at the top of the new page. */
+/** Moves the keyboard focus to the top of the new page if the focused link disappeared with the old page. */
 function useFocusAfterNavigation(path: string) {
   const main = useRef<HTMLElement>(null);
   const shown = useRef(path);

@@ -5,7 +5,7 @@ import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
 import { useText } from './messages';
 
-/** For an address without a route. */
+/** Shown for a URL that matches no route. */
 export function NoPage({ dc }: { dc: string }) {
   const t = useText();
   return (

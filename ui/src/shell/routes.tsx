@@ -21,12 +21,12 @@ const AclPages = lazy(() => import('../acl/AclPages'));
 const KvPage = lazy(() => import('../kv/KvPage'));
 const LoadPage = lazy(() => import('../load/LoadPage'));
 
-/** The values of a pattern; a route reads only those that its pattern names. */
+/** The path parameters. A route reads only the parameters in its own pattern. */
 type Values = Record<'dc' | 'name' | 'node' | 'id' | 'rest', string>;
 
 /** The first pattern that matches gives the page. */
 const routes: Record<string, (values: Values) => ReactNode> = {
-  // The catalog. A key keeps the dialogs of one subject from continuing on the page of the next.
+  // The catalog. The `key` prop keeps one object's dialogs from staying open on the next object's page.
   ':dc/services': ({ dc }) => <ServicesPage dc={dc} />,
   ':dc/services/:name/instances/:node/:id/*': ({ dc, name, node, id }) => (
     <InstancePage key={`${node}/${id}`} dc={dc} name={name} node={node} id={id} />
@@ -51,12 +51,12 @@ const routes: Record<string, (values: Values) => ReactNode> = {
   ':dc/queries': ({ dc }) => <QueriesPage dc={dc} />,
   ':dc/events': () => <EventsPage />,
 
-  // The mesh, also under the addresses of Consul's console
+  // The service mesh, including the paths that Consul's web UI uses
   ':dc/mesh/*': ({ dc, rest }) => <MeshPages dc={dc} segment={rest} />,
   ':dc/intentions/*': ({ dc }) => <MeshPages dc={dc} segment="intentions" />,
   ':dc/peers/*': ({ dc }) => <MeshPages dc={dc} segment="peers" />,
 
-  // Access control
+  // ACLs
   ':dc/acls/*': ({ dc }) => (settings.AclsEnabled ? <AclPages dc={dc} /> : <NoPage dc={dc} />),
 
   // Everything else
@@ -71,7 +71,7 @@ export function pageAt(path: string, search: string): ReactNode {
   return null;
 }
 
-/** A name that the agent would refuse or redirect in a path is `-` there, and is given as a parameter. */
+/** If the agent would reject or redirect a name in a path, the path has `-` and a query parameter has the name. */
 function withParameters(values: Values, parameters: URLSearchParams): Values {
   const real = (key: keyof Values) => (values[key] === '-' && parameters.get(key)) || values[key];
   return { ...values, name: real('name'), node: real('node'), id: real('id') };

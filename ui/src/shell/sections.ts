@@ -33,7 +33,7 @@ const all = [
   { group: 'security', id: 'encryption', icon: BadgeCheck, isShown: true },
 ] as const;
 
-/** The entries of the navigation. An id is the segment of the address and the name of the text. */
+/** The navigation entries. Each ID is both a URL segment and a message key. */
 export const sections = all.filter((section) => section.isShown);
 
 export const groups = [...new Set(sections.map(({ group }) => group))];

@@ -1,6 +1,6 @@
 import { preference } from '../state/preferences';
 
-/** The system's theme until the reader chooses one. */
+/** Defaults to the system's theme until the user chooses one. */
 export const theme = preference(
   'theme',
   ['light', 'dark'],

@@ -6,7 +6,7 @@ import { useStore } from '../state/store';
 import { useText } from './messages';
 import { openTokenDialog, useSelf } from './session';
 
-/** Says above every page why it may show less than there is. */
+/** Warns at the top of every page that a missing or invalid ACL token may hide data. */
 export function AccessNotice() {
   return useStore(token) ? <EndedToken /> : <NoToken />;
 }
@@ -30,7 +30,7 @@ function EndedToken() {
 const readDefaultPolicy = async () =>
   (await request('GET', '/v1/status/leader')).headers.get('X-Consul-Default-Acl-Policy');
 
-/** The agent does not tell a request without a token that its answer was filtered. */
+/** The agent does not report that it filtered a response if the request has no token. */
 function NoToken() {
   const t = useText();
   return useResponse(readDefaultPolicy).data === 'deny' && <p className="notice accent access-notice">{t.anonymous}</p>;

@@ -8,7 +8,7 @@ import { useText } from './messages';
 import { beginOidcLogin } from './oidc';
 import { tokenDialog } from './session';
 
-// Without the token in use, which may have expired.
+// Sends no token, because the current token may have expired.
 const readMethods = () => requestJson<AuthMethod[]>('GET', '/v1/internal/ui/oidc-auth-methods', { secret: '' });
 
 export function OidcButtons({ isRemembered }: { isRemembered: boolean }) {

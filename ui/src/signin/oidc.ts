@@ -5,10 +5,10 @@ import { setToken } from '../api/token';
 import { hrefOf, navigate } from '../routing/location';
 import { tokenDialog } from './session';
 
-/** What the tab keeps while it shows the pages of the provider. */
+/** The state that the tab stores while the user is on the OIDC provider's pages. */
 interface PendingLogin {
   AuthMethod: string;
-  /** The server accepts a code only with this value, so no link can sign the reader in as someone else. */
+  /** The server accepts a code only with this nonce, so a forged link cannot sign the user in as someone else. */
   ClientNonce: string;
   isRemembered: boolean;
   returnTo: string;
@@ -19,7 +19,7 @@ const callbackPath = hrefOf('oidc/callback');
 
 export const oidcRedirectUri = location.origin + callbackPath;
 
-/** Leaves the console for the provider of an auth method. */
+/** Redirects the browser to the OIDC provider of an auth method. */
 export async function beginOidcLogin(AuthMethod: string, isRemembered: boolean) {
   // crypto.randomUUID does not exist on plain HTTP.
   const ClientNonce = crypto.getRandomValues(new Uint32Array(5)).join('-');
@@ -36,7 +36,7 @@ export async function beginOidcLogin(AuthMethod: string, isRemembered: boolean) 
   location.assign(AuthURL);
 }
 
-/** If the provider has sent the reader back, exchanges its code for a token and returns to the page where the login began. */
+/** After the provider's redirect, exchanges the code for a token and returns to the page where the login began. */
 export async function finishOidcLogin() {
   if (location.pathname !== callbackPath) return;
   const answer = new URLSearchParams(location.search);

@@ -16,7 +16,7 @@ export const closeTokenDialog = () => tokenDialog.set(undefined);
 /** The token in use. Read from the leader, because another server may not have a token that a login has just created. */
 export const useSelf = () => useLive<Token>('/v1/acl/token/self', { stale: false }, 5);
 
-/** Throws for a secret that the servers do not know. Any server may answer, so that signing in works without a leader. */
+/** Throws if the servers do not know the secret. Uses a stale read, so that signing in works without a leader. */
 export const readToken = (secret: string) =>
   requestJson<Token>('GET', '/v1/acl/token/self', { secret, query: { stale: true } });
 
@@ -25,7 +25,10 @@ export async function signIn(secret: string, isRemembered: boolean) {
   setToken(secret, isRemembered);
 }
 
-/** Destroys a token if it came from a login. If `self` could not be read, the servers decide: they log out no other token. */
+/**
+ * Destroys a token that a login created. If `self` could not be read, it tries anyway, because the servers reject the
+ * logout of any other token.
+ */
 export async function destroyLoginToken(secret: string, self?: Token | null) {
   if (self && !self.AuthMethod) return;
   await request('POST', '/v1/acl/logout', { secret }).catch((error) => {

@@ -13,7 +13,7 @@ interface GoodBackup {
   IntervalSeconds: number;
 }
 
-/** The age of the last good backup. Nothing for a token that may not read its key. */
+/** Shows the age of the last good backup, or nothing if the token may not read the KV entry that records it. */
 export function LastBackup({ dc }: { dc: string }) {
   const t = useText();
   const now = useNow();

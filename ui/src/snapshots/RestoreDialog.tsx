@@ -9,7 +9,7 @@ import { type Contents, inspect } from './inspect';
 import { useText } from './messages';
 import { snapshotName, transferSnapshot } from './transfer';
 
-/** Neither `contents` nor `error` while the file is read. */
+/** Both `contents` and `error` are absent while the file is being read. */
 interface Choice {
   file: File;
   contents?: { present: Contents; file: Contents };
@@ -32,7 +32,7 @@ export function RestoreDialog({ dc, onClose }: { dc: string; onClose: () => void
   }
 
   async function restore() {
-    // Taken anew: the snapshot of the comparison lacks what was written while the dialog was open.
+    // Take a new snapshot, because the one used for the comparison lacks writes made while the dialog was open.
     download(snapshotName(`${dc}-before-restore`), await transferSnapshot({ dc }));
     await transferSnapshot({ dc }, choice?.file, setBytesSent).finally(() => setBytesSent(undefined));
     toast(t.restored(dc));

@@ -16,7 +16,10 @@ interface Registration {
   Check?: object;
 }
 
-/** Counts the records of a snapshot, in the browser. Throws if it is none. Its checksums are left to the servers. */
+/**
+ * Counts a snapshot's records in the browser. Throws if the file is not a snapshot. Only the servers verify the
+ * checksums.
+ */
 export async function inspect(archive: Blob): Promise<Contents> {
   const { createTarDecoder } = await import('modern-tar');
   const files = archive
@@ -37,7 +40,7 @@ export async function inspect(archive: Blob): Promise<Contents> {
 
 async function countAll(contents: Contents, state: ReadableStream<Uint8Array>) {
   const { decodeMultiStream } = await import('@msgpack/msgpack');
-  // After a header, each record follows its type, which is one byte and so reads as a number.
+  // After the header, each record is preceded by a type byte, which msgpack decodes as a number.
   let type: unknown;
   for await (const value of decodeMultiStream<undefined>(state, { rawStrings: true })) {
     if (typeof type === 'number') count(contents, type, value as Registration);

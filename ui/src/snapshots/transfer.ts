@@ -3,7 +3,7 @@ import { authorization } from '../api/client';
 import { apiRoot } from '../api/settings';
 import { type Query, withQuery } from '../api/url';
 
-/** Downloads a snapshot or, given a file, restores it. Not by `fetch`, which reports no progress of an upload. */
+/** Downloads a snapshot, or restores `file` if given. Avoids `fetch`, which does not report upload progress. */
 export async function transferSnapshot(query: Query, file?: File, onProgress?: (bytes: number) => void): Promise<Blob> {
   const request = new XMLHttpRequest();
   request.open(file ? 'PUT' : 'GET', withQuery(`${apiRoot}/v1/snapshot`, query));

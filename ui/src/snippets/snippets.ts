@@ -1,11 +1,11 @@
 export interface ShownQuery {
   /** Path and query of the GET request, encoded. */
   http: string;
-  /** Absent where DNS has no such answer. The name is complete, with the domain. */
+  /** The equivalent DNS query, if there is one. The name includes the domain. */
   dns?: { name: string; type: string };
 }
 
-/** One argument for a POSIX shell. Names come from the catalog, and must not become commands when they are pasted. */
+/** Quotes an argument for a POSIX shell, so that a name from the catalog cannot run a command when pasted. */
 export function quote(argument: string): string {
   if (/^[\w@%+=:,./-]+$/.test(argument)) return argument;
   return `'${argument.replaceAll("'", `'\\''`).replace(/[^\P{Cc}\n]+/gu, printed)}'`;
@@ -16,13 +16,13 @@ export function positional(...names: string[]): string[] {
   return names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;
 }
 
-/** A terminal acts on a pasted control character, such as Ctrl-C, also between quotation marks. */
+/** A terminal acts on a pasted control character, such as Ctrl-C, even inside quotes. */
 function printed(controls: string): string {
   const escapes = [...new TextEncoder().encode(controls)].map((byte) => `\\${byte.toString(8)}`);
   return `'"$(printf '${escapes.join('')}')"'`;
 }
 
-/** The token is named by its environment variable, so that a snippet can be shared. */
+/** The snippet reads the token from an environment variable, so it is safe to share. */
 export function curl(url: string, hasToken: boolean): string {
   return `curl ${hasToken ? '-H "X-Consul-Token: $CONSUL_HTTP_TOKEN" ' : ''}${quote(url)}`;
 }

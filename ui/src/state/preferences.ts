@@ -22,7 +22,7 @@ export function remember(name: string, value: string | null, place: Place = 'loc
   }
 }
 
-/** One of a few choices, kept between visits. */
+/** A setting with a fixed set of choices, which the browser stores between visits. */
 export function preference<T extends string>(name: string, choices: readonly T[], initial: T): Store<T> {
   const store = createStore(choices.find((choice) => choice === recall(name)) ?? initial);
   store.subscribe(() => remember(name, store.get()));

@@ -1,7 +1,7 @@
 import { TextField } from '../../design/Fields';
 import { useText } from '../messages';
 
-/** Names with commas between them. Empty names stay while the reader types; `bodyOf` drops them. */
+/** A field for comma-separated names. Empty names stay while the user types, and `bodyOf` removes them. */
 export function DatacentersField({
   value,
   onChange,

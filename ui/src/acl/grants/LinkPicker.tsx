@@ -17,7 +17,7 @@ interface Props {
   onChange: (links: NamedLink[]) => void;
 }
 
-/** About two lines; the search finds the others. */
+/** Fills about two lines. The user can search for the other choices. */
 const offeredMax = 6;
 
 export function LinkPicker(props: Props) {

@@ -36,7 +36,7 @@ export function AuthMethodsPage({ dc }: Place) {
 export function AuthMethodPage({ dc, id }: Place) {
   const t = useText();
 
-  // The API would replace the method that has the name.
+  // Without this check, the API would overwrite an existing auth method of the same name.
   async function refuseTakenName({ Name }: AuthMethod) {
     const { ok } = await request('GET', path`/v1/acl/auth-method/${Name}`, { query: { dc }, accept: [404] });
     if (ok) throw new Interruption(t.nameTaken(Name));

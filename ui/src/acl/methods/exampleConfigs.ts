@@ -1,6 +1,6 @@
 import { oidcRedirectUri } from '../../signin/oidc';
 
-/** What the configuration of a new auth method begins with, for each type. */
+/** The initial configuration of a new auth method, by type. */
 export const exampleConfigs: Record<string, object> = {
   oidc: {
     OIDCDiscoveryURL: '',

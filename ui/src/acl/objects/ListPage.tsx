@@ -22,7 +22,7 @@ interface Props<T> {
   kind: Kind<T>;
   /** The columns after the name. */
   columns: Column<T>[];
-  /** What the search finds besides the ID, the name and the description. */
+  /** The searchable texts besides the ID, the name and the description. */
   textsOf: (object: T) => string[];
   filters?: ReactNode;
   isShown?: (object: T) => boolean;
@@ -35,7 +35,7 @@ export function ListPage<T extends AclObject>({ dc, kind, columns, textsOf, filt
   const live = useLive<T[]>(`/v1/acl/${kind.many}`, { dc });
   const [search, setSearch] = useSearchParam('filter');
   const name = useMemo(() => nameColumn(dc, kind, t[kind.one]), [dc, kind, t]);
-  // The table sorts again for each key that is typed, which is fast for rows that are in order.
+  // The table sorts on every keystroke, which is fast if the rows are already sorted.
   const all = useMemo(() => (live.data ?? []).toSorted(name.compare), [live.data, name]);
   const shown = all.filter(
     (it) =>

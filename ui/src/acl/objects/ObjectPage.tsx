@@ -18,7 +18,7 @@ import { DeleteButton } from './DeleteButton';
 import { MayWrite } from './mayWrite';
 import { ObjectForm } from './ObjectForm';
 
-/** The address of an object; without an ID, of the form for a new one. */
+/** Identifies the object to show. Without an ID, the page shows the form for a new object. */
 export interface Place {
   dc: string;
   id?: string;
@@ -29,9 +29,9 @@ interface Props<T> extends Place {
   blank: T;
   /** Throws if the object must not be created. */
   beforeCreate?: (value: T) => Promise<void>;
-  /** The page above this one, if it is not the list of the kind. */
+  /** The parent page. The default is the list of objects of this kind. */
   parentOf?: (object: T) => { label: string; to: string };
-  /** Changes besides saving and deleting. */
+  /** Buttons for actions other than save and delete. */
   actions?: (stored: T) => ReactNode;
   /** Cards beside the form. */
   aside?: (stored: T) => ReactNode;
@@ -70,7 +70,7 @@ function New<T extends AclObject>({ dc, kind, blank, beforeCreate, parentOf, chi
   );
 }
 
-/** The form follows the object until the reader edits it. The draft outlasts a token that expires meanwhile. */
+/** The form shows live updates until the user edits it. The draft is kept if the user's token expires. */
 function Existing<T extends AclObject>({
   dc,
   id,
@@ -91,7 +91,7 @@ function Existing<T extends AclObject>({
   async function save(value: T) {
     const saved = await requestJson<T>('PUT', target, { query: { dc }, body: bodyOf(value) });
     show(saved);
-    // What was typed during the request stays, as a draft of the saved object.
+    // Keep what the user typed during the request as a draft of the saved object.
     setDraft((latest) => (latest && latest !== value ? { ...latest, ModifyIndex: saved.ModifyIndex } : undefined));
     toast(t.saved(kind.nameOf(value)));
   }
@@ -137,7 +137,7 @@ function Existing<T extends AclObject>({
   );
 }
 
-/** Follows an object. The function that is returned shows what was saved until the query answers again. */
+/** Watches an object. The returned function shows a saved value until the query's result changes. */
 function useStored<T>(dc: string, target: string) {
   const live = useLive<T>(target, { dc, stale: false });
   const [saved, setSaved] = useState<{ data: T; replaces: unknown }>();

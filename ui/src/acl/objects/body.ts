@@ -1,6 +1,6 @@
 import { Interruption, messageOf } from '../../api/ApiError';
 
-/** The request for a draft, whose fields hold what was typed. Members that the console does not know are kept. */
+/** Converts the form's draft to a request body. Fields that the web UI does not know are preserved. */
 export function bodyOf(draft: object): string {
   return JSON.stringify(draft, (name, value) => {
     if (name === 'Datacenters' && Array.isArray(value)) return value.filter(Boolean);

@@ -3,7 +3,7 @@ import { requestJson } from '../../api/client';
 import { settings } from '../../api/settings';
 import { useResponse } from '../../live/useResponse';
 
-/** Whether the pages offer changes. */
+/** Whether the pages show the controls for editing. */
 export const MayWrite = createContext(false);
 
 /** True unless the servers have said that the token may not write the resource. */

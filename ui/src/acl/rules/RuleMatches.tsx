@@ -10,7 +10,7 @@ const shownMax = 8;
 
 const sampleOf = (names: string[]) => names.slice(0, shownMax).join('\n') + (names.length > shownMax ? '\n…' : '');
 
-/** What each rule about keys, services or nodes matches, while it is typed. */
+/** Shows which keys, services or nodes each rule matches, while the user types. */
 export function RuleMatches({ dc, text }: { dc: string; text: string }) {
   const t = useText();
   const keys = useLive<string[]>('/v1/kv/', { dc, keys: true }, pollSeconds).data;

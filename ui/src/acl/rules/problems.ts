@@ -1,7 +1,10 @@
 import { attributesOf, levelsOf, namedResources, resourceOf, singleResources } from './resources';
 import { type Entry, type Lexeme, parse, unquote } from './syntax';
 
-/** The servers refuse what is critical. They store the others, which do not do what their author will expect. */
+/**
+ * The servers reject a policy with a critical problem. A warning marks a rule that they accept but that probably does
+ * not do what its author expects.
+ */
 export const tones = {
   unexpected: 'critical',
   level: 'critical',
@@ -20,7 +23,7 @@ export interface Problem {
   at: Lexeme;
 }
 
-/** Advice while the reader types. The servers decide whether a policy is stored. */
+/** Finds problems while the user types. The result is only advice, because the servers validate the policy. */
 export function problemsOf(text: string): Problem[] {
   const entries = parse(text);
   if (!Array.isArray(entries)) return [{ kind: 'unexpected', at: entries }];

@@ -3,7 +3,7 @@ import { parse, unquote } from './syntax';
 /** Each rule costs a pass over all names at each keystroke. Later rules are not listed. */
 const rulesMax = 50;
 
-/** The existing names that each rule of a policy matches. `names` has them by resource. */
+/** Lists the existing names that each rule of a policy matches. `names` maps a resource type to its names. */
 export function reachOf(text: string, names: Map<string, readonly string[]>) {
   const entries = parse(text);
   const rules = (Array.isArray(entries) ? entries : []).flatMap(({ name, children }) => {
@@ -13,7 +13,7 @@ export function reachOf(text: string, names: Map<string, readonly string[]>) {
   });
   return rules.slice(0, rulesMax).map(({ keyword, all, name, offset }) => {
     const matches = all.filter((it) => (keyword.endsWith('_prefix') ? it.startsWith(name) : it === name));
-    // A prefix that names a folder without its slash also matches the folders and keys beside it.
+    // A prefix without a trailing slash also matches siblings. For example, `app` matches `app/a` and `apple`.
     const isFolder = keyword === 'key_prefix' && /[^/]$/.test(name) && matches.some((it) => it.startsWith(`${name}/`));
     const beside = isFolder ? matches.filter((it) => it !== name && !it.startsWith(`${name}/`)) : [];
     return { keyword, name, offset, matches, beside };

@@ -1,17 +1,20 @@
 export interface Lexeme {
-  /** As written; empty at the end of the text. */
+  /** The source text of the lexeme. It is empty at the end of the input. */
   text: string;
   offset: number;
 }
 
-/** `key "a" { policy = "read" }`, and the same in JSON, is the entry `key` with the child `a` with the child `policy`. */
+/**
+ * A node of the syntax tree. For example, `key "a" { policy = "read" }` and its JSON form both become three nested
+ * entries: `key`, `a` and `policy`.
+ */
 export interface Entry {
   name: Lexeme;
   value?: Lexeme;
   children: Entry[];
 }
 
-/** Blocks are read by recursion; a rule needs less than ten levels. */
+/** Limits the recursion for nested blocks. A rule needs fewer than ten levels. */
 const depthMax = 50;
 
 const lexeme = /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|<<-?(\w+)[\s\S]*?(?:\n\s*\1\b|$)|"(?:\\.|[^"\\\n])*"?|[\w.-]+|\S/g;
@@ -24,7 +27,7 @@ export const isComment = ({ text }: Lexeme) => /^(#|\/[/*])/.test(text);
 
 export const unquote = ({ text }: Lexeme) => text.replace(/^"|"$/g, '');
 
-/** Reads HCL or JSON. Returns the entries, or the first lexeme that does not fit. */
+/** Parses HCL or JSON. Returns the entries, or the first unexpected lexeme. */
 export function parse(text: string): Entry[] | Lexeme {
   const remaining = lexemesOf(text)
     .filter((it) => !isComment(it))

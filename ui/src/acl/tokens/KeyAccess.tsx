@@ -15,7 +15,7 @@ interface Holder {
   reason: string;
 }
 
-/** The tokens that may read a key. Asked on request, because it reads all tokens. */
+/** Lists the tokens that may read a key. It loads only on demand, because it must read all tokens. */
 export function KeyAccess({ dc, name }: { dc: string; name: string }) {
   const t = useText();
   const [answer, setAnswer] = useState<Live<Holder[]>>();
@@ -53,7 +53,10 @@ export function KeyAccess({ dc, name }: { dc: string; name: string }) {
   );
 }
 
-/** The servers decide, once for all tokens with the same grants. The identities of services and nodes have no rules about keys. */
+/**
+ * Sends one request for each group of tokens with the same grants. Service and node identities are ignored, because
+ * they have no key rules.
+ */
 async function holdersOf(dc: string, name: string): Promise<Holder[]> {
   const tokens = await requestJson<Token[]>('GET', '/v1/acl/tokens', { query: { dc } });
   const holders: Holder[][] = [];

@@ -12,7 +12,7 @@ interface Action {
   onDone?: () => void;
 }
 
-/** Kept outside the button that asked for it, which disappears with the keys that the action removes. */
+/** Stored outside the button that starts the action, because that button disappears when its keys are removed. */
 export const pendingAction = createStore<Action | undefined>(undefined);
 
 const close = () => pendingAction.set(undefined);

@@ -13,7 +13,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** From this many keys on, their number must be typed. */
+/** To delete this many keys or more, the user must type their number. */
 const manyKeys = 100;
 
 /** Deletes exactly the keys that it has counted: a key that is added meanwhile stays. */

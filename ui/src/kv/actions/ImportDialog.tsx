@@ -10,7 +10,7 @@ import { useText } from './messages';
 import { useUndoableWork } from './useWork';
 import { useWrites } from './useWrites';
 
-/** The tab holds the file several times over. The command line imports larger ones. */
+/** An import keeps several copies of the file in memory. Use the CLI for larger files. */
 const fileBytesMax = 128 * 1024 ** 2;
 
 export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: string; onClose: () => void }) {
@@ -33,7 +33,7 @@ export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: stri
     try {
       const found = readExport(await file.text());
       setEntries(found);
-      // An export has whole names: one of this folder goes back to where it came from.
+      // An export contains full key names, so an export of this folder needs no prefix.
       if (prefix === folder && found.every(({ key }) => key.startsWith(folder))) setPrefix('');
     } catch (error) {
       setFault(t.noExport(messageOf(error)));

@@ -2,7 +2,7 @@ import { useText } from './messages';
 
 const shownMax = 6;
 
-/** The first of the keys that an action writes or deletes. */
+/** Lists the first few keys that an action writes or deletes. */
 export function KeySample({ entries }: { entries: { key: string }[] }) {
   const t = useText();
   const lines = entries.slice(0, shownMax).map(({ key }) => key);

@@ -8,7 +8,7 @@ import { lastChange } from './lastChange';
 import { useText } from './messages';
 import { useWork } from './useWork';
 
-/** Says what was just changed, and takes it back unless somebody has changed the same keys since. */
+/** Shows the last change with an undo button. The undo fails if another client has since changed the same keys. */
 export function UndoBar({ dc }: { dc: string }) {
   const t = useText();
   const change = useStore(lastChange);
@@ -19,7 +19,7 @@ export function UndoBar({ dc }: { dc: string }) {
       if (change && lastChange.get() === change) lastChange.set({ ...change, undo: change.undo.slice(length) });
     },
   );
-  // A key that was tried again has a step for each attempt.
+  // A retried key has one step for each attempt.
   const count = useMemo(() => new Set(change?.undo.map((step) => step[0]?.key)).size, [change]);
   const first = change?.undo[0]?.[0];
   if (change?.dc !== dc || !first) return null;

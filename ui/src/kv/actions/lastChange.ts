@@ -8,7 +8,7 @@ export interface LastChange {
   undo: Step[];
 }
 
-/** What this tab changed last. The store keeps no history, so the old values exist only here, in memory. */
+/** This tab's last change, with the old values for undo. The KV store itself keeps no history. */
 export const lastChange = createStore<LastChange | undefined>(undefined);
 
 token.subscribe(() => lastChange.set(undefined));

@@ -1,16 +1,19 @@
 import type { Entry } from '../store/entry';
 import { asFolder, commonFolder, foldersIn, isFolder, lastPartOf } from '../store/names';
 
-/** The beginning of the keys that a copy or move replaces: the one name itself, or the folder that contains several. */
+/** The prefix that a copy or move replaces: the name itself if there is only one, or else the common folder. */
 export const originOf = (names: string[]) => (names.length === 1 ? (names[0] ?? '') : commonFolder(names));
 
-/** A folder goes to a folder. A key that goes to a folder keeps its name. */
+/** The destination of a folder is always a folder. A key that is copied or moved into a folder keeps its name. */
 export function destinationOf(origin: string, typed: string): string {
   if (isFolder(origin)) return asFolder(typed);
   return isFolder(typed) ? typed + lastPartOf(origin) : typed;
 }
 
-/** Each entry with its new key; undefined if one would lose its name or stay within `names`, where a retry would move it again. */
+/**
+ * Pairs each entry with its new key. Returns undefined if a new key would be empty, or would lie within `names`, where
+ * a retry would move it again.
+ */
 export function renamed(entries: Entry[], names: string[], destination: string) {
   const sources = new Set(names);
   const origin = originOf(names);

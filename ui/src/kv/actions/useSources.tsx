@@ -9,7 +9,10 @@ import { useText } from './messages';
 
 const none: Entry[] = [];
 
-/** The entries that an action applies to, with what the reader must know about them. They are read again after a failure. */
+/**
+ * Reads the entries that an action applies to, and returns them with a notice for the user. It reads them again after a
+ * failure.
+ */
 export function useSources(dc: string, names: string[], failures: number, areRemoved: boolean) {
   const t = useText();
   const read = useCallback(async () => ({ failures, entries: await readAll(dc, names) }), [dc, names, failures]);

@@ -7,7 +7,7 @@ import type { Step } from '../store/steps';
 import { type LastChange, lastChange } from './lastChange';
 import { useText } from './messages';
 
-/** Applies many steps with a progress bar and a button that stops after the current transaction. Leaving the page stops too. */
+/** Applies steps with a progress bar. The stop button, or leaving the page, stops after the current transaction. */
 export function useWork(perform: (steps: Step[]) => AsyncGenerator<Step[]>, onEnd: (yielded: Step[]) => void) {
   const t = useText();
   const [progress, setProgress] = useState<{ done: number; total: number }>();
@@ -53,7 +53,7 @@ export function useWork(perform: (steps: Step[]) => AsyncGenerator<Step[]>, onEn
   return { run, bar, failures };
 }
 
-/** The same, and what all attempts have applied can be undone afterwards. */
+/** Like `useWork`, but records the changes of all attempts so that the user can undo them. */
 export function useUndoableWork(dc: string, kind: LastChange['kind']) {
   const undo = useRef<Step[]>([]);
   const unconfirmed = useRef<Step[]>([]);

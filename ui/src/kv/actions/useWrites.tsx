@@ -11,7 +11,7 @@ export interface Write extends NamedContent {
   movedFrom?: Entry;
 }
 
-/** Shows which keys will be written, and plans the steps. Keys that exist are skipped unless the reader has them replaced. */
+/** Previews the keys to write, and plans the steps. Existing keys are skipped unless the user chooses to replace. */
 export function useWrites(dc: string, writes: Write[]) {
   const t = useText();
   const { keys } = useKeys(dc);

@@ -5,7 +5,7 @@ import type { Content } from '../store/entry';
 import { diffLines } from './diffLines';
 import { useText } from './messages';
 
-/** More than a person reviews; the number of the others is shown. */
+/** A longer diff is too long to review, so the remaining lines are only counted. */
 const linesMax = 2000;
 
 const elements = { added: 'ins', removed: 'del', same: 'span', gap: 'span' } as const;

@@ -22,7 +22,7 @@ import { SaveDialog } from './SaveDialog';
 import { useEntry } from './useEntry';
 import { ValueForm } from './ValueForm';
 
-/** A key's value, which follows the store until the reader edits it. */
+/** Shows a key's value, with live updates until the user edits it. */
 export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
   const t = useText();
   const [{ data: entry, error }, show] = useEntry(dc, name);

@@ -19,7 +19,7 @@ interface Session {
   LockDelay: number;
 }
 
-/** A session does not change, and its end shows in the key. */
+/** Slow polling is enough, because a session does not change, and the KV entry shows when it is invalidated. */
 const pollSeconds = 10;
 
 /** The session that holds the lock on a key. */

@@ -16,12 +16,15 @@ interface Props {
   base: Entry | null;
   content: Content;
   problem: string;
-  /** The edit was saved or given up. The argument is what the store has now. */
+  /** Called when the edit is saved or discarded, with the entry that is now stored. */
   onDone: (stored: Entry | null) => void;
   onClose: () => void;
 }
 
-/** Shows what a save changes. It replaces only the version that it shows: any other is a conflict, which is shown in turn. */
+/**
+ * Shows the diff of a save, and overwrites only the version shown. If the stored version has changed, the dialog shows
+ * the conflict.
+ */
 export function SaveDialog({ dc, name, base, content, problem, onDone, onClose }: Props) {
   const t = useText();
   const [conflict, setConflict] = useState<{ theirs: Entry | null }>();
@@ -39,7 +42,7 @@ export function SaveDialog({ dc, name, base, content, problem, onDone, onClose }
     } catch (error) {
       if (!(error instanceof Conflict)) throw error;
       const theirs = await readKey(dc, name);
-      // An earlier attempt was applied although its answer was lost, or somebody made the same change.
+      // An earlier attempt succeeded but its response was lost, or another client made the same change.
       if (theirs && isSameContent(theirs, content)) return onDone(theirs);
       setConflict({ theirs });
       staysOpen.current = true;

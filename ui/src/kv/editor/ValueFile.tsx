@@ -10,7 +10,7 @@ import { useText } from './messages';
 /** Sixteen times the default of `limits.kv_max_value_size`. The agent applies its own limit. */
 const fileBytesMax = 8 * 1024 ** 2;
 
-/** Saves a value as a file, and takes one from a file. */
+/** Buttons that download a value as a file and load a value from a file. */
 export function ValueFile({
   name,
   value,

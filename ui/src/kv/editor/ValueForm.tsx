@@ -14,7 +14,9 @@ import { ValueFile } from './ValueFile';
 interface Props {
   name: string;
   content: Content;
-  /** The value before editing. It decides the format, so that a typing error at the beginning does not end validation. */
+  /**
+   * The value before editing. The format is detected from it, so that a typo at the start does not turn off validation.
+   */
   original?: string;
   isReadOnly?: boolean;
   canSave: boolean;

@@ -3,13 +3,13 @@ import { diffArrays } from 'diff';
 export interface DiffLine {
   kind: 'same' | 'added' | 'removed' | 'gap';
   text: string;
-  /** In the old text for a removed line, otherwise in the new one. */
+  /** The line number in the old text for a removed line, and otherwise in the new text. */
   number: number;
 }
 
 const contextLines = 3;
 
-/** The search is quadratic in the number of edits. With more, all lines are shown as replaced. */
+/** The diff takes quadratic time in the number of edits. Above this limit, all lines are shown as replaced. */
 const editsMax = 1000;
 
 /** The changed lines with their neighbours, and a gap for each run of other lines. */

@@ -8,11 +8,11 @@ export type Format = (typeof formats)[number];
 
 export interface Problem {
   line: number;
-  /** The parser's own words, or the token that was not expected. */
+  /** The parser's error message, or the unexpected token. */
   detail: string;
 }
 
-/** By the key's extension, or else by how the value begins. */
+/** Detects the format from the key's extension, or else from the start of the value. */
 export function formatOf(key: string, text: string): Format {
   if (/\.json$/i.test(key)) return 'JSON';
   if (/\.ya?ml$/i.test(key)) return 'YAML';

@@ -13,7 +13,7 @@ const word = /^[\p{L}\p{N}_]/u;
 const operand = /^([\p{L}\p{N}_]|".|<<)/u;
 const operator = /^([-+*/%!?:.<>]|[=!<>]=|=>|&&|\|\|)$/;
 
-/** Blocks and brackets are read by recursion. */
+/** Limits the recursion for nested blocks and brackets. */
 const depthMax = 200;
 
 const skipped = /[^\S\n]+|(?:#|\/\/).*|\/\*[\s\S]*?\*\//;
@@ -31,7 +31,7 @@ export function unexpectedInHcl(text: string): Token | undefined {
   return reader.body('', 0) ? undefined : reader.token;
 }
 
-/** Each method returns false with `token` at the fault. */
+/** On a syntax error, a parsing method returns false and leaves `token` at the error. */
 class Reader {
   token: Token = { text: '', offset: 0 };
   private readonly matches;

@@ -10,8 +10,9 @@ import { apiPathOf, fitsInPath } from '../store/names';
 import { readKey, readKeyStale } from '../store/requests';
 
 /**
- * Follows a key. The blocking query only says when to read, because its parser rounds flags. A key that no path can name is
- * read again when the list of keys changes. The function that is returned shows an entry until the next read.
+ * Watches a key. The blocking query only triggers a separate read, because its JSON parser rounds the flags. A key that
+ * cannot appear in a URL path is read again when the key list changes. The returned function shows a given entry until
+ * the next read.
  */
 export function useEntry(dc: string, key: string): [Live<Entry>, (entry: Entry | null) => void] {
   const hasPath = fitsInPath(key);

@@ -16,9 +16,9 @@ import {
 } from './steps';
 
 /**
- * Applies the steps in order, and yields after each transaction the steps that undo it. Wherever this ends, by a
- * `Conflict`, an error or a closed tab, no key was deleted before the write of its step succeeded.
- * `onUnconfirmed` gets the undo of a transaction that failed in such a way that it may have been applied.
+ * Applies the steps in order, and yields the undo steps after each transaction. A key is never deleted before the write
+ * in its step has succeeded, even if a `Conflict`, an error or a closed tab interrupts the work. If a failed
+ * transaction may have been applied, `onUnconfirmed` receives its undo steps.
  */
 export async function* apply(dc: string, steps: Step[], onUnconfirmed: (undo: Step[]) => void): AsyncGenerator<Step[]> {
   for (const batch of batchesOf(steps)) {
@@ -31,7 +31,7 @@ export async function* apply(dc: string, steps: Step[], onUnconfirmed: (undo: St
   }
 }
 
-/** Applies an undo that `apply` gave, and yields the steps that are done. It can be repeated after any failure. */
+/** Applies undo steps from `apply`, and yields the completed steps. It is safe to retry after any failure. */
 export async function* revert(dc: string, undo: Step[]): AsyncGenerator<Step[]> {
   for (const batch of batchesOf(undo)) {
     const keys = batch.flat().map(({ key }) => key);
@@ -50,7 +50,7 @@ const write = (dc: string, changes: Change[]) =>
     ? transact(dc, changes.flatMap(operationsOf))
     : applyOneByOne(dc, changes);
 
-/** A value that the store takes can be too large for a transaction, where it is in base64. */
+/** A value that fits in the KV store can be too large for a transaction, which encodes it in base64. */
 async function applyOneByOne(dc: string, changes: Change[]): Promise<Entry[]> {
   // A move whose source has changed must fail before it replaces its destination.
   for (const { key, before } of changes.slice(1))

@@ -15,7 +15,7 @@ export const sizeOf = (base64: string) => atob(base64).length;
 
 export const encodeText = (text: string) => base64Of(new TextEncoder().encode(text));
 
-/** Undefined for a binary value, which an editor could not give back byte for byte. */
+/** Returns undefined for a binary value, because a text editor would not preserve its bytes. */
 export function decodeText(base64: string): string | undefined {
   try {
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytesOf(base64));

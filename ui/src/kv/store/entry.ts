@@ -1,8 +1,8 @@
-/** What a key holds, in forms that lose nothing. */
+/** The value and flags of a KV entry, in lossless encodings. */
 export interface Content {
   /** Base64. */
   value: string;
-  /** Decimal digits: flags have 64 bits, and a number of JavaScript has 53. */
+  /** A decimal string, because flags have 64 bits and a JavaScript number holds only 53. */
   flags: string;
 }
 
@@ -23,7 +23,7 @@ export const isSameContent = (a: Content, b: Content) => a.value === b.value && 
 
 export const areValidFlags = (flags: string) => /^(0|[1-9]\d{0,19})$/.test(flags) && BigInt(flags) < 2n ** 64n;
 
-// Neither pattern can match inside a string of JSON, where every quotation mark has a backslash before it.
+// Neither pattern below can match inside a JSON string, where every quotation mark is escaped.
 
 /** Like `JSON.parse`, but flags become strings. */
 export const parseWithFlags = (json: string) => JSON.parse(json.replace(/("flags"\s*:\s*)(\d+)/gi, '$1"$2"'));

@@ -7,7 +7,7 @@ export const writeExport = (entries: NamedContent[]) =>
     '\t',
   )}\n`;
 
-/** Throws unless every entry is valid. Of entries with one key the last counts, as in `consul kv import`. */
+/** Throws unless every entry is valid. If a key is repeated, the last entry wins, as in `consul kv import`. */
 export function readExport(json: string): NamedContent[] {
   const items: unknown = parseWithFlags(json);
   if (!Array.isArray(items)) throw new Error('[{"key": …, "flags": …, "value": …}]');

@@ -10,7 +10,7 @@ export const lastPartOf = (name: string) => name.slice(parentOf(name).length);
 /** The folders in a name, outermost first: `a/` and `a/b/` for `a/b/c` and for `a/b/`. */
 export const foldersIn = (name: string) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index + 1));
 
-/** Deeper than keys that people make. A link and a row for each of thousands of folders would freeze the tab. */
+/** Real keys are not this deep. Rendering a link and a row for thousands of nested folders would freeze the tab. */
 const shownDepthMax = 32;
 
 /** The folders in a name that get a breadcrumb, and that the tree opens by itself. */
@@ -23,16 +23,16 @@ export function commonFolder(names: readonly string[]): string {
   return folder;
 }
 
-/** Leaves out the names that are inside another of them. */
+/** Omits each name that is inside a folder that is also in `names`. */
 export const outermost = (names: ReadonlySet<string>) =>
   [...names].filter((name) => !foldersIn(parentOf(name)).some((folder) => names.has(folder)));
 
-/** False where a path would be redirected to another key (`a//b`, `a/../b`) or refused (characters that do not print). */
+/** False if a URL path with this name would be redirected (`a//b`, `a/../b`) or rejected (unprintable characters). */
 export const fitsInPath = (name: string) => !/(^|\/)(\/|\.\.?(\/|$))|(?! )[\p{C}\p{Z}]/u.test(name);
 
 export const encodeName = (name: string) => encodeURIComponent(name).replaceAll('%2F', '/');
 
 export const apiPathOf = (name: string) => `/v1/kv/${encodeName(name)}`;
 
-/** JSON replaces the bytes of a name that are no UTF-8, so the console does not know the real name. */
+/** JSON responses replace invalid UTF-8 in a name, so the web UI does not know the real name. */
 export const isGarbled = (name: string) => name.includes('\uFFFD');

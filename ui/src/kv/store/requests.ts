@@ -14,13 +14,13 @@ interface ApiEntry {
   Session?: string;
 }
 
-/** A key was not as a write expected. */
+/** A check-and-set write failed because the key had changed. */
 export class Conflict extends Error {}
 
 /** Null if the key does not exist. */
 export const readKey = async (dc: string, key: string) => (await read(dc, key, false))[0] ?? null;
 
-/** Those of the keys that exist. */
+/** Reads the given keys, and omits those that do not exist. */
 export async function readKeys(dc: string, keys: string[]): Promise<Entry[]> {
   const entries: Entry[] = [];
   for (let start = 0; start < keys.length; start += operationsMax) {
@@ -58,7 +58,7 @@ async function read(dc: string, name: string, recurse: boolean): Promise<Entry[]
   return get(name, { dc, recurse });
 }
 
-/** Asks any server, which answers without a leader too. */
+/** Reads from any server, so it also works without a leader. */
 export const readKeyStale = async (dc: string, key: string) => (await get(key, { dc, stale: true }))[0] ?? null;
 
 async function get(name: string, query: Query): Promise<Entry[]> {

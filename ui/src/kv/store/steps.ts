@@ -1,6 +1,6 @@
 import { type Content, type Entry, isSameContent } from './entry';
 
-/** A write of one key, on the condition that the key is still as `before`. Null means that the key does not exist. */
+/** A write that succeeds only if the key still matches `before`. Null means that the key does not exist. */
 export interface Change {
   key: string;
   before: Entry | null;
@@ -20,7 +20,7 @@ export const deletionOf = (entry: Entry): Change => ({ key: entry.key, before: e
 export function operationsOf({ key: Key, before, after }: Change): object[] {
   const Index = before?.index ?? 0;
   if (after) return [{ Verb: 'cas', Key, Index, Value: after.value, Flags: after.flags }];
-  // delete-cas alone succeeds for a missing key, and a move would bring back what somebody has just deleted.
+  // delete-cas alone succeeds for a missing key, so a move would recreate an entry that another client just deleted.
   return ['check-index', 'delete-cas'].map((Verb) => ({ Verb, Key, Index }));
 }
 
@@ -52,7 +52,7 @@ export function* batchesOf(steps: Step[]): Generator<Step[]> {
   if (batch.length > 0) yield batch;
 }
 
-/** Placeholder for the index of a write whose answer was lost. */
+/** Placeholder for the index of a write whose response was lost. */
 const unknownIndex = 0;
 
 /** The step that undoes an applied one, given the indexes at which its keys were written. */
@@ -63,13 +63,17 @@ export const inverseOf = (step: Step, indexes: Map<string, number>): Step =>
     after: before,
   }));
 
-/** What is left of an undo, given what its keys hold now. A write whose answer was lost may or may not have been applied. */
+/**
+ * Returns the changes of an undo step that are still needed, given the stored entries. A write whose response was lost
+ * may or may not have been applied.
+ */
 export function remainderOf(undo: Step, stored: Map<string, Entry>): Step {
   function holds(key: string, content: Content | null) {
     const now = stored.get(key);
     return now && content ? isSameContent(now, content) : !now && !content;
   }
-  // Changes are applied in order. One that looks done after one that is not was made by somebody else, and must conflict.
+  // Changes are applied in order. If a change looks applied but an earlier one does not, another client made it, and it
+  // must cause a conflict.
   const first = undo.findIndex(({ key, after }) => !holds(key, after));
   return undo.slice(first < 0 ? undo.length : first).map(({ key, before, after }) => ({
     key,

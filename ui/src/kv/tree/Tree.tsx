@@ -17,7 +17,10 @@ interface Props {
 
 const pageRows = 15;
 
-/** A tree with the keys of https://www.w3.org/WAI/ARIA/apg/patterns/treeview/. Only the rows in view are rendered. */
+/**
+ * A tree with the keyboard controls of https://www.w3.org/WAI/ARIA/apg/patterns/treeview/. Only the visible rows are
+ * rendered.
+ */
 export function Tree({ rows, current, open, selected, onShow }: Props) {
   const t = useText();
   const [activeName, setActiveName] = useState(current);

@@ -28,7 +28,7 @@ export function TreePanel({ dc, keys, current }: { dc: string; keys: string[]; c
   const names = useMemo(() => outermost(selected.names), [selected.names]);
 
   function showFirstMatch() {
-    // The rows on the screen can still be those of an earlier text.
+    // The rows on the screen may still belong to an earlier search text.
     const first = typed.trim() && searchRows(keys, typed.trim())[0];
     if (first) navigate(paths.key(dc, first.name));
   }

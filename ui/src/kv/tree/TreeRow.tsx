@@ -15,7 +15,7 @@ interface Props {
 /** Deeper rows are not indented further, so that their names stay visible. */
 const indentsMax = 8;
 
-/** The tree handles the clicks and the keys of all its rows. */
+/** `Tree` handles the mouse and keyboard events of all rows. */
 export function TreeRow({ row, position, isActive, isCurrent, isOpen, isSelected }: Props) {
   const { name, label, depth, count } = row;
   return (

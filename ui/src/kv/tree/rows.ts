@@ -46,7 +46,10 @@ function endOfFolder(keys: readonly string[], folder: string, start: number, end
   return low;
 }
 
-/** The keys that contain every word, in any case. Folders are left out: selecting one would select keys that do not match. */
+/**
+ * Returns the keys that contain every word, ignoring case. Folders are omitted, because selecting a folder would also
+ * select keys that do not match.
+ */
 export function searchRows(keys: readonly string[], search: string): Row[] {
   const words = search.toLowerCase().split(/\s+/);
   return keys

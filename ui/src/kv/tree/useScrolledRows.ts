@@ -3,11 +3,14 @@ import { useLayoutEffect, useRef, useState } from 'react';
 export const rowHeight = 32;
 const margin = 10;
 
-/** The positions to render in a list that scrolls by itself. The active row is among them, and is scrolled to when it changes. */
+/**
+ * Returns the row positions to render in a list with its own scrollbar. The active row is always rendered, and is
+ * scrolled into view when it changes.
+ */
 export function useScrolledRows(count: number, active: number, activeName: string | undefined) {
   const ref = useRef<HTMLDivElement>(null);
   const [first, setFirst] = useState(0);
-  // Keys that others add move the active row, which must not scroll.
+  // The list must not scroll when the active row moves only because another client added keys.
   useLayoutEffect(() => {
     const list = ref.current;
     const top = active * rowHeight;

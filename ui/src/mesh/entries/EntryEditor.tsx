@@ -12,7 +12,7 @@ import { type ConfigEntry, nameOfEntry, textOfEntry } from './entry';
 import { useText } from './messages';
 import { SaveEntry } from './SaveEntry';
 
-/** Follows the stored entry until the reader edits it. An entry without an index is the template of a new one. */
+/** Shows live updates until the user edits the config entry. An entry without an index is a template for a new one. */
 export function EntryEditor({ dc, entry }: { dc: string; entry: ConfigEntry }) {
   const t = useText();
   const [draft, setDraft] = useState<{ base: ConfigEntry; text: string }>();

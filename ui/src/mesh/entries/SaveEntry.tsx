@@ -12,7 +12,7 @@ import { useText } from './messages';
 
 interface Props {
   dc: string;
-  /** What the reader has edited; null for a new entry. */
+  /** The config entry before the edit, or null for a new entry. */
   before: ConfigEntry | null;
   after: ConfigEntry;
   onSaved: () => void;
@@ -23,7 +23,7 @@ interface Props {
 
 const contentOfEntry = (entry: ConfigEntry) => ({ value: encodeText(textOfEntry(entry)), flags: '0' });
 
-/** Shows the difference, and writes with check-and-set. Under another name the entry is a new one. */
+/** Shows the diff, and writes with check-and-set. Changing the kind or the name creates a new config entry. */
 export function SaveEntry({ dc, before, after, onSaved, onClose, children }: Props) {
   const t = useText();
   const replaced = before && before.Kind === after.Kind && before.Name === after.Name ? before : null;

@@ -11,7 +11,7 @@ const register = '请使用 connect.sidecar_service 注册该服务，并启动�
 const connect = '如果网格代理无法连接，请检查防火墙和该地址上的进程；否则请查看目标服务的日志';
 const allow = '请创建指定这两个服务的访问意图以允许调用';
 
-/** The agent sends English texts (StepKinds.cs), which are also shown for a kind that is not here. */
+/** The agent sends English texts (StepKinds.cs). They are the fallback for kinds that have no translation here. */
 const chinese: Record<string, [text: string, remedy?: string]> = {
   'source-missing': ['目录中没有令牌可读取的调用方边车', register],
   'source-undeclared': [

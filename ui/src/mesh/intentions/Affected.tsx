@@ -9,7 +9,7 @@ const shownMax = 8;
 
 const allowedRateOf = (edge: MeshEdge) => rateOf(edge) - (edge.Traffic?.DeniedRate ?? 0);
 
-/** Warns of the calls that pass now: those that a new deny would refuse, or that an allow lets pass which is to be deleted. */
+/** Warns about currently allowed calls that are affected by adding a deny intention or deleting an allow intention. */
 export function Affected({ dc, intention }: { dc: string; intention: Intention }) {
   const t = useText();
   const edges = decidedBy(intention, useTopology(dc).data?.Edges ?? [])

@@ -13,7 +13,7 @@ import { useText } from './messages';
 interface Props {
   dc: string;
   title: string;
-  /** Its services cannot be changed, unless they are empty. */
+  /** The source and the destination are editable only if the initial source is empty. */
   initial: Intention;
   onClose: () => void;
 }

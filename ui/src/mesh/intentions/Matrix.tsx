@@ -8,7 +8,7 @@ import { IntentionDialog } from './IntentionDialog';
 import { entryPathOf, type Intention, isLocal, nameOfIntention } from './intention';
 import { useText } from './messages';
 
-/** More rows or columns than a person reads; the search finds the others. */
+/** More rows or columns would be unreadable. The user can search for the other services. */
 const namesMax = 40;
 
 interface Props {
@@ -19,7 +19,10 @@ interface Props {
   search: string;
 }
 
-/** Callers by destinations. A pair without an intention of its own shows its decision if it is an edge of the topology. */
+/**
+ * A matrix of sources and destinations. A pair without its own intention shows the inherited decision if the pair is an
+ * edge of the topology.
+ */
 export function Matrix({ dc, intentions, edges, search }: Props) {
   const t = { ...useMeshText(), ...useText() };
   const [open, setOpen] = useState<Intention>();

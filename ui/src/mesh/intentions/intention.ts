@@ -5,7 +5,7 @@ export interface Intention {
   SourcePeer?: string;
   SourceSamenessGroup?: string;
   DestinationName: string;
-  /** Absent if it has rules for requests. */
+  /** Absent if the intention has L7 permissions. */
   Action?: 'allow' | 'deny';
   Description?: string;
 }

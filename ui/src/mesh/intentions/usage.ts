@@ -2,7 +2,7 @@ import { sum } from '../traffic';
 import type { Hits, MeshEdge } from '../useTopology';
 import { type Intention, isLocal } from './intention';
 
-/** A name wins over `*`, and that of the destination counts more. */
+/** An exact name takes precedence over `*`, and an exact destination over an exact source. */
 const rankOf = (source: string, destination: string) => Number(source !== '*') + 2 * Number(destination !== '*');
 
 /** The edges that an intention decides, or would decide if it were saved. */
@@ -14,7 +14,7 @@ export const decidedBy = ({ SourceName, DestinationName }: Intention, edges: Mes
       (!deciding || rankOf(...deciding) <= rankOf(SourceName, DestinationName)),
   );
 
-/** The calls on its edges that got its decision. */
+/** Counts the calls that the intention allowed or denied. Returns undefined if there are none. */
 export function hitsOf(intention: Intention, edges: MeshEdge[]): Hits | undefined {
   const hits = decidedBy(intention, isLocal(intention) ? edges : [])
     .flatMap(({ Traffic }) => [

@@ -20,7 +20,7 @@ interface Root {
 
 const isSignedBy = (root: Root | undefined, proxy: ProxyStatus) => proxy.SigningKeyID === root?.SigningKeyID;
 
-/** A sidecar that has all that its agent has sent is still not up to date while its certificate is of a former key. */
+/** A sidecar whose certificate was signed by an old CA key is not up to date, even if it has applied every update. */
 const asRenewing = (proxy: ProxyStatus): ProxyStatus =>
   proxy.State === 'current' ? { ...proxy, State: 'renewing' } : proxy;
 
@@ -91,7 +91,7 @@ function RootCard({ root, sidecars }: { root: Root; sidecars: ProxyStatus[] }) {
   );
 }
 
-/** The certificates of sidecars on one axis of time, from now to the last expiry. */
+/** Shows the sidecars' certificates on one time axis, from now to the last expiry. */
 function Expiries({ sidecars }: { sidecars: ProxyStatus[] }) {
   const t = useText();
   const leaves = sidecars

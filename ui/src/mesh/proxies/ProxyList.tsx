@@ -5,7 +5,7 @@ import { Link } from '../../routing/Link';
 import { paths } from '../../routing/paths';
 import { useText } from './messages';
 
-/** The worst first. No agent reports `renewing`: the page of certificates concludes it. */
+/** The worst state comes first. Agents never report `renewing`, which `CertificatesPage` derives. */
 const tones = {
   rejecting: 'critical',
   disconnected: 'warning',
@@ -35,7 +35,7 @@ const rankOf = ({ State }: ProxyStatus) => Object.keys(tones).indexOf(State);
 
 export function ProxyList({ dc, proxies, empty }: { dc: string; proxies: ProxyStatus[]; empty: string }) {
   const t = useText();
-  // A proxy that restarts may have two streams, so its ID is no key.
+  // A restarting proxy may have two streams, so its ID is not a unique key.
   const sorted = [...proxies.toSorted((a, b) => rankOf(a) - rankOf(b)).entries()];
   return (
     <Items items={sorted} keyOf={([at]) => String(at)} first={30} empty={empty}>

@@ -73,7 +73,7 @@ function Shadowed({ earlier, match }: { earlier: (Match | undefined)[]; match?: 
   return first >= 0 && <StateBadge state="warning" label={t.shadowed(first + 1)} />;
 }
 
-/** What callers send to a target, as a share of what they send to all targets of the chain. Proxies count a call before any failover. */
+/** Shows a target's share of the observed traffic to all targets of the chain. Proxies count calls before failover. */
 function Observed({ chain, id }: { chain: Chain; id: string }) {
   const t = useText();
   const edges = useTopology(chain.Datacenter).data?.Edges ?? [];

@@ -8,7 +8,10 @@ export interface Match {
   QueryParam?: object[];
 }
 
-/** Whether an earlier route surely takes every request of a later one. Expressions and conditions are compared only as text. */
+/**
+ * Whether an earlier route is certain to match every request of a later route. Regular expressions and conditions are
+ * compared only as text.
+ */
 export function shadows(earlier: Match = {}, later: Match = {}): boolean {
   return (
     coversPath(earlier, later) &&

@@ -1,6 +1,9 @@
 import { sum } from '../traffic';
 
-/** Sets one percentage, and divides the rest among the others in their proportions. The servers want a sum of exactly 100, in hundredths. */
+/**
+ * Sets one percentage, and divides the rest proportionally among the others. The servers require a sum of exactly 100,
+ * in steps of 0.01.
+ */
 export function shifted(weights: number[], changed: number, percent: number): number[] {
   const own = Math.round(Math.min(100, Math.max(0, percent)) * 100);
   const areOthersZero = weights.every((weight, at) => at === changed || weight === 0);

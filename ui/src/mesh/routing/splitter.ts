@@ -37,7 +37,7 @@ export function targetOf(routing: Routing, { Service = routing.service, ServiceS
   return { Service, ServiceSubset, Subset: resolver?.Subsets?.[ServiceSubset || resolver.DefaultSubset || ''] };
 }
 
-/** Whether another splitter or a redirect passes the requests of a split on, so that its own instances say nothing. */
+/** Whether another splitter or a redirect forwards the split's requests, which makes its own instances irrelevant. */
 export function isPassedOn(routing: Routing, { Service = routing.service, ServiceSubset }: Split) {
   const hasSplitter = Service !== routing.service && routing.splitters.some(({ Name }) => Name === Service);
   return Boolean(resolverOf(routing, Service)?.Redirect) || (hasSplitter && !ServiceSubset);

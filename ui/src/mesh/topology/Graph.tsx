@@ -30,7 +30,7 @@ interface Props {
   isStar: boolean;
 }
 
-/** The table of connections has the same for phones, keyboards and screen readers. */
+/** The table of connections provides the same information for phones, keyboards and screen readers. */
 export function Graph({ dc, topology, services, selected, isStar }: Props) {
   const { at, labels, width, height } = useMemo(() => {
     const places = isStar ? placesAround(topology, selected) : placesOf(topology);

@@ -11,8 +11,9 @@ export interface Place {
 const treeRowsMax = 12;
 
 /**
- * Places each service to the right of its callers; a cycle is cut where it is entered. Only the tree of each service's last
- * caller is laid out, which takes linear time. Health and decisions have no part in it, so their changes move nothing.
+ * Places each service to the right of its sources, and breaks a cycle at its entry point. The layout uses only the tree
+ * that links each service to its last source, so it takes linear time. It ignores health and intention decisions, so
+ * that services do not move when those change.
  */
 export function placesOf(topology: Topology): Map<string, Place> {
   const callers = lastCallers(topology);
@@ -35,7 +36,7 @@ export function placesOf(topology: Topology): Map<string, Place> {
   );
 }
 
-/** For each service the caller that comes last in topological order; empty if it has none. */
+/** Maps each service to its last source in topological order, or to an empty string if it has no source. */
 function lastCallers({ Services, Edges }: Topology): Map<string, string> {
   const calls = new Map(Services.map(({ Name }): [string, MeshEdge[]] => [Name, []]));
   for (const edge of Edges) calls.get(edge.Source)?.push(edge);
@@ -59,7 +60,7 @@ function lastCallers({ Services, Edges }: Topology): Map<string, string> {
   return placed;
 }
 
-/** The services within some hops of one, in either direction; all if there is no such service. */
+/** Returns the topology within `hops` of a service, in either direction, or all of it if the service is unknown. */
 export function around(topology: Topology, service: string, hops: number): Topology {
   if (!topology.Services.some(({ Name }) => Name === service)) return topology;
   const near = new Set([service]);
