@@ -93,8 +93,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         // 1. The data directory, the certificates and the node's ID.
         var data = OpenDataDirectory();
 
-        // Load the certificates before anything listens, so that unusable files cannot leave the agent running without
-        // TLS.
+        // Load the certificates first, so that unusable files cannot leave a listener running without TLS.
         var machine = new NodeMachine(_config, data.Disk, _loggers);
         await machine.StartAsync();
         var certificates = LoadCertificates();
