@@ -52,6 +52,8 @@ rewind() {
   echo restoring >"$work/epoch"
   "$1"
   output "^$marker\$" admin praetor kv get marker
+  # The backup contains the short interval that `take_backup` had set.
+  admin praetor settings backups /var/backups/consul
   echo "$SECONDS" >"$work/epoch"
   restart_vault
 }
