@@ -263,6 +263,9 @@ def read_verdict(agent):
 
 
 def main(host):
+    # A thread that waits for Python's global lock wakes at this interval. With the default of 5 ms, 1,000 queries that
+    # fail together take the processors away from the agents.
+    sys.setswitchinterval(0.25)
     kinds = (Kv, Large, Queries, Templates, Secrets, Vault, Patroni, Lock, Dns, Checks, Mesh, Gateway)
     for kind in kinds:
         if (name := f"{kind.__name__.lower()}@{host}") in APPLICATIONS:
