@@ -162,7 +162,7 @@ stage_format() {
   check artifacts/programs/ruff/bin/ruff format --check
   check artifacts/programs/ruff/bin/ruff check
   check eng/envoy-descriptors.sh --check
-  for patch in tests/support/mutants/*.patch; do check git apply --check "$patch"; done
+  for patch in tests/support/mutants/*.patch tests/end-to-end/trial/defects.patch; do check git apply --check "$patch"; done
 }
 
 # The build with the .NET analyzers, which include those for trimming and NativeAOT. .ci/run turns them on for `quick` instead.
