@@ -91,9 +91,9 @@ class Agent:
             json.dump(base, f)
         self.proc = None
 
-    def start(self):
+    def start(self, *flags):
         self.proc = subprocess.Popen(
-            [self.binary, "agent", "-config-file", self.dir + "/agent.json"],
+            [self.binary, "agent", "-config-file", self.dir + "/agent.json", *flags],
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
         )
@@ -146,8 +146,10 @@ end
 """
 
 
-def wrk(port, seconds, path="/", lua=None, conns=64):
-    command = ["wrk", "-t2", "-c%d" % conns, "-d%ds" % seconds, "--latency", "http://127.0.0.1:%d%s" % (port, path)]
+def wrk(port, seconds, path="/", lua=None, conns=64, scheme="http", token=None):
+    command = ["wrk", "-t2", "-c%d" % conns, "-d%ds" % seconds, "--latency", f"{scheme}://127.0.0.1:{port}{path}"]
+    if token:
+        command[1:1] = ["-H", "X-Consul-Token: " + token]
     with tempfile.NamedTemporaryFile("w", suffix=".lua") as script:
         if lua:
             script.write(lua)
