@@ -7,8 +7,8 @@ using Praetor.Model.Json;
 namespace Praetor.Http.Exchanges;
 
 // Sends the bytes of a response. However slowly a client reads, its connection holds at most one part here, plus the
-// bytes in flight in SocketOutput (with TLS, in Kestrel's response buffer). A record that is longer than a part is
-// encoded whole, and counts against the memory budget until the request ends.
+// bytes in flight in DirectOutput. A record that is longer than a part is encoded whole, and counts against the memory
+// budget until the request ends.
 internal sealed partial class ApiExchange
 {
     /// <summary>As in Consul, shorter responses are not compressed.</summary>

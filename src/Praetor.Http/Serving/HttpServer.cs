@@ -150,14 +150,11 @@ public sealed class HttpServer : IAsyncDisposable
         // Without TLS no client speaks HTTP/2: browsers and Go's client agree on it in the TLS handshake.
         listen.Protocols = https is null ? HttpProtocols.Http1 : HttpProtocols.Http1AndHttp2;
         listen.Use(serve => _limit.Wrap(serve, responses: https is null));
-
-        if (https is null)
-        {
-            listen.Use(SocketOutput.Wrap);
-        }
-        else
+        listen.Use(DirectOutput.ToSocket);
+        if (https is not null)
         {
             HttpsHandshake.AddTo(listen, https, _queue);
+            listen.Use(DirectOutput.ToTlsStream);
         }
 
         listen.Use(static serve =>

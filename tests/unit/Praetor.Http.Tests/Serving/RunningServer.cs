@@ -28,7 +28,7 @@ internal sealed class RunningServer(HttpServer server, IPEndPoint address) : IAs
             loggers ?? NullLoggerFactory.Instance
         );
         await server.StartAsync(CancellationToken.None);
-        return new RunningServer(server, server.BoundAddresses.OfType<IPEndPoint>().Single());
+        return new RunningServer(server, (IPEndPoint)server.BoundAddresses[0]);
     }
 
     public async ValueTask DisposeAsync()
