@@ -33,6 +33,8 @@ public sealed class RuleSet
 
     internal bool AllowsEverything { get; }
 
+    internal object Identity { get; } = new();
+
     /// <summary>
     /// Whether the token may read all names of a resource. This is true for most service tokens, so their lists of
     /// nodes and instances need no lookup per item.

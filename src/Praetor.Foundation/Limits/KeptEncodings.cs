@@ -15,9 +15,9 @@ public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
     where TRecord : class
     where TEncoding : class
 {
-    // The number of record kinds that share the memory. In a container of 1 GiB, one part holds the JSON of 7,500
+    // The number of record kinds that share the memory. In a container of 1 GiB, one part holds the JSON of 6,000
     // instances.
-    private const int KindCount = 5;
+    private const int KindCount = 6;
 
     private readonly ConditionalWeakTable<TRecord, object> _kept = [];
     private long _added;
@@ -42,12 +42,21 @@ public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
     /// <summary>Returns the cached encoding, or creates and caches it.</summary>
     public TEncoding Of(TRecord record, Func<TRecord, TEncoding> encode, Func<TEncoding, int> bytesOf)
     {
-        if (Find(record) is not { } encoding)
+        if (Find(record) is { } kept)
         {
-            encoding = encode(record);
-            Add(record, encoding, bytesOf(encoding));
+            return kept;
         }
 
-        return encoding;
+        // A change wakes all watchers together, and each thread would encode the same record.
+        lock (record)
+        {
+            if (Find(record) is not { } encoding)
+            {
+                encoding = encode(record);
+                Add(record, encoding, bytesOf(encoding));
+            }
+
+            return encoding;
+        }
     }
 }

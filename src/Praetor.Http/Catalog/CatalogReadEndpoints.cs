@@ -76,7 +76,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 Datacenter = datacenter,
                 NodeMetaFilters = Reads.NodeMeta(exchange.Query),
             },
-            static (it, reply) => it.RespondWithJsonAsync(reply.Services, WriteServices)
+            static (it, reply) => ServiceListJson.RespondAsync(it, reply.Services)
         );
 
     private ValueTask GatewayServicesAsync(ApiExchange exchange) =>
@@ -162,24 +162,4 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                         )
                     )
             );
-
-    private static void WriteServices(
-        System.Text.Json.Utf8JsonWriter json,
-        IReadOnlyDictionary<string, IReadOnlyList<string>?>? services
-    )
-    {
-        json.WriteStartObject();
-        foreach (var (name, tags) in services ?? new SortedList<string, IReadOnlyList<string>?>())
-        {
-            json.WriteStartArray(name);
-            foreach (var tag in tags ?? [])
-            {
-                json.WriteStringValue(tag);
-            }
-
-            json.WriteEndArray();
-        }
-
-        json.WriteEndObject();
-    }
 }

@@ -24,17 +24,6 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// </summary>
     private const long SharedInstanceBytesMax = 16 * 1024;
 
-    /// <summary>
-    /// The maximum msgpack size of a shared response. Its JSON can be six times as large, and is encoded outside the
-    /// memory budgets. A container of 1 GiB allows 1,000 typical instances.
-    /// </summary>
-    private static readonly long SharedBytesMax = Math.Clamp(
-        MemoryShares.Ceilings.SharedResponse.Bytes,
-        1024 * 1024,
-        16 * 1024 * 1024
-    );
-
-    private static readonly SharedResponse NotShared = new([]);
     private static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
     private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Of);
     private static readonly KeptEncodings<InstanceList, SharedResponse> Responses = new();
@@ -162,17 +151,17 @@ internal sealed class HealthEndpoints(ApiAgent agent)
         instances is InstanceList { Count: <= SharedInstancesMax } list
         && !exchange.IsIndented
         && Responses.Of(list, Encode, static it => it.Json.Length) is var shared
-        && shared != NotShared
+        && shared != SharedResponse.TooLarge
         && exchange.TryHoldResponse(shared.Json.Length)
             ? exchange.RespondWithSharedAsync(shared)
             : exchange.RespondWithJsonListAsync(instances, Instances.Write);
 
     private static SharedResponse Encode(InstanceList instances)
     {
-        var bytesLeft = Math.Min(SharedBytesMax, instances.Count * SharedInstanceBytesMax);
+        var bytesLeft = Math.Min(SharedResponse.BytesMax, instances.Count * SharedInstanceBytesMax);
         return instances.All(it => (bytesLeft -= WireRecords.LengthOf(it)) >= 0)
             ? new(GoJson.EncodeList([.. instances.Select(Normalized.Of)], GoJson.Compact))
-            : NotShared;
+            : SharedResponse.TooLarge;
     }
 
     /// <summary>Parses <c>?passing</c> as a boolean. A parameter without a value means true.</summary>

@@ -1,3 +1,5 @@
+using Praetor.Foundation.Limits;
+
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
@@ -6,10 +8,22 @@ namespace Praetor.Http.Exchanges;
 /// </summary>
 internal sealed class SharedResponse(byte[] json)
 {
-    private byte[]? _gzip;
+    /// <summary>
+    /// The maximum msgpack size of a shared response. Its JSON can be six times as large, and is encoded outside the
+    /// memory budgets. A container of 1 GiB allows 1,000 typical instances.
+    /// </summary>
+    public static readonly long BytesMax = Math.Clamp(
+        MemoryShares.Ceilings.SharedResponse.Bytes,
+        1024 * 1024,
+        16 * 1024 * 1024
+    );
 
-    public ReadOnlyMemory<byte> Json => json;
+    /// <summary>A cache holds this value for a response that is too large to share.</summary>
+    public static readonly SharedResponse TooLarge = new([]);
 
-    /// <summary>The compressed JSON. Concurrent first requests may each compress it.</summary>
-    public ReadOnlyMemory<byte> Gzip => _gzip ??= GzipEncoder.EncodeWhole(json);
+    private readonly Lazy<byte[]> _gzip = new(() => GzipEncoder.EncodeWhole(json));
+
+    public ReadOnlyMemory<byte> Json { get; } = json;
+
+    public ReadOnlyMemory<byte> Gzip => _gzip.Value;
 }

@@ -26,6 +26,8 @@ internal sealed class CatalogReadHandlers(
     LookupMetrics metrics
 )
 {
+    private readonly ServiceLists _serviceLists = new();
+
     public void AddTo(MethodTable table)
     {
         table.Add(CatalogMethods.ListDatacenters, ServedBy.AnyServer, ListDatacentersAsync, resolvesToken: false);
@@ -83,52 +85,9 @@ internal sealed class CatalogReadHandlers(
         queries.RunFilteredAsync<ServiceNode, IndexedServices>(
             request,
             caller,
-            (view, watch, permissions, filter) =>
-            {
-                // The filter skips services that the caller may not read. They are removed by name below.
-                Func<ServiceNode, bool>? isWanted =
-                    filter.MatchesAll && request.NodeMetaFilters is null
-                        ? null
-                        : instance =>
-                            !permissions.CanRead(AclResource.Service, instance.ServiceName, request.PeerName)
-                            || IsWanted(WithoutHiddenNode(instance, permissions));
-                bool IsWanted(ServiceNode seen) =>
-                    InstanceFilter.HasMeta(seen.NodeMeta, request.NodeMetaFilters) && filter.Matches(seen);
-                var (index, services) = view.Services(watch, request.PeerName, isWanted);
-                var readable = new SortedList<string, IReadOnlyList<string>?>(services.Count, StringComparer.Ordinal);
-                foreach (var (name, tags) in services)
-                {
-                    if (permissions.CanRead(AclResource.Service, name, request.PeerName))
-                    {
-                        readable.Add(name, tags);
-                    }
-                }
-
-                return new IndexedServices
-                {
-                    Index = index,
-                    Services = readable,
-                    ResultsFilteredByAcls = readable.Count < services.Count,
-                };
-            },
+            (view, watch, permissions, filter) => _serviceLists.Read(request, view, watch, permissions, filter),
             cancellationToken
         );
-
-    /// <summary>
-    /// Listing services needs no node permission. The filter and <c>node-meta</c> therefore must not see the data of a
-    /// node that the caller may not read.
-    /// </summary>
-    private static ServiceNode WithoutHiddenNode(ServiceNode instance, Authorizer permissions) =>
-        permissions.CanRead(instance)
-            ? instance
-            : instance with
-            {
-                ID = "",
-                Node = "",
-                Address = "",
-                TaggedAddresses = null,
-                NodeMeta = null,
-            };
 
     private ValueTask<RpcResult<IndexedServiceList>> ServiceListAsync(
         DCSpecificRequest request,

@@ -10,6 +10,12 @@ public sealed partial class StateView
     // The minimum length of a node ID prefix. Consul accepts a unique prefix in place of the ID.
     private const int IdPrefixMin = 2;
 
+    // Unlike the table of instances, the table of services does not change when a check changes.
+    private static readonly BranchValues<ServiceRecord, WireMap<IReadOnlyList<string>?>> TagsByService = new(
+        Schema.Services,
+        static records => CollectTags(records.Select(static it => it.Service))
+    );
+
     /// <summary>All nodes, by name.</summary>
     /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
@@ -46,45 +52,51 @@ public sealed partial class StateView
     public string VirtualIPOf(string service, string peer) =>
         Schema.VirtualIPs.Find(_view, Keys.Of(peer, service)) is { } found ? VirtualAddress.TextOf(found.IP) : "";
 
-    /// <summary>The names of all services, each with the tags that any of its instances has.</summary>
+    /// <summary>
+    /// The names of all services, each with the tags that any of its instances has. All readers get the same object
+    /// until a service changes.
+    /// </summary>
     /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    /// <param name="isWanted">Which instances count; null for all.</param>
-    public Indexed<IReadOnlyDictionary<string, IReadOnlyList<string>>> Services(
-        WatchSet? watch,
-        string peer,
-        Func<ServiceNode, bool>? isWanted = null
-    )
+    /// <param name="withNodes">Whether the index and the watch also cover the nodes, which a filter can test.</param>
+    public Indexed<WireMap<IReadOnlyList<string>?>> Services(WatchSet? watch, string peer, bool withNodes = false)
     {
         WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer));
         var index = IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Services, peer));
-        if (isWanted is not null)
+        if (withNodes)
         {
             WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer));
             index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)));
         }
 
-        var tags = new SortedList<string, SortedSet<string>>(StringComparer.Ordinal);
-        foreach (var instance in Schema.Instances.Prefix(_view, Keys.Of(peer)))
-        {
-            if (instance.Service is { } service && (isWanted is null || isWanted(ServiceNodeOf(instance))))
-            {
-                if (!tags.TryGetValue(service.Service, out var union))
-                {
-                    tags[service.Service] = union = new SortedSet<string>(StringComparer.Ordinal);
-                }
+        return new(index, TagsByService.Of(_view, Keys.Of(peer)));
+    }
 
-                union.UnionWith(service.Tags ?? []);
+    /// <summary>Like <see cref="Services"/>, but only the wanted instances count. It tests every instance.</summary>
+    public WireMap<IReadOnlyList<string>?> FilterServices(string peer, Func<ServiceNode, bool> isWanted) =>
+        CollectTags(
+            from instance in ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer)))
+            where isWanted(ServiceNodeOf(instance))
+            select instance.Service
+        );
+
+    private static WireMap<IReadOnlyList<string>?> CollectTags(IEnumerable<NodeService> instances)
+    {
+        var tags = new Dictionary<string, SortedSet<string>>(StringComparer.Ordinal);
+        foreach (var instance in instances)
+        {
+            if (!tags.TryGetValue(instance.Service, out var union))
+            {
+                tags[instance.Service] = union = new(StringComparer.Ordinal);
+            }
+
+            foreach (var tag in instance.Tags ?? [])
+            {
+                union.Add(tag);
             }
         }
 
-        var services = new SortedList<string, IReadOnlyList<string>>(tags.Count, StringComparer.Ordinal);
-        foreach (var (name, union) in tags)
-        {
-            services.Add(name, [.. union]);
-        }
-
-        return new(index, services);
+        return WireMap.FromArrays<IReadOnlyList<string>?>([.. tags.Keys], [.. tags.Values.Select(Enumerable.ToArray)]);
     }
 
     /// <summary>The instances of a service with the addresses of their nodes, by node and ID.</summary>

@@ -307,9 +307,7 @@ public sealed class CatalogTests
         Assert.Equal(["a", "b", "c"], _state.Now.Services(null, peer: "").Value["web"]);
         Assert.Equal(
             ["a", "b"],
-            _state.Now.Services(null, peer: "", isWanted: static it => it.NodeMeta?.ContainsKey("os") == true).Value[
-                "web"
-            ]
+            _state.Now.FilterServices(peer: "", static it => it.NodeMeta?.ContainsKey("os") == true)["web"]
         );
         Assert.Equal(
             ["m", "n"],
