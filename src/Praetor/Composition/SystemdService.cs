@@ -10,6 +10,8 @@ internal sealed partial class SystemdService(ILogger<SystemdService> logger)
 {
     private static readonly SystemdNotifier Notifier = new();
     private static readonly ServiceState Alive = new("WATCHDOG=1");
+    private static readonly ServiceState NeedsTime = new("EXTEND_TIMEOUT_USEC=90000000");
+    private static readonly TimeSpan ExtensionPeriod = TimeSpan.FromSeconds(30);
 
     // systemd terminates the agent only after it has missed this many notices in a row.
     private const int NoticesPerTimeout = 4;
@@ -26,6 +28,13 @@ internal sealed partial class SystemdService(ILogger<SystemdService> logger)
 
     /// <summary>Consul omits this notice when there is nothing to join, and systemd then terminates Consul.</summary>
     public void ReportReady() => Notify(ServiceState.Ready);
+
+    /// <summary>
+    /// Extends systemd's start timeout until the timer is disposed. Otherwise systemd would terminate a server whose
+    /// Raft log takes more than 90 seconds to load, and would do so again at every restart.
+    /// </summary>
+    public ITimer ExtendStartTimeout() =>
+        TimeProvider.System.CreateTimer(_ => Notify(NeedsTime), null, ExtensionPeriod, ExtensionPeriod);
 
     /// <summary>Reports that the agent still runs, until stopping, if the unit sets <c>WatchdogSec</c>.</summary>
     public async Task RunWatchdogAsync(CancellationToken stopping)
