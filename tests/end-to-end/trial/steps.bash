@@ -126,7 +126,9 @@ step_read-burst() {
 }
 
 # The log grows beyond the servers' heap, while the state stays small. The range of flags makes curl repeat the request.
+# A server applies its log in batches. The snapshot and the parallel requests put most of the burst into one batch.
 step_write-burst() {
+  admin praetor snapshot save /tmp/before-burst.snap
   head -c 500000 /dev/urandom |
-    on c3 curl -fsS --fail-early -X PUT -H "X-Consul-Token: $(cat "$work/large.token")" --data-binary @- 'localhost:8500/v1/kv/large/0?flags=[1-950]' >/dev/null
+    on c3 curl -fsS --no-progress-meter --fail-early --parallel --parallel-max 4 -X PUT -H "X-Consul-Token: $(cat "$work/large.token")" --data-binary @- 'localhost:8500/v1/kv/large/0?flags=[1-950]' >/dev/null
 }
