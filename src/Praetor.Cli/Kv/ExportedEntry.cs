@@ -12,7 +12,7 @@ namespace Praetor.Cli.Kv;
 /// </summary>
 /// <param name="Flags">The entry's application-defined flags.</param>
 /// <param name="Value">The value, in base64.</param>
-internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value)
+internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, GoTime? ExpiresAt = null)
 {
     private const string GoType = "impexp.Entry";
 
@@ -36,6 +36,11 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value)
                 writer.WriteString("key", entry.Key.ToString());
                 writer.WriteNumber("flags", entry.Flags);
                 writer.WriteString("value", Convert.ToBase64String(entry.Value ?? []));
+                if (entry.ExpiresAt is { } deadline)
+                {
+                    writer.WriteString("expires_at", deadline.ToString());
+                }
+
                 writer.WriteEndObject();
             }
 
@@ -71,6 +76,9 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value)
                     break;
                 case "VALUE":
                     entry = entry with { Value = JsonRead.Text(ref reader, "string") };
+                    break;
+                case "EXPIRES_AT" when reader.TokenType != JsonTokenType.Null:
+                    entry = entry with { ExpiresAt = JsonRead.Time(ref reader, "time.Time") };
                     break;
                 default:
                     // Skip unknown fields, so that exports from later versions stay readable.

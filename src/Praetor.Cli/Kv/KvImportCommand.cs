@@ -32,7 +32,7 @@ internal sealed class KvImportCommand : ApiCommand
         """
             Imports KV entries from the output of "kv export". DATA is the JSON itself,
             @FILE, or - for standard input. If an entry is invalid, the entries before it
-            are still written.
+            are still written. A key with a TTL keeps its original expiry time.
 
                 $ praetor kv import @redis.json
             """;
@@ -81,6 +81,11 @@ internal sealed class KvImportCommand : ApiCommand
         catch (JsonFormatException wrong)
         {
             return Fail(context, $"Cannot unmarshal data: {wrong.Message}");
+        }
+
+        if (entries.Any(static it => it.ExpiresAt is not null))
+        {
+            await client.Kv.RequireTtlSupportAsync(cancellationToken);
         }
 
         var writing = WriteAsync(context.Output, client, entries, cancellationToken);
@@ -159,6 +164,7 @@ internal sealed class KvImportCommand : ApiCommand
             {
                 Key = KeyOf(entry),
                 Flags = entry.Flags,
+                ExpiresAt = entry.ExpiresAt,
                 Value = GoBase64.Decode(Encoding.UTF8.GetBytes(entry.Value)),
             };
         }

@@ -2,7 +2,7 @@ using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
-using Praetor.RestClient;
+using Praetor.RestClient.Kv;
 
 namespace Praetor.Cli.Kv;
 
@@ -16,6 +16,7 @@ internal sealed class KvPutCommand : ApiCommand
     private readonly GoFlag<bool> _acquire;
     private readonly GoFlag<bool> _release;
     private readonly GoFlag<string> _session;
+    private readonly GoFlag<string> _ttl;
 
     public KvPutCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
@@ -40,6 +41,11 @@ internal sealed class KvPutCommand : ApiCommand
         );
         _release = Flags.AddBool("release", false, "Unlocks the key that -session holds.");
         _session = Flags.AddString("session", "", "The session's UUID, for -acquire and -release.");
+        _ttl = Flags.AddString(
+            "ttl",
+            "",
+            "Deletes the key after this duration, such as 30s or 24h. A write without -ttl removes the key's TTL."
+        );
     }
 
     protected override string Usage => "praetor kv put [options] KEY [DATA]";
@@ -51,6 +57,7 @@ internal sealed class KvPutCommand : ApiCommand
 
                 $ praetor kv put redis/config/connections 5
                 $ praetor kv put redis/config @redis.conf
+                $ praetor kv put -ttl=30m deploy/frozen true
             """;
 
     protected override async Task<int> ExecuteAsync(
@@ -91,33 +98,36 @@ internal sealed class KvPutCommand : ApiCommand
         return await RequestAsync(
             context,
             "Error! Failed writing data",
-            client => WriteAsync(context, client, entry, cancellationToken)
+            async client =>
+            {
+                if (_ttl.Value.Length > 0)
+                {
+                    await client.Kv.RequireTtlSupportAsync(cancellationToken);
+                }
+
+                return await WriteAsync(context, client.Kv.WithTtl(_ttl.Value), entry, cancellationToken);
+            }
         );
     }
 
-    private Task<int> WriteAsync(
-        CommandContext context,
-        ApiClient client,
-        DirEntry entry,
-        CancellationToken cancellationToken
-    )
+    private Task<int> WriteAsync(CommandContext context, KvApi kv, DirEntry entry, CancellationToken cancellationToken)
     {
         if (_cas.Value)
         {
-            return CompareAndSetAsync(context, client, entry, cancellationToken);
+            return CompareAndSetAsync(context, kv, entry, cancellationToken);
         }
 
         if (_acquire.Value)
         {
-            return AcquireAsync(context, client, entry, cancellationToken);
+            return AcquireAsync(context, kv, entry, cancellationToken);
         }
 
         if (_release.Value)
         {
-            return ReleaseAsync(context, client, entry, cancellationToken);
+            return ReleaseAsync(context, kv, entry, cancellationToken);
         }
 
-        return PutAsync(context, client, entry, cancellationToken);
+        return PutAsync(context, kv, entry, cancellationToken);
     }
 
     /// <summary>
@@ -139,12 +149,12 @@ internal sealed class KvPutCommand : ApiCommand
 
     private static async Task<int> CompareAndSetAsync(
         CommandContext context,
-        ApiClient client,
+        KvApi kv,
         DirEntry entry,
         CancellationToken cancellationToken
     )
     {
-        if (!await client.Kv.CompareAndSetAsync(entry, cancellationToken))
+        if (!await kv.CompareAndSetAsync(entry, cancellationToken))
         {
             return Fail(
                 context,
@@ -158,32 +168,32 @@ internal sealed class KvPutCommand : ApiCommand
 
     private static async Task<int> AcquireAsync(
         CommandContext context,
-        ApiClient client,
+        KvApi kv,
         DirEntry entry,
         CancellationToken cancellationToken
     ) =>
-        await client.Kv.AcquireAsync(entry, cancellationToken)
+        await kv.AcquireAsync(entry, cancellationToken)
             ? KvText.Succeed(context, $"Lock acquired on: {entry.Key}")
             : Fail(context, "Error! Did not acquire lock");
 
     private static async Task<int> ReleaseAsync(
         CommandContext context,
-        ApiClient client,
+        KvApi kv,
         DirEntry entry,
         CancellationToken cancellationToken
     ) =>
-        await client.Kv.ReleaseAsync(entry, cancellationToken)
+        await kv.ReleaseAsync(entry, cancellationToken)
             ? KvText.Succeed(context, $"Lock released on: {entry.Key}")
             : Fail(context, "Error! Did not release lock");
 
     private static async Task<int> PutAsync(
         CommandContext context,
-        ApiClient client,
+        KvApi kv,
         DirEntry entry,
         CancellationToken cancellationToken
     )
     {
-        await client.Kv.PutAsync(entry, cancellationToken);
+        await kv.PutAsync(entry, cancellationToken);
         return KvText.Succeed(context, $"Data written to: {entry.Key}");
     }
 }

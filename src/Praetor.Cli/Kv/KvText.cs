@@ -23,6 +23,12 @@ internal static class KvText
     {
         WriteName(output, "CreateIndex");
         output.WriteLine(entry.CreateIndex.ToString(CultureInfo.InvariantCulture));
+        if (entry.ExpiresAt is { } deadline)
+        {
+            WriteName(output, "ExpiresAt");
+            output.WriteLine(deadline.ToString());
+        }
+
         WriteName(output, "Flags");
         output.WriteLine(entry.Flags.ToString(CultureInfo.InvariantCulture));
         WriteName(output, "Key");

@@ -72,6 +72,11 @@ internal static class EntryJson
             json.WriteString("Session"u8, entry.Session);
         }
 
+        if (entry.ExpiresAt is { } deadline)
+        {
+            json.WriteString("ExpiresAt"u8, deadline.ToString());
+        }
+
         json.WriteNumber("CreateIndex"u8, entry.CreateIndex);
         json.WriteNumber("ModifyIndex"u8, entry.ModifyIndex);
         json.WriteEndObject();

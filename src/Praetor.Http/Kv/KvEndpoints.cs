@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
@@ -141,6 +142,12 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        if (ReadExpiry(exchange.Query, op, ref entry, out var ttl) is { } fault)
+        {
+            await exchange.RespondBadRequestAsync(fault);
+            return;
+        }
+
         if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Key, exchange.PathRest) is { } denial)
         {
             await exchange.RespondWithErrorAsync(denial);
@@ -161,7 +168,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         await RespondAsync(
             exchange,
             op,
-            await CallAsync(exchange, op, entry with { Key = exchange.PathRest, Value = value })
+            await CallAsync(exchange, op, entry with { Key = exchange.PathRest, Value = value }, ttl)
         );
     }
 
@@ -195,9 +202,9 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     private async ValueTask DeleteAsync(ApiExchange exchange, string op, DirEntry entry) =>
-        await RespondAsync(exchange, op, await CallAsync(exchange, op, entry));
+        await RespondAsync(exchange, op, await CallAsync(exchange, op, entry, ttl: ""));
 
-    private ValueTask<RpcResult<bool>> CallAsync(ApiExchange exchange, string op, DirEntry entry)
+    private ValueTask<RpcResult<bool>> CallAsync(ApiExchange exchange, string op, DirEntry entry, string ttl)
     {
         var request = new KvsRequest
         {
@@ -205,6 +212,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             Token = exchange.Token,
             Op = op,
             Entry = entry,
+            Ttl = ttl,
         };
         return agent.Server.CallAsync(KvMethods.Apply, request, exchange.Aborted);
     }
@@ -254,6 +262,28 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         return true;
+    }
+
+    /// <returns>The error text if the parameters are invalid, or null.</returns>
+    private static string? ReadExpiry(QueryParameters query, string op, ref DirEntry entry, out string ttl)
+    {
+        ttl = query.Get("ttl");
+        if (ttl.Length == 0 && query.Has("ttl"))
+        {
+            return KvTtl.DescribeInvalid(ttl);
+        }
+
+        if (query.Has("expires-at"))
+        {
+            if (!GoTime.TryParse(query.Get("expires-at"), out var deadline))
+            {
+                return "Invalid expiry time: use the format of RFC 3339, such as 2030-01-31T12:00:00Z";
+            }
+
+            entry = entry with { ExpiresAt = deadline };
+        }
+
+        return KvTtl.FaultOf(op, entry, ttl);
     }
 
     /// <summary>The error text if the request has more than one of the parameters; else null.</summary>

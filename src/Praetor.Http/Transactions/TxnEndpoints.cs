@@ -72,6 +72,12 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         IReadOnlyList<TxnOp> operations = [.. sent.Select(OperationOf).OfType<TxnOp>()];
+        if (operations.Select(FaultOfTtl).FirstOrDefault(static it => it is not null) is { } fault)
+        {
+            await exchange.RespondBadRequestAsync(fault);
+            return;
+        }
+
         await (
             operations.Any(TxnOp.IsWrite)
                 ? WriteAsync(exchange, options, operations)
@@ -135,6 +141,9 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         return null;
     }
 
+    private static string? FaultOfTtl(TxnOp operation) =>
+        operation.KV is { } kv ? KvTtl.FaultOf(kv.Verb, kv.Entry, kv.Ttl) : null;
+
     /// <summary>Notes the first operation that was denied, and returns the status.</summary>
     private static int OutcomeOf(ApiExchange exchange, IReadOnlyList<TxnError>? errors)
     {
@@ -153,12 +162,14 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
                 KV = new TxnKvOp
                 {
                     Verb = kv.Verb,
+                    Ttl = kv.Ttl,
                     Entry = new DirEntry
                     {
                         Key = kv.Key,
                         Value = kv.Value is { Length: > 0 } ? kv.Value : null,
                         Flags = kv.Flags,
                         Session = kv.Session,
+                        ExpiresAt = kv.ExpiresAt,
                         ModifyIndex = kv.Index,
                     },
                 },

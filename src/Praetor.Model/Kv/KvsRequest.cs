@@ -18,4 +18,9 @@ public sealed partial record KvsRequest : WriteRequest, IServerRequest
     /// <summary>The key, and what to write to it.</summary>
     [FieldName("DirEnt")]
     public DirEntry Entry { get; init; } = DirEntry.Empty;
+
+    /// <summary>The leader replaces the TTL with <see cref="DirEntry.ExpiresAt"/> before it proposes the write.</summary>
+    [FieldName("TTL")]
+    [WireField(OmitEmpty = true)]
+    public string Ttl { get; init; } = "";
 }

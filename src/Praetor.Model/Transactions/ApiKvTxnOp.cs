@@ -32,6 +32,18 @@ public sealed partial record ApiKvTxnOp
     /// <summary>The session ID for <c>lock</c>, <c>unlock</c> and <c>check-session</c>.</summary>
     public string Session { get; init; } = "";
 
+    /// <summary>
+    /// For <c>set</c>, <c>cas</c> and <c>unlock</c>: the time to live, such as <c>30s</c>, after which the leader
+    /// deletes the key. The minimum is <c>1s</c>. Consul lacks this field.
+    /// </summary>
+    [FieldName("TTL")]
+    [JsonField(OmitEmpty = true)]
+    public string Ttl { get; init; } = "";
+
+    /// <summary>An alternative to <c>TTL</c>. To keep a key's expiry, send the time that a read returned.</summary>
+    [JsonField(OmitEmpty = true)]
+    public GoTime? ExpiresAt { get; init; }
+
     /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     public string Namespace { get; init; } = "";
 

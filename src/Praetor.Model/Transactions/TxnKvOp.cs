@@ -13,4 +13,9 @@ public sealed partial record TxnKvOp
     /// <summary>The key and the value to write. Conditions compare against this KV entry's index.</summary>
     [FieldName("DirEnt")]
     public DirEntry Entry { get; init; } = DirEntry.Empty;
+
+    /// <inheritdoc cref="KvsRequest.Ttl"/>
+    [FieldName("TTL")]
+    [WireField(OmitEmpty = true)]
+    public string Ttl { get; init; } = "";
 }

@@ -5,10 +5,12 @@ using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Extensions;
+using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Services;
+using Praetor.Model.Transactions;
 using static Praetor.Model.Versions.ClusterVersions;
 
 namespace Praetor.Model.Versions;
@@ -35,6 +37,10 @@ public static class ClusterFeatures
         Since<Upstream>(V1, "DestinationPort", it => it.DestinationPort != ""),
         Since<HealthCheckDefinition>(V1, "SessionName", it => it.SessionName != ""),
         Since<ServiceQuery>(V1, "SamenessGroup", it => it.SamenessGroup != ""),
+        // The KV store.
+        Since<KvsRequest>(V1, "TTL", it => it.Ttl != ""),
+        Since<TxnKvOp>(V1, "TTL", it => it.Ttl != ""),
+        Since<DirEntry>(V1, "TTL", it => it.ExpiresAt is not null),
         // ACLs.
         Since<AclToken>(V1, "TemplatedPolicies", it => it.TemplatedPolicies?.Count > 0),
         Since<AclRole>(V1, "TemplatedPolicies", it => it.TemplatedPolicies?.Count > 0),

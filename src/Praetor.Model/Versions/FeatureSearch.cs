@@ -5,6 +5,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Services;
@@ -71,9 +72,13 @@ public static class FeatureSearch
     private static object? PartsOf(object record) =>
         record switch
         {
+            // KV writes are the most frequent commands, so they skip the remaining cases.
+            KvsRequest it => it.Entry.ExpiresAt is null ? null : it.Entry,
+            TxnKvOp it => it.Entry.ExpiresAt is null ? null : it.Entry,
             RegisterRequest it => Several(it.Service, it.Check, it.Checks),
             TxnRequest it => it.Ops,
-            TxnOp it and ({ Service: not null } or { Check: not null }) => Several(it.Service, it.Check),
+            TxnOp it and ({ Service: not null } or { Check: not null }) => Several(it.KV, it.Service, it.Check),
+            TxnOp it => it.KV,
             TxnServiceOp { Verb: TxnVerb.Set or TxnVerb.Cas } it => it.Service,
             TxnCheckOp { Verb: TxnVerb.Set or TxnVerb.Cas } it => it.Check,
             NodeService it => Several(it.Proxy.Upstreams, it.Connect.SidecarService),

@@ -12,8 +12,33 @@ namespace Praetor.RestClient.Kv;
 public sealed class KvApi
 {
     private readonly ApiTransport _transport;
+    private readonly string _ttl;
 
-    internal KvApi(ApiTransport transport) => _transport = transport;
+    internal KvApi(ApiTransport transport, string ttl = "")
+    {
+        _transport = transport;
+        _ttl = ttl;
+    }
+
+    /// <summary>Returns an API whose writes of single keys have the TTL, such as <c>30s</c>.</summary>
+    public KvApi WithTtl(string ttl) => new(_transport, ttl);
+
+    /// <summary>Call this before a write with an expiry, because a Consul agent would store the key for ever.</summary>
+    /// <exception cref="ApiException">The agent does not support TTLs.</exception>
+    public async Task RequireTtlSupportAsync(CancellationToken cancellationToken)
+    {
+        // This route is as old as TTLs, and OPTIONS needs no permission. An agent that has it checks the servers itself.
+        var request = new ApiRequest(HttpMethod.Options, "/v1/praetor/cluster-version");
+        var response = await _transport.SendAsync(request, cancellationToken);
+        if (response.Status == HttpStatusCode.NotFound)
+        {
+            throw new ApiException(
+                "The agent does not support keys that expire, so nothing was written. Use -http-addr to select a current Praetor agent"
+            );
+        }
+
+        response.RequireOk();
+    }
 
     /// <summary>Reads one KV entry. The value is null if the key does not exist.</summary>
     public async Task<ReadResult<DirEntry?>> GetAsync(
@@ -58,7 +83,7 @@ public sealed class KvApi
             : response.Read(body => JsonLists.Texts(body));
     }
 
-    /// <summary>Writes a KV entry's value and flags unconditionally.</summary>
+    /// <summary>Writes a KV entry's value, flags and expiry unconditionally.</summary>
     public async Task PutAsync(DirEntry entry, CancellationToken cancellationToken) =>
         await WriteAsync(entry, "", "", cancellationToken);
 
@@ -75,6 +100,7 @@ public sealed class KvApi
                 Verb = KvOp.Set,
                 Key = it.Key,
                 Flags = it.Flags,
+                ExpiresAt = it.ExpiresAt,
                 Value = it.Value is [] ? null : it.Value,
             },
         });
@@ -93,7 +119,7 @@ public sealed class KvApi
     /// <summary>Locks an entry for its <see cref="DirEntry.Session"/> and writes it.</summary>
     /// <returns>Whether the session holds the lock now.</returns>
     public Task<bool> AcquireAsync(DirEntry entry, CancellationToken cancellationToken) =>
-        WriteAsync(entry, "acquire", entry.Session, cancellationToken);
+        WriteAsync(entry with { ExpiresAt = null }, "acquire", entry.Session, cancellationToken);
 
     /// <summary>Unlocks an entry that its <see cref="DirEntry.Session"/> holds and writes it.</summary>
     /// <returns>Whether the session held the lock.</returns>
@@ -123,6 +149,8 @@ public sealed class KvApi
         var request = ApiRequest
             .Put(Path(entry.Key), entry.Value ?? [])
             .WithIf(how.Length > 0, how, value)
+            .WithAny("ttl", _ttl)
+            .WithAny("expires-at", entry.ExpiresAt?.ToString() ?? "")
             .WithIf(entry.Flags > 0, "flags", entry.Flags.ToString(CultureInfo.InvariantCulture));
         return (await _transport.SendAsync(request, cancellationToken)).SaysTrue();
     }

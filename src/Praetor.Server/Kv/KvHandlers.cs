@@ -13,7 +13,13 @@ using Praetor.Server.Sessions;
 namespace Praetor.Server.Kv;
 
 /// <summary>The key/value store: <c>KVS.*</c>.</summary>
-internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, LockDelays lockDelays, AclSettings acl)
+internal sealed class KvHandlers(
+    Proposals proposals,
+    BlockingQuery queries,
+    LockDelays lockDelays,
+    AclSettings acl,
+    TimeProvider time
+)
 {
     public void AddTo(MethodTable table)
     {
@@ -40,6 +46,11 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             return denial;
         }
 
+        if (KvTtl.FaultOf(request.Op, request.Entry, request.Ttl) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
         if (request.Op == KvOp.Lock && !proposals.KnowsLockDelays)
         {
             return RpcError.NoLeader;
@@ -52,7 +63,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
 
         var result = await proposals.ProposeConditionalAsync(
             MessageType.Kvs,
-            request,
+            SetDeadline(request),
             caller.Author,
             cancellationToken
         );
@@ -60,6 +71,15 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             : error.Kind == RpcErrorKind.Other ? error with { Text = WellKnownErrors.ApplyPrefix + error.Text }
             : error;
     }
+
+    private KvsRequest SetDeadline(KvsRequest request) =>
+        KvTtl.IsUsed(request.Entry, request.Ttl)
+            ? request with
+            {
+                Entry = KvTtl.SetDeadline(request.Entry, request.Ttl, time.GetUtcNow()),
+                Ttl = "",
+            }
+            : request;
 
     private ValueTask<RpcResult<IndexedDirEntries>> GetAsync(
         KeyRequest request,

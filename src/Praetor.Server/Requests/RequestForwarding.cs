@@ -2,9 +2,12 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
 
 namespace Praetor.Server.Requests;
 
@@ -89,6 +92,16 @@ internal sealed class RequestForwarding(
         if (known.Count == 0)
         {
             return NoPath;
+        }
+
+        // An older server would drop a TTL and report success. The receiving agent knows only its own datacenter.
+        if (
+            request is KvsRequest or TxnRequest
+            && FeatureSearch.In(request)?.RejectionBy(known.Select(static it => VersionLimit.Of(it.Server)))
+                is { } rejection
+        )
+        {
+            return rejection;
         }
 
         metrics.SentTo(name);

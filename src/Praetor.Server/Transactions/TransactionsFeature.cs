@@ -10,6 +10,7 @@ internal static class TransactionsFeature
             core.Store,
             core.RecordLocks,
             core.LockDelays,
-            core.Settings
+            core.Settings,
+            core.Time
         ).AddTo(core.Methods);
 }

@@ -21,7 +21,8 @@ internal sealed class TxnHandlers(
     StateStore store,
     RecordLocks locks,
     LockDelays lockDelays,
-    ServerSettings settings
+    ServerSettings settings,
+    TimeProvider time
 )
 {
     // Agents send at most 128 operations. A limit is needed because reads require no permission, and each can list a
@@ -220,7 +221,7 @@ internal sealed class TxnHandlers(
             }
             else
             {
-                prepared.Add(operation);
+                prepared.Add(SetDeadline(operation));
             }
         }
 
@@ -232,8 +233,17 @@ internal sealed class TxnHandlers(
         {
             { KV: { Entry.Key.IsEmpty: true, Verb: not KvOp.DeleteTree } } => "Must provide key",
             _ when denial is not null => denial.Text,
+            { KV: { } kv } when KvTtl.FaultOf(kv.Verb, kv.Entry, kv.Ttl) is { } fault => fault,
             { KV: { Verb: KvOp.Lock, Entry.Key: var key } } when lockDelays.IsDelayed(key) =>
                 $"failed to lock key {GoQuote.Quote(key.Span)} due to lock delay",
             _ => null,
         };
+
+    private TxnOp SetDeadline(TxnOp operation) =>
+        operation.KV is { } kv && KvTtl.IsUsed(kv.Entry, kv.Ttl)
+            ? operation with
+            {
+                KV = kv with { Entry = KvTtl.SetDeadline(kv.Entry, kv.Ttl, time.GetUtcNow()), Ttl = "" },
+            }
+            : operation;
 }

@@ -147,6 +147,8 @@ public sealed partial class StateTransaction
             && present.Flags == entry.Flags
             && present.LockIndex == entry.LockIndex
             && present.Session == session
+            // A changed deadline needs a new ModifyIndex, so that an expiry that is already proposed fails.
+            && present.ExpiresAt == entry.ExpiresAt
             && present.Value.AsSpan().SequenceEqual(entry.Value)
         )
         {

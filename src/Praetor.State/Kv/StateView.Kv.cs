@@ -74,6 +74,15 @@ public sealed partial class StateView
         return new(KvListIndex(prefix, max), keys);
     }
 
+    /// <summary>Enumerates the KV entries that have a TTL, starting with the earliest deadline.</summary>
+    public IEnumerable<DirEntry> KvListExpiring()
+    {
+        foreach (var entry in Schema.KvByExpiry.Prefix(_view, []))
+        {
+            yield return entry;
+        }
+    }
+
     private ulong KvTableIndex() => IndexTable.Max(_view, IndexTable.Kvs, IndexTable.Tombstones);
 
     private ulong KvListIndex(ByteString prefix, ulong max)

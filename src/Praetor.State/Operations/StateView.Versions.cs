@@ -24,7 +24,8 @@ public sealed partial class StateView
             .Concat(Named(Schema.AclTokens, static it => ("token", it.AccessorID, it)))
             .Concat(Named(Schema.AclRoles, static it => ("role", it.Name, it)))
             .Concat(Named(Schema.AclBindingRules, static it => ("binding-rule", it.ID, it)))
-            .Concat(Named(Schema.AclAuthMethods, static it => ("auth-method", it.Name, it)));
+            .Concat(Named(Schema.AclAuthMethods, static it => ("auth-method", it.Name, it)))
+            .Concat(KvListExpiring().Select(static it => ("key", it.Key.ToString(), (object)it)));
 
     private IEnumerable<(string, string, object)> Named<T>(Table<T> table, Func<T, (string, string, object)> name)
         where T : class => ListOf(table.Prefix(_view, [])).Select(name);

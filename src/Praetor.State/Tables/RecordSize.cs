@@ -20,7 +20,8 @@ internal static class RecordSize
     public static long Of(object? record) =>
         record switch
         {
-            DirEntry it => it.HeapBytes(),
+            // The generated estimate counts a field for ExpiresAt, which is a separate object if it is set.
+            DirEntry it => it.HeapBytes() - sizeof(long) + (it.ExpiresAt is null ? 0 : HeapSize.OfObject(3)),
 
             // The size includes room for the longest status, in the record and in its key. A change of health therefore
             // never increases the size.

@@ -158,8 +158,26 @@ internal static partial class Schema
         }
     );
 
+    /// <summary>The KV entries that have a TTL, by their deadline.</summary>
+    public static readonly TableIndex<DirEntry> KvByExpiry = new(
+        StoreTree.KvByExpiry,
+        isUnique: false,
+        static (entry, ref keys) =>
+        {
+            if (entry.ExpiresAt is { } deadline)
+            {
+                keys.Add(Keys.Of((ulong)deadline.ToDateTimeOffset().UtcTicks));
+            }
+        }
+    );
+
     /// <summary>The KV store by key.</summary>
-    public static readonly Table<DirEntry> Kv = new(StoreTree.Kv, static entry => BytesOf(entry.Key), KvBySession);
+    public static readonly Table<DirEntry> Kv = new(
+        StoreTree.Kv,
+        static entry => BytesOf(entry.Key),
+        KvBySession,
+        KvByExpiry
+    );
 
     /// <summary>Tombstones by the index they were written at.</summary>
     public static readonly TableIndex<Tombstone> TombstonesByIndex = new(

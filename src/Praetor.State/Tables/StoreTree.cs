@@ -19,6 +19,7 @@ internal enum StoreTree
     ChecksBySessionName,
     Kv,
     KvBySession,
+    KvByExpiry,
     Tombstones,
     TombstonesByIndex,
     Sessions,

@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Wire;
 using Praetor.Http.Kv;
 using Praetor.Http.Routing;
 using Praetor.Http.Tests.Serving;
@@ -22,6 +23,7 @@ public sealed class EntryJsonTests
             Entry("b", 500_000) with
             {
                 Session = "s",
+                ExpiresAt = GoTime.From(DateTimeOffset.UnixEpoch.AddSeconds(1.5)),
             },
             Entry("c<d", 49_153),
             Entry("e", 0),

@@ -2,7 +2,8 @@ title: KV store
 description: Read, write and lock the entries of the key/value (KV) store.
 notes: >-
   For a walkthrough, see [Use the KV store and watches](../../howto/use-the-kv-store-and-watches.md). To change
-  several keys atomically, use a [transaction](transactions.md).
+  several keys atomically, use a [transaction](transactions.md). For TTLs, see
+  [Let keys expire](../../howto/let-keys-expire.md).
 operations:
   - id: getKey
     call: GET /v1/kv/{key}
@@ -49,6 +50,13 @@ operations:
         string; A session ID. Writes the value and locks the key, unless another session holds the lock or a lock
         delay is in progress.
       release: string; A session ID. Writes the value and unlocks the key, if this session holds the lock.
+      ttl: >-
+        string; The time to live, such as `30s`, after which the leader deletes the key. The minimum is `1s`. A write
+        without `ttl` or `expires-at` removes the key's TTL. You cannot also set `acquire`. A Consul agent ignores this
+        parameter.
+      expires-at: >-
+        string; An alternative to `ttl`: the time of the deletion, in the format of RFC 3339. To keep a key's expiry,
+        pass the `ExpiresAt` that a read returned.
     body: optional application/octet-stream
     exampleBody: blue
     responses:

@@ -1,0 +1,170 @@
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Model.Sessions;
+using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
+using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Simulation;
+using Praetor.TestKit.Storage;
+using Xunit;
+
+namespace Praetor.Server.Tests.Kv;
+
+/// <summary>One leader in simulated time. <c>ExpiryScenario</c> tests several servers under faults.</summary>
+public sealed class KeyExpiryTests
+{
+    private readonly SimWorld _world = new(seed: 1);
+    private RunningServer _server = null!; // Set by Run.
+
+    [Fact]
+    public void Identical_value_gets_a_new_index_only_if_the_deadline_changes() =>
+        Run(async () =>
+        {
+            List<DirEntry> versions = [];
+            foreach (var ttl in (string[])["", "1h", "1h", "", ""])
+            {
+                await PutAsync("a", ttl);
+                versions.AddRange(await ListAsync());
+            }
+
+            Assert.Equal([false, true, true, false, false], versions.Select(static it => it.ExpiresAt is not null));
+            Assert.Equal([1, 1, 1, 2], versions.CountBy(static it => it.ModifyIndex).Select(static it => it.Value));
+        });
+
+    [Fact]
+    public void Lock_removes_the_ttl_and_the_end_of_a_session_keeps_a_later_one() =>
+        Run(async () =>
+        {
+            await _server.RegisterAsync("n", "web");
+            var id = await _server.CallAsync(
+                SessionMethods.Apply,
+                new()
+                {
+                    Op = SessionOp.Create,
+                    Session = new() { Node = "n" },
+                }
+            );
+            var acquire = new KvsRequest
+            {
+                Op = KvOp.Lock,
+                Entry = new() { Key = "a", Session = id },
+            };
+            await PutAsync("a", "1h");
+            Assert.Equal(
+                RpcErrorCode.Invalid,
+                (await _server.TryAsync(KvMethods.Apply, acquire with { Ttl = "1h" })).Error?.Code
+            );
+            await _server.CallAsync(KvMethods.Apply, acquire);
+            Assert.True(await ListAsync() is [{ ExpiresAt: null, Session: not "" }]);
+
+            await PutAsync("a", "1h");
+            Assert.True(await ListAsync() is [{ ExpiresAt: not null, Session: not "" }]);
+            await _server.CallAsync(
+                SessionMethods.Apply,
+                new()
+                {
+                    Op = SessionOp.Destroy,
+                    Session = new() { ID = id },
+                }
+            );
+            Assert.True(await ListAsync() is [{ ExpiresAt: not null, Session: "" }]);
+        });
+
+    [Fact]
+    public void Backlog_expires_in_consecutive_batches() =>
+        Run(async () =>
+        {
+            await Task.WhenAll(PutManyAsync("a", 1000), PutManyAsync("b", 1000));
+            var before = await _server.CallAsync(KvMethods.List, new());
+            await Task.Delay(TimeSpan.FromSeconds(2.5), _world);
+
+            var after = await _server.CallAsync(KvMethods.List, new());
+            Assert.Empty(after.Entries ?? []);
+            Assert.InRange(after.Index - before.Index, 4UL, 8UL);
+        });
+
+    /// <summary>Some write is always on its way to the disk, so each batch contains a stale deletion.</summary>
+    [Fact]
+    public void Late_renewals_keep_their_keys_and_do_not_starve_the_batch() =>
+        Run(async () =>
+        {
+            await PutManyAsync("a", 500);
+            List<Task> renewals = [];
+            for (var number = 0; number < 490; number++)
+            {
+                renewals.Add(PutAsync($"a{number}", "1h"));
+                await Task.Delay(TimeSpan.FromMilliseconds(5), _world);
+            }
+
+            Assert.Empty(await ListAsync("a499"));
+            await Task.WhenAll(renewals);
+            Assert.Equal(490, (await ListAsync()).Count);
+        });
+
+    [Fact]
+    public void Full_quota_rejects_a_new_ttl_but_allows_renewal_and_expiry() =>
+        Run(async () =>
+        {
+            await PutAsync("permanent", "");
+            await PutAsync("renewed", "1h");
+            _server.LimitState(1);
+
+            Assert.Equal(RpcErrorCode.QuotaExceeded, (await PutAsync("permanent", "1s"))?.Code);
+            Assert.Null(await PutAsync("renewed", "1s"));
+            await Task.Delay(TimeSpan.FromSeconds(3), _world);
+            Assert.Equal("permanent", Assert.Single(await ListAsync()).Key.ToString());
+        });
+
+    [Fact]
+    public void Key_with_a_ttl_and_the_lowest_cluster_version_exclude_each_other() =>
+        Run(async () =>
+        {
+            var hold = new VersionHoldRequest { IsHeld = true, Version = ClusterVersions.Consul };
+            await PutAsync("a", "1h");
+            var report = await _server.CallAsync(VerificationMethods.DowngradeReport, new());
+            Assert.True(report.Obstacles is [{ Kind: "key", Name: "a", Uses: "TTL" }]);
+            Assert.NotNull((await _server.TryAsync(VersionMethods.Hold, hold)).Error);
+
+            await PutAsync("a", "");
+            await _server.CallAsync(VersionMethods.Hold, hold);
+            Assert.Matches("uses TTL", (await PutAsync("a", "1h"))?.Text);
+            Assert.Matches("uses TTL", (await PutManyAsync("a", 1))?.Text);
+        });
+
+    private void Run(Func<Task> test) =>
+        _world.Run(
+            async () =>
+            {
+                var disk = new SimDisk(_world.Random, _world) { SyncTakes = TimeSpan.FromMilliseconds(20) };
+                await using var server = await RunningServer.StartAsync(_world, disk);
+                await server.AwaitFirstRoundAsync();
+                _server = server;
+                await test();
+            },
+            limit: TimeSpan.FromMinutes(2)
+        );
+
+    private async Task<RpcError?> PutAsync(string key, string ttl)
+    {
+        var request = new KvsRequest
+        {
+            Op = KvOp.Set,
+            Entry = new() { Key = key },
+            Ttl = ttl,
+        };
+        return (await _server.TryAsync(KvMethods.Apply, request)).Error;
+    }
+
+    private async Task<RpcError?> PutManyAsync(string prefix, int count)
+    {
+        var write = new TxnKvOp { Verb = KvOp.Set, Ttl = "1s" };
+        var operations = Enumerable
+            .Range(0, count)
+            .Select(it => new TxnOp { KV = write with { Entry = new() { Key = $"{prefix}{it}" } } });
+        return (await _server.TryAsync(TxnMethods.Apply, new() { Ops = [.. operations] })).Error;
+    }
+
+    private async Task<IReadOnlyList<DirEntry>> ListAsync(string prefix = "") =>
+        (await _server.CallAsync(KvMethods.List, new() { Key = prefix })).Entries ?? [];
+}
