@@ -10,6 +10,7 @@ import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
 import { ActionDialog, pendingAction } from './actions/ActionDialog';
 import { UndoBar } from './actions/UndoBar';
+import { LiveChanges } from './changes/LiveChanges';
 import { FolderPanel } from './FolderPanel';
 import { useText } from './messages';
 import { apiPathOf, asFolder, fitsInPath, lastPartOf, parentOf, shownFoldersIn } from './store/names';
@@ -66,6 +67,7 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
                 {view === 'folder' && (
                   <WithKeyHistory dc={dc} name={name} recurse>
                     <FolderPanel dc={dc} keys={keys} folder={name} />
+                    <LiveChanges key={name} dc={dc} prefix={name} />
                   </WithKeyHistory>
                 )}
                 {view === 'key' && (
