@@ -73,6 +73,25 @@ test('a key is created, validated, saved after a diff, and restored', async ({ p
   await expect(editor(page)).toHaveText('{"n": 1}');
 });
 
+test('a TTL is set, survives an edit, and is removed only on request', async ({ page, estate }) => {
+  const readExpiry = async () => (await estate.get<{ ExpiresAt?: string }[]>('/v1/kv/t/k'))[0]?.ExpiresAt;
+  await estate.putKeys([['t/k', 'first']]);
+  await page.goto('dc1/kv/t/k/edit');
+  await page.getByRole('textbox', { name: 'TTL' }).fill('1h');
+  await save(page);
+  await expect(page.getByText('Expires', { exact: true })).toBeVisible();
+  const expiry = await readExpiry();
+
+  await type(page, 'second');
+  await save(page);
+  expect(await readExpiry()).toBe(expiry);
+  await press(page, 'Remove TTL');
+  await save(page);
+  expect(await readExpiry()).toBeUndefined();
+  await undo(page);
+  expect(await readExpiry()).toBe(expiry);
+});
+
 test('of two people who edit one key, neither overwrites the other unseen', async ({ page, context, estate }) => {
   await estate.putKeys([['t/k', 'first']]);
   const other = await context.newPage();

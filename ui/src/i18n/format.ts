@@ -11,6 +11,8 @@ export const formatTime = (time: number) => new Date(time).toTimeString().slice(
 /** Formats a time as `2026-03-01 14:05` in the user's time zone. The Swedish locale has this format. */
 export const formatDate = (time: string) => new Date(time).toLocaleString('sv').slice(0, 16);
 
+export const formatDateWithSeconds = (time: string) => new Date(time).toLocaleString('sv');
+
 export const formatMilliseconds = (value: number) => `${value < 1 ? value.toFixed(2) : formatNumber(value)} ms`;
 
 export function formatBytes(bytes: number): string {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { formatBytes } from '../../i18n/format';
+import { formatBytes, formatDateWithSeconds } from '../../i18n/format';
 import { decodeText, sizeOf } from '../store/bytes';
 import type { Content } from '../store/entry';
 import { diffLines } from './diffLines';
@@ -26,7 +26,25 @@ export function Diff({ title, before, after }: { title: string; before: Content 
           {t.flags}: {flags} → {after.flags}
         </p>
       )}
+      <ExpiryDiff before={before} after={after} />
     </section>
+  );
+}
+
+function ExpiryDiff({ before, after }: { before: Content | null; after: Content }) {
+  const t = useText();
+  const describe = (time?: string) => (time ? formatDateWithSeconds(time) : t.never);
+  const old = describe(before?.expiresAt);
+  const fresh = after.ttl ? t.afterSave(after.ttl) : describe(after.expiresAt);
+  if (old === t.never && fresh === t.never) return null;
+  const isOverdue = !after.ttl && after.expiresAt && Date.parse(after.expiresAt) < Date.now();
+  return (
+    <>
+      <p className="notice">
+        {t.expires}: {before && old !== fresh ? `${old} → ${fresh}` : fresh}
+      </p>
+      {isOverdue && <p className="notice warning">{t.overdue}</p>}
+    </>
   );
 }
 

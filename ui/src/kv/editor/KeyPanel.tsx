@@ -7,7 +7,7 @@ import { token } from '../../api/token';
 import { Card } from '../../design/Card';
 import { Empty } from '../../design/Empty';
 import { Properties } from '../../design/Properties';
-import { formatBytes } from '../../i18n/format';
+import { formatBytes, formatDateWithSeconds } from '../../i18n/format';
 import { Failed, Loading } from '../../live/Loaded';
 import { Readers } from '../../readers/Readers';
 import { useLeaveGuard } from '../../routing/location';
@@ -86,6 +86,7 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
               [t.key]: <code>{name}</code>,
               [t.size]: formatBytes(sizeOf(entry.value)),
               [t.modifyIndex]: entry.index,
+              ...(entry.expiresAt && { [t.expires]: formatDateWithSeconds(entry.expiresAt) }),
               ...(entry.session ? { [t.lockIndex]: entry.lockIndex } : { [t.lock]: t.notLocked }),
             }}
           />

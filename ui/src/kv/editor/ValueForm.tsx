@@ -6,7 +6,7 @@ import { CodeEditor } from '../../editor/CodeEditor';
 import { languages } from '../../editor/languages';
 import { formatBytes } from '../../i18n/format';
 import { decodeText, encodeText, sizeOf } from '../store/bytes';
-import { areValidFlags, type Content } from '../store/entry';
+import { areValidFlags, type Content, withExpiry } from '../store/entry';
 import { type Format, formatOf, formats, isCheckable, problemOf } from './formats';
 import { useText } from './messages';
 import { ValueFile } from './ValueFile';
@@ -106,6 +106,23 @@ export function ValueForm({ name, content, original, isReadOnly, canSave, onChan
             onChange={(event) => onChange({ ...content, flags: event.target.value })}
           />
         </label>
+        <label className="row" title={t.ttlHint}>
+          {t.ttl}
+          <input
+            className="mono"
+            readOnly={isReadOnly}
+            size={5}
+            maxLength={20}
+            placeholder={content.expiresAt ? t.ttlKept : t.ttlNone}
+            value={content.ttl ?? ''}
+            onChange={(event) => onChange({ ...content, ttl: event.target.value.trim() })}
+          />
+        </label>
+        {content.expiresAt && !isReadOnly && (
+          <button type="button" className="button" onClick={() => onChange(withExpiry(content, undefined))}>
+            {t.removeTtl}
+          </button>
+        )}
         <ValueFile name={name} value={content.value} onChange={isReadOnly ? undefined : setValue} />
         <div className="row kv-submit">
           {onDiscard && (

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/ApiError';
 import { requestJson } from '../../api/client';
 import { bytesOf } from './bytes';
-import { type Content, type Entry, isSameContent } from './entry';
+import { type Content, type Entry, isResultOfWrite, withExpiry } from './entry';
 import { apiPathOf, fitsInPath } from './names';
 import { Conflict, readKey, readKeys, transact } from './requests';
 import {
@@ -27,7 +27,9 @@ export async function* apply(dc: string, steps: Step[], onUnconfirmed: (undo: St
       throw error;
     });
     const indexes = new Map(written.map(({ key, index }) => [key, index]));
-    yield batch.map((step) => inverseOf(step, indexes));
+    const expiries = new Map(written.map(({ key, expiresAt }) => [key, expiresAt]));
+    const toStored = (it: Change) => ({ ...it, after: it.after && withExpiry(it.after, expiries.get(it.key)) });
+    yield batch.map((step) => inverseOf(step.map(toStored), indexes));
   }
 }
 
@@ -65,9 +67,10 @@ async function applyOneByOne(dc: string, changes: Change[]): Promise<Entry[]> {
 }
 
 async function put(dc: string, { key, before }: Change, content: Content): Promise<Entry> {
-  const query = { dc, cas: before?.index ?? 0, flags: content.flags };
+  const expiry = content.ttl ? { ttl: content.ttl } : { 'expires-at': content.expiresAt };
+  const query = { dc, cas: before?.index ?? 0, flags: content.flags, ...expiry };
   const isWritten = await requestJson<boolean>('PUT', apiPathOf(key), { query, body: bytesOf(content.value) });
   const entry = isWritten && (await readKey(dc, key));
-  if (!entry || !isSameContent(entry, content)) throw new Conflict(key);
+  if (!entry || !isResultOfWrite(entry, content)) throw new Conflict(key);
   return entry;
 }

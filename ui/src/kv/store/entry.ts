@@ -1,9 +1,13 @@
-/** The value and flags of a KV entry, in lossless encodings. */
+/** The value, flags and expiry of a KV entry, in lossless encodings. */
 export interface Content {
   /** Base64. */
   value: string;
   /** A decimal string, because flags have 64 bits and a JavaScript number holds only 53. */
   flags: string;
+  /** When the key expires, in the format of RFC 3339. A write sends it back, because it would otherwise remove the TTL. */
+  expiresAt?: string;
+  /** A new TTL that the user has entered, such as `30m`. It replaces `expiresAt`. */
+  ttl?: string;
 }
 
 export interface NamedContent extends Content {
@@ -19,7 +23,18 @@ export interface Entry extends NamedContent {
   lockIndex?: number;
 }
 
-export const isSameContent = (a: Content, b: Content) => a.value === b.value && a.flags === b.flags;
+export const isSameContent = (a: Content, b: Content) =>
+  a.value === b.value && a.flags === b.flags && (a.ttl || a.expiresAt) === (b.ttl || b.expiresAt);
+
+/** Whether a write of the content can have stored the entry. Only the leader knows at what time a new TTL ends. */
+export const isResultOfWrite = (stored: Entry, content: Content) =>
+  isSameContent(stored, content.ttl && stored.expiresAt ? withExpiry(content, stored.expiresAt) : content);
+
+export const withExpiry = (content: Content, expiresAt?: string): Content => ({
+  ...content,
+  expiresAt,
+  ttl: undefined,
+});
 
 export const areValidFlags = (flags: string) => /^(0|[1-9]\d{0,19})$/.test(flags) && BigInt(flags) < 2n ** 64n;
 

@@ -3,7 +3,7 @@ import { areValidFlags, type NamedContent, parseWithFlags, stringifyWithFlags } 
 /** The format of `consul kv export`. */
 export const writeExport = (entries: NamedContent[]) =>
   `${stringifyWithFlags(
-    entries.map(({ key, flags, value }) => ({ key, flags, value })),
+    entries.map(({ key, flags, value, expiresAt }) => ({ key, flags, value, expires_at: expiresAt })),
     '\t',
   )}\n`;
 
@@ -22,5 +22,8 @@ function readItem(item: Record<string, unknown> | null, position: number): Named
   if (typeof flags !== 'string' || !areValidFlags(flags)) throw new Error(`[${position}].flags`);
   if (typeof value !== 'string' || value.length % 4 !== 0 || !/^[A-Za-z\d+/]*={0,2}$/.test(value))
     throw new Error(`[${position}].value (base64)`);
-  return { key, flags, value };
+  const expiresAt = item?.expires_at ?? item?.ExpiresAt ?? undefined;
+  if (expiresAt !== undefined && (typeof expiresAt !== 'string' || Number.isNaN(Date.parse(expiresAt))))
+    throw new Error(`[${position}].expires_at`);
+  return { key, flags, value, expiresAt };
 }

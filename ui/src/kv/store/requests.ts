@@ -12,6 +12,7 @@ interface ApiEntry {
   ModifyIndex: number;
   LockIndex: number;
   Session?: string;
+  ExpiresAt?: string;
 }
 
 /** A check-and-set write failed because the key had changed. */
@@ -73,4 +74,5 @@ const entryOf = (entry: ApiEntry): Entry => ({
   index: entry.ModifyIndex,
   lockIndex: entry.LockIndex,
   session: entry.Session,
+  expiresAt: entry.ExpiresAt,
 });

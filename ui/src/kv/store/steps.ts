@@ -1,4 +1,4 @@
-import { type Content, type Entry, isSameContent } from './entry';
+import { type Content, type Entry, isResultOfWrite } from './entry';
 
 /** A write that succeeds only if the key still matches `before`. Null means that the key does not exist. */
 export interface Change {
@@ -19,14 +19,15 @@ export const deletionOf = (entry: Entry): Change => ({ key: entry.key, before: e
 
 export function operationsOf({ key: Key, before, after }: Change): object[] {
   const Index = before?.index ?? 0;
-  if (after) return [{ Verb: 'cas', Key, Index, Value: after.value, Flags: after.flags }];
+  const expiry = after?.ttl ? { TTL: after.ttl } : { ExpiresAt: after?.expiresAt };
+  if (after) return [{ Verb: 'cas', Key, Index, Value: after.value, Flags: after.flags, ...expiry }];
   // delete-cas alone succeeds for a missing key, so a move would recreate an entry that another client just deleted.
   return ['check-index', 'delete-cas'].map((Verb) => ({ Verb, Key, Index }));
 }
 
 /** An upper bound: a key is named twice at most, with up to six bytes for a character. */
 export const encodedSizeOf = (changes: Change[]) =>
-  changes.reduce((sum, { key, after }) => sum + 150 + 12 * key.length + (after?.value.length ?? 0), 0);
+  changes.reduce((sum, { key, after }) => sum + 200 + 12 * key.length + (after?.value.length ?? 0), 0);
 
 /** Groups steps into transactions within the API's limits. A step that exceeds them is alone in its group. */
 export function* batchesOf(steps: Step[]): Generator<Step[]> {
@@ -59,7 +60,14 @@ const unknownIndex = 0;
 export const inverseOf = (step: Step, indexes: Map<string, number>): Step =>
   step.toReversed().map(({ key, before, after }) => ({
     key,
-    before: after && { key, value: after.value, flags: after.flags, index: indexes.get(key) ?? unknownIndex },
+    before: after && {
+      key,
+      value: after.value,
+      flags: after.flags,
+      expiresAt: after.expiresAt,
+      ttl: after.ttl,
+      index: indexes.get(key) ?? unknownIndex,
+    },
     after: before,
   }));
 
@@ -70,7 +78,7 @@ export const inverseOf = (step: Step, indexes: Map<string, number>): Step =>
 export function remainderOf(undo: Step, stored: Map<string, Entry>): Step {
   function holds(key: string, content: Content | null) {
     const now = stored.get(key);
-    return now && content ? isSameContent(now, content) : !now && !content;
+    return now && content ? isResultOfWrite(now, content) : !now && !content;
   }
   // Changes are applied in order. If a change looks applied but an earlier one does not, another client made it, and it
   // must cause a conflict.
