@@ -1,4 +1,4 @@
-"""Programs that serve the same bytes as the agent, to compare with: nginx for HTTP and Knot for DNS, from Debian's packages."""
+"""Programs that serve the same bytes as the agent, to compare with: nginx for HTTP and Knot for DNS, from Debian's packages, and etcd for watches."""
 
 import os
 import shutil
@@ -29,8 +29,18 @@ zone:
     file: "{dir}/zone"
 """
 
+ETCD = """
+data-dir: {dir}/data
+listen-client-urls: http://127.0.0.1:{port}
+advertise-client-urls: http://127.0.0.1:{port}
+listen-peer-urls: http://127.0.0.1:0
+enable-grpc-gateway: true
+"""
+
 
 class Rival:
+    config_flag = "-c"
+
     def __init__(self, program, config):
         self.dir, self.port, self.program, self.config = tempfile.mkdtemp(prefix="rival-"), free_port(), program, config
         self.proc = None
@@ -46,7 +56,7 @@ class Rival:
             f.write(self.config.format(dir=self.dir, port=self.port))
         program = shutil.which(self.program, path=os.environ["PATH"] + ":/usr/sbin")
         self.proc = subprocess.Popen(
-            [program, "-c", path, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+            [program, self.config_flag, path, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
         )
         time.sleep(1)
         return self
@@ -79,6 +89,18 @@ class Knot(Rival):
         with open(os.path.join(self.dir, "zone"), "w") as f:
             f.write("@ 0 SOA ns hostmaster 1 1 1 1 0\n@ 0 NS ns\nns 0 A 127.0.0.1\n")
             f.writelines("%s 0 A %s\n" % (name, address) for address in addresses)
+
+    def start(self):
+        return super().start([])
+
+
+class Etcd(Rival):
+    """One member with default settings, which syncs each write as a Praetor server does."""
+
+    config_flag = "--config-file"
+
+    def __init__(self, program):
+        super().__init__(program, ETCD)
 
     def start(self):
         return super().start([])
