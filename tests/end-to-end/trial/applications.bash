@@ -4,8 +4,9 @@ PATH=$root/artifacts/programs/vault/bin:$PATH
 
 start_applications() {
   local host name
-  for name in kv lock vault patroni templates large queries checks burst; do create_token "$name"; done
+  for name in kv lock vault patroni templates large queries checks burst stream expiry external; do create_token "$name"; done
   admin praetor acl token create -policy-name builtin/global-read-only | field SecretID >"$work/status.token"
+  admin praetor settings external-checks -allow 10.0.0.22/32
   echo 0 >"$work/epoch"
   launch c4 name-server dnsmasq --no-daemon --no-resolv --conf-file=/dev/null --local=/example.test/ --address=/example.test/127.0.0.1
 

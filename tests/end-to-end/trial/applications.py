@@ -17,20 +17,13 @@ import time
 from pathlib import Path
 
 import psycopg2
-from client import TIMEOUT_SECONDS, WORK, Client, Failure, connect_agent, need
+from client import UNKNOWN, WORK, Client, Failure, connect_agent, need, need_soon
 from events import record
+from features import Expiry, External, Stream
 from kv import Kv
 from plan import APPLICATIONS
 
-UNKNOWN = object()
 PAIR = ("10.0.0.21", "10.0.0.22")
-
-
-def need_soon(condition, text):
-    end = time.monotonic() + TIMEOUT_SECONDS
-    while not condition():
-        need(time.monotonic() < end, text)
-        time.sleep(0.1)
 
 
 class Large:
@@ -267,7 +260,7 @@ def main(host):
     # fail together take the processors away from the agents.
     sys.setswitchinterval(0.25)
     kinds = (Kv, Large, Queries, Templates, Secrets, Vault, Patroni, Lock, Dns, Checks, Mesh, Gateway)
-    for kind in kinds:
+    for kind in (*kinds, Stream, Expiry, External):
         if (name := f"{kind.__name__.lower()}@{host}") in APPLICATIONS:
             threading.Thread(target=repeat, args=[name, kind(host)]).start()
     agent = connect_agent("status", timeout=30)

@@ -4,10 +4,12 @@ import collections
 import http.client
 import json
 import os
+import time
 from pathlib import Path
 
 WORK = Path(os.environ["WORK"])
 TIMEOUT_SECONDS = 10
+UNKNOWN = object()
 Response = collections.namedtuple("Response", "json index")
 
 
@@ -22,6 +24,13 @@ class Failure(Exception):
 def need(condition, text):
     if not condition:
         raise Failure(text)
+
+
+def need_soon(condition, text):
+    end = time.monotonic() + TIMEOUT_SECONDS
+    while not condition():
+        need(time.monotonic() < end, text)
+        time.sleep(0.1)
 
 
 class Client:

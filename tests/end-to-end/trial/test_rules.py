@@ -45,6 +45,11 @@ class RuleTests(unittest.TestCase):
         ):
             self.assert_found(1, rules.find_harm(run(*step, lost)))
 
+    def test_only_its_own_host_excuses_an_external_check_and_nothing_excuses_an_early_expiry(self):
+        errors = (5, "error", "external@c2"), (5, "error", "expiry@c1")
+        for step, host, count in ("partition-client", "c2", 1), ("partition-client", "c1", 2), ("upgrade", "", 2):
+            self.assert_found(count, rules.find_harm(run(step, host, *errors)))
+
     def test_application_must_work_two_minutes_after_the_step(self):
         for last_error, count in (219, 0), (221, 1):
             events = run("upgrade", "", (last_error, "error", "dns@c1"), (222, "ok", "dns@c1"))
