@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using System.Net.Security;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;

@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;

@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;

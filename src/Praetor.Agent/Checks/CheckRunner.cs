@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;

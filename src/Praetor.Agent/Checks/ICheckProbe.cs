@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Checks;

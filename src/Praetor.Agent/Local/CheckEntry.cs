@@ -1,4 +1,4 @@
-using Praetor.Agent.Checks;
+using Praetor.Model.Checks;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 

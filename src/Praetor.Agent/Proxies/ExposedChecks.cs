@@ -1,5 +1,5 @@
+using Praetor.Model.Checks;
 using System.Collections.Immutable;
-using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Network;
 using Praetor.Model.Catalog;

@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;

@@ -1,6 +1,6 @@
+using Praetor.Model.Checks;
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
-using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
 using Praetor.Model.Proxies;

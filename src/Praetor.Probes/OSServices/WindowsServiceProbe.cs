@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using System.ComponentModel;
 using System.Runtime.Versioning;
 using System.ServiceProcess;

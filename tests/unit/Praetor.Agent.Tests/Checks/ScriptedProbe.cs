@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using Praetor.Agent.Checks;
 
 namespace Praetor.Agent.Tests.Checks;

@@ -1,3 +1,4 @@
+using Praetor.Model.Checks;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Checks;

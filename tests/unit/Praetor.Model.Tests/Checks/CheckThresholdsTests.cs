@@ -1,10 +1,10 @@
+using Praetor.Model.Checks;
 using CsCheck;
-using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 using Xunit;
 
-namespace Praetor.Agent.Tests.Checks;
+namespace Praetor.Model.Tests.Checks;
 
 public sealed class CheckThresholdsTests
 {

@@ -1,6 +1,6 @@
 using Praetor.Model.Services;
 
-namespace Praetor.Agent.Checks;
+namespace Praetor.Model.Checks;
 
 /// <summary>The types of health checks.</summary>
 /// <remarks>

@@ -1,15 +1,15 @@
 using Praetor.Model.Services;
 
-namespace Praetor.Agent.Checks;
+namespace Praetor.Model.Checks;
 
 /// <summary>
 /// Decides when each check is due, and which status follows from its results. Pure: the caller passes the time and a
-/// Random. All times are since the agent's start.
+/// Random. All times are since the caller's start.
 /// </summary>
-internal sealed class CheckSchedule(Random random)
+public sealed class CheckSchedule(Random random)
 {
     /// <summary>Shorter intervals are raised to this value, as in Consul.</summary>
-    internal static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, Scheduled> _checks = new(StringComparer.Ordinal);
 
@@ -32,7 +32,7 @@ internal sealed class CheckSchedule(Random random)
     public TimeSpan? NextProbe => _runs.Min?.Due;
 
     /// <summary>How many deadlines are kept; no more than there are checks.</summary>
-    internal int DeadlineCount => _expiries.Count + _runs.Count;
+    public int DeadlineCount => _expiries.Count + _runs.Count;
 
     /// <summary>Schedules a check. It replaces one with the same ID, whose last report it keeps.</summary>
     /// <param name="id">The check.</param>
@@ -182,4 +182,4 @@ internal sealed class CheckSchedule(Random random)
 /// <param name="Registration">Distinguishes registrations with the same ID.</param>
 /// <param name="Probe">What to run; null for an expired TTL.</param>
 /// <param name="Expiry">The output of an expired TTL check.</param>
-internal sealed record DueCheck(string Id, long Registration, CheckType? Probe, string Expiry);
+public sealed record DueCheck(string Id, long Registration, CheckType? Probe, string Expiry);

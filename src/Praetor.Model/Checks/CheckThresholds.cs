@@ -1,10 +1,10 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
-namespace Praetor.Agent.Checks;
+namespace Praetor.Model.Checks;
 
 /// <summary>Counts equal results in a row, so that a check changes its status only after enough of them.</summary>
-internal sealed class CheckThresholds
+public sealed class CheckThresholds
 {
     private readonly int _successesWanted;
     private readonly int _failuresBeforeWarning;
