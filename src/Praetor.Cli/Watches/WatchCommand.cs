@@ -1,9 +1,12 @@
+using System.Net;
 using System.Text;
+using System.Text.Json;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Json;
 using Praetor.Model.Watches;
+using Praetor.RestClient;
 using Praetor.RestClient.Watches;
 
 namespace Praetor.Cli.Watches;
@@ -21,6 +24,7 @@ internal sealed class WatchCommand : ApiCommand
     private readonly GoFlag<string> _state;
     private readonly GoFlag<string> _name;
     private readonly GoFlag<string> _filter;
+    private readonly GoFlag<bool> _stream;
 
     public WatchCommand()
         : base(HttpFlagKinds.Server)
@@ -41,6 +45,11 @@ internal sealed class WatchCommand : ApiCommand
         _service = Flags.AddString("service", "", "The service to watch, for -type=service and -type=checks.");
         _shell = Flags.AddBool("shell", true, "Runs the command in a shell. Pass -shell=false to run it directly.");
         _state = Flags.AddString("state", "", "The status of the checks to watch, for -type=checks.");
+        _stream = Flags.AddBool(
+            "stream",
+            false,
+            "Prints the events of the change stream, for -type=keyprefix and -type=service."
+        );
         _tag = Flags.AddList("tag", "A tag that the instances must have, for -type=service. May be repeated.");
         _type = Flags.AddString(
             "type",
@@ -57,8 +66,13 @@ internal sealed class WatchCommand : ApiCommand
             new data as JSON on standard input. If you pass no command, the current data
             is printed once.
 
+            With -stream, the command prints the current data and then only the changes, as
+            one line of JSON for each event. It resumes after a lost connection. The agent
+            and all servers must run Praetor.
+
                 $ praetor watch -type keyprefix -prefix app/ ./reload.sh
                 $ praetor watch -type service -service web
+                $ praetor watch -stream -type keyprefix -prefix app/
             """;
 
     protected override async Task<int> ExecuteAsync(
@@ -77,14 +91,30 @@ internal sealed class WatchCommand : ApiCommand
             return Fail(context, fault);
         }
 
+        var hasFilter = _filter.IsSet || _tag.IsSet || _passingOnly.IsSet;
+        if (_stream.Value && (query.Type is not ("keyprefix" or "service") || hasFilter || arguments.Count > 0))
+        {
+            return Fail(
+                context,
+                "-stream requires -type=keyprefix or -type=service, and cannot be used with a command, -filter, -tag or -passingonly."
+            );
+        }
+
         using var ended = new EndSignal(context, cancellationToken);
         try
         {
             return await RequestAsync(
                 context,
-                "Error querying Consul agent",
+                _stream.Value
+                    ? "Error reading the change stream, which only Praetor serves"
+                    : "Error querying Consul agent",
                 client =>
                 {
+                    if (_stream.Value)
+                    {
+                        return PrintEventsAsync(context, client, Report, ended.Token);
+                    }
+
                     var reader = new WatchReader(client, query, Reading, context.Clock, Report);
                     return arguments.Count == 0
                         ? ShowAsync(context, reader, ended.Token)
@@ -154,6 +184,43 @@ internal sealed class WatchCommand : ApiCommand
         }
 
         return fault.Length == 0 ? query : null;
+    }
+
+    private async Task<int> PrintEventsAsync(
+        CommandContext context,
+        ApiClient client,
+        Action<string> report,
+        CancellationToken cancellationToken
+    )
+    {
+        // As in a watch without -stream, a leading slash is not part of the prefix.
+        var prefix = _prefix.Value.StartsWith('/') ? _prefix.Value[1..] : _prefix.Value;
+        var subject = _type.Value == "service" ? ("service", _service.Value) : ("prefix", prefix);
+        await new ChangeStreamReader(client.Transport, [subject], context.Clock).FollowAsync(
+            Print,
+            ShouldResume,
+            cancellationToken
+        );
+        return ExitCodes.Success;
+
+        void Print(string type, JsonElement fields)
+        {
+            context.Output.WriteLine(
+                $$"""{"Event":"{{JsonEncodedText.Encode(type)}}","Data":{{fields.GetRawText()}}}"""
+            );
+            context.Output.Flush();
+        }
+
+        bool ShouldResume(ApiException failure)
+        {
+            if (failure.Status is HttpStatusCode.BadRequest or HttpStatusCode.Forbidden or HttpStatusCode.NotFound)
+            {
+                return false;
+            }
+
+            report(failure.Message);
+            return true;
+        }
     }
 
     private static async Task<int> ShowAsync(

@@ -78,16 +78,11 @@ internal static class KeyFunctions
         };
     }
 
-    private static BlockingQuery ListQuery(string argument)
+    private static PrefixQuery ListQuery(string argument)
     {
         var text = new QueryText("kv.list", QueryText.Key, argument);
         var prefix = text["name"];
-        return new BlockingQuery(
-            $"kv.list({prefix}{text.Scope})",
-            ServerKind.Consul,
-            PathOf(prefix),
-            json => PairsOf(json, prefix)
-        )
+        return new PrefixQuery($"kv.list({prefix}{text.Scope})", prefix, json => PairsOf(json, prefix))
         {
             Parameters = [.. text.Parameters, ("recurse", "true")],
             Permission = $"key:read on every key below {GoQuote.Quote(prefix)}",

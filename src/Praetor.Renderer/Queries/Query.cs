@@ -20,6 +20,9 @@ internal readonly record struct Reading(byte[]? Body, ulong Index, TimeSpan Paus
 {
     /// <summary>Says that ACLs have removed results, and which permission is needed; otherwise null.</summary>
     public string? Filtering { get; init; }
+
+    /// <summary>Says why the query changes from the change stream to blocking queries; otherwise null.</summary>
+    public string? StreamFailure { get; init; }
 }
 
 /// <summary>

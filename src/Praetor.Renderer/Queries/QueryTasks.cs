@@ -101,6 +101,13 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
                 ? ReadInTurnAsync(query, index, progress, cancellationToken)
                 : query.ReadAsync(servers, index, cancellationToken)
         );
+        if (reading.StreamFailure is { } reason)
+        {
+            // Read again at once, because the follower would pause after an unchanged index.
+            log.LogStreamUnavailable(query, reason);
+            reading = await query.ReadAsync(servers, reading.Index, cancellationToken);
+        }
+
         if (reading.Filtering is { } filtering && filtering != progress.Filtering)
         {
             log.LogQueryFiltered(query, filtering);

@@ -54,6 +54,13 @@ internal static partial class RendererEvents
     [LoggerMessage(EventId = 21009, Level = LogLevel.Debug, Message = "(watcher) removing {Query}")]
     public static partial void LogQueryStops(this ILogger logger, Query query);
 
+    [LoggerMessage(
+        EventId = 21031,
+        Level = LogLevel.Debug,
+        Message = "(view) {Query} uses blocking queries instead of the change stream: {Reason}"
+    )]
+    public static partial void LogStreamUnavailable(this ILogger logger, Query query, string reason);
+
     [LoggerMessage(EventId = 21030, Level = LogLevel.Warning, Message = "(view) {Query}: {Filtering}")]
     public static partial void LogQueryFiltered(this ILogger logger, Query query, string filtering);
 

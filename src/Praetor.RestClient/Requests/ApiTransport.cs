@@ -58,9 +58,17 @@ public sealed class ApiTransport : IDisposable
     /// Receives the body if the status is 200, in which case the returned body is empty. Null disables streaming.
     /// </param>
     /// <param name="cancellationToken">Cancels the request.</param>
-    public async Task<ApiResponse> SendAsync(
+    public Task<ApiResponse> SendAsync(ApiRequest request, Stream? destination, CancellationToken cancellationToken) =>
+        StreamAsync(
+            request,
+            destination is null ? null : content => content.CopyToAsync(destination, cancellationToken),
+            cancellationToken
+        );
+
+    /// <summary>Sends a request. If the status is 200, the callback reads the body while it arrives.</summary>
+    internal async Task<ApiResponse> StreamAsync(
         ApiRequest request,
-        Stream? destination,
+        Func<HttpContent, Task>? read,
         CancellationToken cancellationToken
     )
     {
@@ -69,7 +77,7 @@ public sealed class ApiTransport : IDisposable
             .WithAny("ns", _settings.Namespace)
             .WithAny("partition", _settings.Partition);
         var token = request.Token ?? _token.Current;
-        var response = await ExchangeAsync(request, token, destination, cancellationToken);
+        var response = await ExchangeAsync(request, token, read, cancellationToken);
         // A command such as `lock` can outlive its token. A denied request has changed nothing, so it can be repeated.
         if (
             response.Status == HttpStatusCode.Forbidden
@@ -78,7 +86,7 @@ public sealed class ApiTransport : IDisposable
             && await _token.TryReplaceAsync(token, cancellationToken)
         )
         {
-            response = await ExchangeAsync(request, _token.Current, destination, cancellationToken);
+            response = await ExchangeAsync(request, _token.Current, read, cancellationToken);
         }
 
         Observer?.Invoke(response);
@@ -88,12 +96,12 @@ public sealed class ApiTransport : IDisposable
     private async Task<ApiResponse> ExchangeAsync(
         ApiRequest request,
         string token,
-        Stream? destination,
+        Func<HttpContent, Task>? read,
         CancellationToken cancellationToken
     )
     {
         var url = $"{_address.Scheme}://{_address.Authority}{_address.PathPrefix}{request.Target()}";
-        var completion = destination is null
+        var completion = read is null
             ? HttpCompletionOption.ResponseContentRead
             : HttpCompletionOption.ResponseHeadersRead;
         try
@@ -104,7 +112,7 @@ public sealed class ApiTransport : IDisposable
                 using var response = await _http.SendAsync(message, completion, cancellationToken);
                 if (Redirects.Next(request.Method, uri, response, followed, _settings.FollowsStandby) is not { } next)
                 {
-                    return await ResponseOfAsync(response, destination, cancellationToken);
+                    return await ResponseOfAsync(response, read, cancellationToken);
                 }
 
                 uri = next;
@@ -132,14 +140,14 @@ public sealed class ApiTransport : IDisposable
 
     private async Task<ApiResponse> ResponseOfAsync(
         HttpResponseMessage response,
-        Stream? destination,
+        Func<HttpContent, Task>? read,
         CancellationToken cancellationToken
     )
     {
-        var isStreamed = destination is not null && response.StatusCode == HttpStatusCode.OK;
+        var isStreamed = read is not null && response.StatusCode == HttpStatusCode.OK;
         if (isStreamed)
         {
-            await response.Content.CopyToAsync(destination!, cancellationToken); // Not null: checked above.
+            await read!(response.Content); // Not null: checked above.
         }
 
         return new ApiResponse(
