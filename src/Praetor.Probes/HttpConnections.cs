@@ -17,7 +17,13 @@ internal static class HttpConnections
     /// <param name="type">The check.</param>
     /// <param name="agent">The agent's own TLS, if checks use it.</param>
     /// <param name="protocol">The ALPN protocol for TLS connections. Null for HTTP/1.1.</param>
-    public static SocketsHttpHandler Handler(CheckType type, AgentTls? agent, SslApplicationProtocol? protocol)
+    /// <param name="filter">Applies to every connection, including those of redirects.</param>
+    public static SocketsHttpHandler Handler(
+        CheckType type,
+        AgentTls? agent,
+        SslApplicationProtocol? protocol,
+        AddressFilter? filter = null
+    )
     {
         var handler = TlsClient.Default.Handler();
         handler.UseCookies = false;
@@ -26,7 +32,7 @@ internal static class HttpConnections
         // Send UTF-8 header values, as Go does. By default, .NET rejects anything but ASCII.
         handler.RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8;
         handler.ConnectCallback = (context, cancellationToken) =>
-            ConnectAsync(type, agent, protocol, context, cancellationToken);
+            ConnectAsync(type, agent, protocol, filter, context, cancellationToken);
         return handler;
     }
 
@@ -34,6 +40,7 @@ internal static class HttpConnections
         CheckType type,
         AgentTls? agent,
         SslApplicationProtocol? protocol,
+        AddressFilter? filter,
         SocketsHttpConnectionContext context,
         CancellationToken cancellationToken
     )
@@ -43,7 +50,7 @@ internal static class HttpConnections
         Stream connection;
         try
         {
-            connection = new NetworkStream(await target.ConnectAsync(cancellationToken), ownsSocket: true);
+            connection = new NetworkStream(await target.ConnectAsync(filter, cancellationToken), ownsSocket: true);
         }
         catch (SocketException refused)
         {

@@ -1,11 +1,12 @@
-using Praetor.Model.Checks;
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
 using Praetor.Agent.Checks;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes;
 
@@ -17,8 +18,17 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
     // As in Go, the tenth redirect is an error.
     private const int RequestsMax = 10;
 
+    // A hidden body is read only so that the service logs no broken connection. A longer body is cut off.
+    private const int HiddenBodyMax = 16 * 1024;
+
     /// <inheritdoc/>
     public CheckKind Kind => CheckKind.Http;
+
+    /// <summary>Restricts the addresses. A denial is thrown, so that the caller can tell it from a failure.</summary>
+    internal AddressFilter? Filter { get; init; }
+
+    /// <summary>Whether the output omits the response's body, reason phrase and headers.</summary>
+    internal bool HidesResponse { get; init; }
 
     /// <inheritdoc/>
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
@@ -64,12 +74,13 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
 
                 if (requests == RequestsMax)
                 {
-                    return Failed(method, location, "stopped after 10 redirects");
+                    return Failed(method, HidesResponse ? type.Http : location, "stopped after 10 redirects");
                 }
 
                 if (current.Redirected(response.StatusCode, location) is not { } next)
                 {
-                    return Failed(method, type.Http, $"cannot follow the redirect to {GoQuote.Quote(location)}");
+                    var target = HidesResponse ? "its location" : GoQuote.Quote(location);
+                    return Failed(method, type.Http, $"cannot follow the redirect to {target}");
                 }
 
                 current = next;
@@ -79,19 +90,26 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         {
             return Failed(
                 method,
-                current.Url.OriginalString,
+                HidesResponse ? type.Http : current.Url.OriginalString,
                 "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
             );
         }
-        catch (Exception broken) when (broken is HttpRequestException or IOException)
+        catch (Exception broken)
+            when (broken is (HttpRequestException or IOException) and not { InnerException: AddressDeniedException })
         {
-            return Failed(method, current.Url.OriginalString, Reasons.Of(broken));
+            return HidesResponse
+                ? Failed(method, type.Http, DescribeWithoutResponse(broken))
+                : Failed(method, current.Url.OriginalString, Reasons.Of(broken));
         }
     }
 
+    /// <summary>.NET's errors quote an invalid response, which could be the greeting of another protocol.</summary>
+    private static string DescribeWithoutResponse(Exception broken) =>
+        broken.InnerException is DialException or TlsException ? Reasons.Of(broken) : "no valid HTTP response";
+
     private HttpClient Client(CheckType type)
     {
-        var handler = HttpConnections.Handler(type, agent(), protocol: null);
+        var handler = HttpConnections.Handler(type, agent(), protocol: null, Filter);
         handler.AllowAutoRedirect = false;
         return new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
@@ -108,7 +126,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             ? locations.FirstOrDefault(static location => location.Length > 0)
             : null;
 
-    private static async ValueTask<ProbeResult> ResultOfAsync(
+    private async ValueTask<ProbeResult> ResultOfAsync(
         HttpResponseMessage response,
         string method,
         ProbeRequest request,
@@ -118,7 +136,14 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         var body = new TailBuffer(request.OutputMax);
         try
         {
-            await body.AddAllAsync(await response.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
+            if (HidesResponse)
+            {
+                await response.Content.LoadIntoBufferAsync(HiddenBodyMax, cancellationToken);
+            }
+            else
+            {
+                await body.AddAllAsync(await response.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
+            }
         }
         catch (Exception cut) when (cut is OperationCanceledException or IOException or HttpRequestException)
         {
@@ -126,12 +151,13 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             // contains the partial body.
         }
 
+        var details = HidesResponse ? "" : $" {response.ReasonPhrase} Output: {body}";
         var code = (int)response.StatusCode;
         return new ProbeResult(
             StatusOf(code),
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"HTTP {method} {WithoutPassword(request.Type.Http)}: {code} {response.ReasonPhrase} Output: {body}"
+                $"HTTP {method} {WithoutPassword(request.Type.Http)}: {code}{details}"
             )
         );
     }

@@ -51,6 +51,27 @@ internal readonly record struct Target(string Host, int Port)
     public Task<Socket> ConnectAsync(CancellationToken cancellationToken) =>
         Dialer.Streams.ConnectAsync(HostToDial, Port, cancellationToken);
 
+    /// <summary>
+    /// Connects only to addresses that the filter allows, if there is a filter. The name is resolved once, so a second
+    /// DNS response cannot replace an address that was allowed.
+    /// </summary>
+    /// <exception cref="SocketException">No allowed address accepts the connection.</exception>
+    /// <exception cref="AddressDeniedException">The filter denies all addresses.</exception>
+    public async Task<Socket> ConnectAsync(AddressFilter? filter, CancellationToken cancellationToken)
+    {
+        if (filter is null)
+        {
+            return await ConnectAsync(cancellationToken);
+        }
+
+        var resolved = await NameLookups.Shared.ResolveAsync(HostToDial, cancellationToken);
+        return resolved.Where(it => filter(it) is null).ToList() is { Count: > 0 } allowed
+            ? await Dialer.Streams.ConnectAsync(allowed, Port, cancellationToken)
+            : throw new AddressDeniedException(
+                $"The servers may not probe {resolved[0]}: {filter(resolved[0])}. See `praetor settings external-checks`."
+            );
+    }
+
     /// <summary>Go's error text for a connection that failed.</summary>
     /// <param name="network"><c>tcp</c> or <c>udp</c>.</param>
     /// <param name="failure">The error.</param>

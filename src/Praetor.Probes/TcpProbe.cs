@@ -1,7 +1,7 @@
-using Praetor.Model.Checks;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 
 namespace Praetor.Probes;
 
@@ -10,6 +10,9 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
 {
     /// <inheritdoc/>
     public CheckKind Kind => CheckKind.Tcp;
+
+    /// <summary>Restricts the addresses. A denial is thrown, so that the caller can tell it from a failure.</summary>
+    internal AddressFilter? Filter { get; init; }
 
     /// <inheritdoc/>
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
@@ -27,7 +30,7 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            using var socket = await target.ConnectAsync(ended.Token);
+            using var socket = await target.ConnectAsync(Filter, ended.Token);
             if (!type.TcpUseTls)
             {
                 return new ProbeResult(HealthStatus.Passing, $"TCP connect {type.Tcp}: Success");

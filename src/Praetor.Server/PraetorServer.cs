@@ -18,6 +18,7 @@ using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Diagnosis;
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Server.AutoConfig;
@@ -278,6 +279,9 @@ public sealed record ServerSeams
 
     /// <summary>Opens the location of a backup plan; null for a server that takes no backups.</summary>
     public Func<BackupPlace, IBackupStore>? BackupStoreOf { get; init; }
+
+    /// <summary>Probes external services; null for a server that runs no checks.</summary>
+    public IExternalProber? Prober { get; init; }
 
     /// <summary>For encrypting the identity files of backups; null for a server that writes none.</summary>
     public IEntropy? Entropy { get; init; }

@@ -10,6 +10,7 @@ using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Dataplanes;
 using Praetor.Server.Diagnosis;
+using Praetor.Server.ExternalChecks;
 using Praetor.Server.Federation;
 using Praetor.Server.Gateways;
 using Praetor.Server.Gossip;
@@ -64,6 +65,7 @@ internal sealed class ServerFeatures
 
         // The order of the other features does not matter.
         TransactionsFeature.AddTo(core);
+        ExternalChecksFeature.AddTo(core);
         CoordinatesFeature.AddTo(core);
         var announcement = GossipFeature.AddTo(core);
         var journal = JournalFeature.AddTo(core);

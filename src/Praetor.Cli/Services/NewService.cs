@@ -164,7 +164,7 @@ internal sealed record NewService : INewInstance
     private static JsonNode JsonOf(Upstream upstream) =>
         new JsonObject { ["DestinationName"] = upstream.Service, ["LocalBindPort"] = upstream.Port };
 
-    private Uri? CheckUrl() =>
+    public Uri? CheckUrl() =>
         Uri.TryCreate(Check, UriKind.Absolute, out var url)
         && url is { Scheme: "http" or "https" } or { Scheme: "tcp", Port: > 0, PathAndQuery: "/" }
             ? url

@@ -13,6 +13,11 @@ internal static class ServicesCommands
                 "Registers services with an agent, and removes them."
             ),
             new("services add", "Sets up a service with its token and its sidecar", () => new ServicesAddCommand()),
+            new(
+                "services add-external",
+                "Registers a service that the servers check",
+                () => new ServicesAddExternalCommand()
+            ),
             new("services deregister", "Removes services", () => new ServicesDeregisterCommand()),
             new("services export", "Exports a service to peers", () => new ServicesExportCommand()),
             new(

@@ -13,6 +13,11 @@ internal static class SettingsCommands
                 "Changes the settings that the cluster stores. An agent's own configuration takes precedence."
             ),
             new("settings backups", "Sets the plan for automatic backups", () => new SettingsBackupsCommand()),
+            new(
+                "settings external-checks",
+                "Sets the networks that the servers may probe",
+                () => new SettingsExternalChecksCommand()
+            ),
             new("settings journal", "Sets the keys whose old values are kept", () => new SettingsJournalCommand()),
             new(
                 "settings recovery-key",

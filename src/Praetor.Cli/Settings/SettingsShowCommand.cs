@@ -12,8 +12,9 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
 
     protected override string Description =>
         """
-            Shows the cluster's settings for DNS, backups, the journal and recovery. This
-            command requires operator:read, and acl:read for the DNS setting.
+            Shows the cluster's settings for DNS, backups, the journal, recovery and
+            external checks. This command requires operator:read, and acl:read for the DNS
+            setting.
 
                 $ praetor settings show
             """;
@@ -40,6 +41,9 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
                     backups.RecoveryPublicKey.Length > 0
                         ? $"Recovery key: set, with the public key {backups.RecoveryPublicKey}"
                         : "Recovery key: none"
+                );
+                context.Output.WriteLine(
+                    SettingsText.Describe(await client.Settings.GetExternalChecksAsync(cancellationToken))
                 );
                 return ExitCodes.Success;
             }

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Journal;
 using Praetor.Model.Settings;
 
@@ -29,6 +30,11 @@ internal static class SettingsText
         var exceptions = prefixes.Except is null or [] ? "" : $", except under {ListOf(prefixes.Except)}";
         return $"Journal: keeps old values under {ListOf(prefixes.Keep)}{exceptions}";
     }
+
+    public static string Describe(ExternalCheckReport report) =>
+        report.Networks is { Count: > 0 } networks
+            ? $"External checks: the servers may probe {string.Join(", ", networks)}"
+            : "External checks: off";
 
     private static string ListOf(IEnumerable<string> prefixes) =>
         string.Join(' ', prefixes.Select(static it => GoQuote.QuoteWhole(it)));

@@ -2,13 +2,14 @@ using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Json;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
 
 namespace Praetor.Http.Settings;
 
-/// <summary>The backup plan that the cluster stores: <c>/v1/praetor/backup-plan</c>.</summary>
+/// <summary>The cluster settings for backups and for external checks.</summary>
 internal sealed class SettingsEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
@@ -16,10 +17,21 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             new Route(
                 "/v1/praetor/backup-plan",
                 ["GET", "PUT"],
-                exchange => exchange.Method == "PUT" ? SetAsync(exchange) : GetAsync(exchange)
+                exchange =>
+                    exchange.Method == "PUT"
+                        ? SetAsync<StoredBackupPlan>(exchange, static it => it.Fault(), StoreAsync)
+                        : GetAsync(exchange)
             ),
             new Route("/v1/praetor/backup-plan/pause", ["PUT", "DELETE"], SetPausedAsync),
             new Route("/v1/praetor/backup-plan/recovery-key", ["PUT"], SetRecoveryKeyAsync),
+            new Route(
+                "/v1/praetor/external-checks",
+                ["GET", "PUT"],
+                exchange =>
+                    exchange.Method == "PUT"
+                        ? SetAsync<ExternalCheckSetting>(exchange, static it => it.Fault(), StoreAsync)
+                        : GetExternalChecksAsync(exchange)
+            ),
         ];
 
     private ValueTask GetAsync(ApiExchange exchange) =>
@@ -32,7 +44,22 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             static (it, reply) => it.RespondWithJsonAsync(reply.Settings)
         );
 
-    private async ValueTask SetAsync(ApiExchange exchange)
+    private ValueTask GetExternalChecksAsync(ApiExchange exchange) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            SettingsMethods.GetExternalChecks,
+            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            MetaHeaders.Set,
+            static (it, reply) => it.RespondWithJsonAsync(reply.Report)
+        );
+
+    private static async ValueTask SetAsync<T>(
+        ApiExchange exchange,
+        Func<T, string?> validate,
+        Func<ApiExchange, T, ValueTask> store
+    )
+        where T : IJsonRecord<T>
     {
         var body = await exchange.ReadBodyAsync(LargeBodies.SmallMax);
         if (body.Bytes is null)
@@ -43,8 +70,8 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
 
         try
         {
-            var plan = GoJson.Decode<StoredBackupPlan>(body.Bytes);
-            await (plan.Fault() is { } fault ? exchange.RespondBadRequestAsync(fault) : StoreAsync(exchange, plan));
+            var setting = GoJson.Decode<T>(body.Bytes);
+            await (validate(setting) is { } fault ? exchange.RespondBadRequestAsync(fault) : store(exchange, setting));
         }
         catch (JsonFormatException bad)
         {
@@ -61,6 +88,18 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             Plan = plan,
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetBackupPlan, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+
+    private async ValueTask StoreAsync(ApiExchange exchange, ExternalCheckSetting setting)
+    {
+        var request = new ExternalChecksRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Setting = setting,
+        };
+        var result = await agent.Server.CallAsync(SettingsMethods.SetExternalChecks, request, exchange.Aborted);
         await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
     }
 

@@ -59,8 +59,8 @@ public sealed partial record HealthCheck : IRaftIndexed
     public string PeerName { get; init; } = "";
 
     /// <summary>
-    /// Tells an external monitor how to run a check that was registered through the catalog. Agents do not run this
-    /// definition.
+    /// How to run a check that was registered through the catalog. If external checks are on, the leader runs the HTTP
+    /// and TCP definitions of external nodes.
     /// </summary>
     [FilterField(Ignore = true)]
     public HealthCheckDefinition Definition { get; init; } = HealthCheckDefinition.Empty;

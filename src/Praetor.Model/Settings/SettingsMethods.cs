@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 
@@ -34,6 +35,16 @@ public static class SettingsMethods
         RecoveryKeyRequest,
         PublicRecoveryKey
     >("Praetor.SetRecoveryKey", MethodTraits.Write);
+
+    public static readonly RpcMethod<DCSpecificRequest, ExternalChecksReply> GetExternalChecks = Family.Add<
+        DCSpecificRequest,
+        ExternalChecksReply
+    >("Praetor.GetExternalChecks", MethodTraits.Read);
+
+    public static readonly RpcMethod<ExternalChecksRequest, EmptyReply> SetExternalChecks = Family.Add<
+        ExternalChecksRequest,
+        EmptyReply
+    >("Praetor.SetExternalChecks", MethodTraits.Write);
 }
 
 [WireRecord]

@@ -6,7 +6,9 @@ using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Extensions;
 using Praetor.Model.Kv;
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Services;
@@ -36,6 +38,8 @@ public static class ClusterFeatures
         Since<ServiceDefinition>(V1, "Ports", it => it.Ports?.Count > 0),
         Since<Upstream>(V1, "DestinationPort", it => it.DestinationPort != ""),
         Since<HealthCheckDefinition>(V1, "SessionName", it => it.SessionName != ""),
+        Since<ExternalChecksRequest>(V1, "external checks", it => it.Setting.Networks?.Count > 0),
+        Since<SystemMetadataEntry>(V1, "external checks", it => it.Key == ExternalCheckSetting.MetadataKey),
         Since<ServiceQuery>(V1, "SamenessGroup", it => it.SamenessGroup != ""),
         // The KV store.
         Since<KvsRequest>(V1, "TTL", it => it.Ttl != ""),

@@ -7,6 +7,7 @@ using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Services;
 using Praetor.Model.Transactions;
@@ -87,6 +88,7 @@ public static class FeatureSearch
             FederationState it => it.MeshGateways,
             CheckServiceNode it => Several(it.Service, it.Checks),
             HealthCheck it => it.Definition,
+            SystemMetadataRequest { Op: "upsert" } it => it.Entry,
             PreparedQueryRequest { Op: not PreparedQueryOp.Delete } it => it.Query,
             PreparedQuery it => it.Service,
             AclTokenSetRequest it => it.AclToken,

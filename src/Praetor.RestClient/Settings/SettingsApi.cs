@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Journal;
 using Praetor.Model.Json;
 using Praetor.Model.Recovery;
@@ -7,11 +8,12 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Settings;
 
-/// <summary>Reads and replaces the backup plan and the journal's prefixes, which the cluster stores.</summary>
+/// <summary>Reads and replaces the settings that the cluster stores.</summary>
 public sealed class SettingsApi
 {
     private const string BackupPath = "/v1/praetor/backup-plan";
     private const string JournalPath = "/v1/praetor/journal/prefixes";
+    private const string ExternalChecksPath = "/v1/praetor/external-checks";
 
     private readonly ApiTransport _transport;
 
@@ -46,6 +48,14 @@ public sealed class SettingsApi
 
     public Task SetJournalAsync(JournalPrefixes prefixes, CancellationToken cancellationToken) =>
         PutAsync(JournalPath, GoJson.Encode(prefixes, GoJson.Compact), cancellationToken);
+
+    public async Task<ExternalCheckReport> GetExternalChecksAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(ExternalChecksPath), cancellationToken))
+            .Record<ExternalCheckReport>()
+            .Value;
+
+    public Task SetExternalChecksAsync(ExternalCheckSetting setting, CancellationToken cancellationToken) =>
+        PutAsync(ExternalChecksPath, GoJson.Encode(setting, GoJson.Compact), cancellationToken);
 
     private async Task PutAsync(string path, byte[] body, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Put(path, body), cancellationToken)).RequireOk();

@@ -4,6 +4,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Server.ConfigEntries;
+using Praetor.Server.ExternalChecks;
 using Praetor.State;
 using Praetor.State.Catalog;
 
@@ -134,8 +135,20 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return ofService;
         }
 
-        return view.FindCheck(check.Node, check.CheckID, peer: "") is { } replaced ? WriteStored(replaced) : null;
+        var replaced = view.FindCheck(check.Node, check.CheckID, peer: "");
+        return (replaced is null ? null : WriteStored(replaced)) ?? WriteDefinition(check, replaced);
     }
+
+    /// <summary>
+    /// A definition chooses a request that the leader sends. The rule ignores the node's metadata, because a service's
+    /// token could otherwise store a definition just before the node becomes external.
+    /// </summary>
+    private RpcError? WriteDefinition(HealthCheck check, HealthCheck? replaced) =>
+        ExternalCatalog.HasTarget(check)
+        && !check.Definition.SameContent(replaced?.Definition)
+        && ExternalCatalog.IsOn(view)
+            ? WriteNode(check.Node)
+            : null;
 
     /// <summary>
     /// Returns the code in a proxy's registration that neither the config entries nor the stored instance have. Only

@@ -48,6 +48,9 @@ internal static class QuotaRules
             MessageType.Session or MessageType.CoordinateBatchUpdate => true,
             MessageType.Kvs => Read<KvsRequest>(command).Op is KvOp.Lock or KvOp.Unlock,
             MessageType.Register => IsForAgentOrKnownChecks(Read<RegisterRequest>(command), state),
+            // The leader stores the result of an external check in this form.
+            MessageType.Txn => Read<TxnRequest>(command).Ops
+                is [{ KV: null, Node: null, Service: null, Check: { Verb: TxnVerb.Cas, Check.ModifyIndex: > 0 } }],
             _ => ChangesAccess(command),
         };
 

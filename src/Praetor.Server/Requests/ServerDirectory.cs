@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using Praetor.Consensus;
 using Praetor.Consensus.Transport;
 using Praetor.Gossip.Pool;
@@ -59,6 +60,17 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
                 $"the cluster cannot store this setting while it has a server older than Consul {FeatureFlags.KnownSince}. Upgrade that server, or use the configuration files"
             )
             : null;
+
+    /// <summary>Lists the IP addresses of the Raft peers and of the servers in both gossip pools.</summary>
+    public IReadOnlyList<IPAddress> ListAddresses() =>
+        [
+            .. Own()
+                .Concat(Others())
+                .Select(static it => it.Server.Address.Address)
+                .Concat(RaftPeers().Servers.Select(static it => it.Address))
+                .Select(static it => IPEndPoint.TryParse(it, out var endpoint) ? endpoint.Address : null)
+                .OfType<IPAddress>(),
+        ];
 
     /// <summary>Finds the gossip member for a Raft peer. Returns null if gossip does not know the ID.</summary>
     public KnownServer? Find(RaftServer server) => Find(server.Id, server.Address);

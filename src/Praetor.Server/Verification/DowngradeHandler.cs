@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
+using Praetor.Server.ExternalChecks;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Versions;
@@ -31,6 +32,7 @@ internal static class DowngradeHandler
                             Obstacles =
                             [
                                 .. VersionObstacles.In(view, ClusterVersions.Consul),
+                                .. ExternalCatalog.ListDowngradeObstacles(view),
                                 .. UnenforcedRules.In(view, settings.Acl),
                             ],
                         },

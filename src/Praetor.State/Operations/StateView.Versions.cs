@@ -1,3 +1,4 @@
+using Praetor.Model.ExternalChecks;
 using Praetor.Model.Versions;
 using Praetor.State.Tables;
 
@@ -19,6 +20,11 @@ public sealed partial class StateView
                 )
             )
             .Concat(Named(Schema.Checks, static it => ("check", NameOnNode(it.Node, it.CheckID, it.PeerName), it)))
+            .Concat(
+                SystemMetadata(null, ExternalCheckSetting.MetadataKey).Value is { } setting
+                    ? [("setting", "external-checks", setting)]
+                    : []
+            )
             .Concat(Named(Schema.FederationStates, static it => ("federation-state", it.Value.Datacenter, it.Value)))
             .Concat(Named(Schema.PreparedQueries, static it => ("query", it.ID, it)))
             .Concat(Named(Schema.AclTokens, static it => ("token", it.AccessorID, it)))

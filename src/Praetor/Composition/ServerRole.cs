@@ -34,8 +34,10 @@ using Praetor.Platform.Login;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
+using Praetor.Platform.Processes;
 using Praetor.Platform.Storage;
 using Praetor.Platform.Tls;
+using Praetor.Probes;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
@@ -274,6 +276,12 @@ internal sealed class ServerRole : IAgentRole
             BackupStoreOf = config.TakesBackups
                 ? place => BackupStores.Of(place.WithKeyOf(config.BackupCredentials))
                 : null,
+            Prober = new ExternalProber(
+                TimeProvider.System,
+                new MachineNetwork(),
+                OpenFileLimit.Current,
+                loggers.CreateLogger<ExternalProber>()
+            ),
             Entropy = new SystemEntropy(),
             Reads = Reads,
             Remote = _outgoing.Connections,

@@ -89,3 +89,28 @@ operations:
       state: string; The state, which is `passing`, `warning`, `critical` or `any`.
     responses:
       200: list of HealthCheck; The checks.
+
+  - id: getExternalChecks
+    call: GET /v1/praetor/external-checks
+    summary: Read the setting for external checks
+    description: >-
+      Returns the networks that the servers may probe, and all checks that have an HTTP or TCP definition in the catalog.
+      Consul does not have this endpoint.
+    permission: "`operator:read`. The response omits the checks for which the token lacks `node:read` or `service:read`."
+    uses: [dc]
+    responses:
+      200: ExternalCheckReport; The networks and the checks.
+
+  - id: setExternalChecks
+    call: PUT /v1/praetor/external-checks
+    summary: Turn external checks on or off
+    description: >-
+      Replaces the list of up to 1,000 networks that the servers may probe. While the list is not empty, the leader runs
+      the HTTP and TCP checks of nodes whose metadata `external-node` is `true`, and a new or changed HTTP or TCP
+      definition in the catalog needs `node:write`. This needs cluster version 1. Consul does not have this endpoint.
+    permission: "`operator:write`."
+    uses: [dc]
+    body: ExternalCheckSetting
+    exampleBody: '{"Networks": ["10.20.0.0/16"]}'
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.

@@ -1,0 +1,180 @@
+using System.Net;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.ExternalChecks;
+using Praetor.RestClient;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>Registers an external node with a service and its check: <c>services add-external</c>.</summary>
+internal sealed class ServicesAddExternalCommand : ApiCommand
+{
+    private const string EnableCommand = "`praetor settings external-checks -allow NETWORK`";
+
+    private readonly GoFlag<string> _address;
+    private readonly GoFlag<long> _port;
+    private readonly GoFlag<string> _node;
+    private readonly GoFlag<string> _check;
+    private readonly GoFlag<GoDuration> _interval;
+
+    public ServicesAddExternalCommand()
+        : base(HttpFlagKinds.Client)
+    {
+        _address = Flags.AddString("address", "", "The IP address or host name of the service. This flag is required.");
+        _port = Flags.AddInteger("port", 0, "The port on which the service listens. This flag is required.");
+        _node = Flags.AddString("node", "", "The name of the external node. The default is NAME-external.");
+        _check = Flags.AddString(
+            "check",
+            "",
+            "The `URL` to check: http://, https:// or tcp://HOST:PORT. The default is a TCP check of the service's port."
+        );
+        _interval = Flags.AddDuration(
+            "interval",
+            GoDuration.FromSeconds(10),
+            "The time between two runs of the check."
+        );
+    }
+
+    protected override string Usage => "praetor services add-external NAME [options]";
+
+    protected override string Description =>
+        """
+            Registers a service that has no agent, such as a managed database. The leader
+            runs its health check, so first allow the service's network with "settings
+            external-checks". To change the service, run the command again. The command
+            requires node:write for the external node, and service:write.
+
+                $ praetor services add-external db -address 10.20.0.5 -port 5432
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments.Count == 0)
+        {
+            return FailWithHelp(context, "Pass the name of the service.");
+        }
+
+        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
+        {
+            return exit;
+        }
+
+        if (Uri.CheckHostName(_address.Value) == UriHostNameType.Unknown || _port.Value is < 1 or > ushort.MaxValue)
+        {
+            return Fail(context, "Pass an IP address or a host name with -address, and a -port between 1 and 65535.");
+        }
+
+        if (_interval.Value < GoDuration.FromSeconds(1))
+        {
+            return Fail(context, "-interval must be at least 1s.");
+        }
+
+        var service = new NewService
+        {
+            Name = arguments[0],
+            Id = arguments[0],
+            Check = _check.Value.Length > 0 ? _check.Value : $"tcp://{HostPort.Join(_address.Value, (int)_port.Value)}",
+        };
+        return service.Fault() is { } fault
+            ? Fail(context, fault)
+            : await RequestAsync(
+                context,
+                "Error adding the service",
+                client => AddAsync(context, client, service, cancellationToken)
+            );
+    }
+
+    private async Task<int> AddAsync(
+        CommandContext context,
+        ApiClient client,
+        NewService service,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await IsKnownToBeOffAsync(client, cancellationToken))
+        {
+            return Fail(context, $"External checks are off. First run {EnableCommand}.");
+        }
+
+        var node = _node.Value.Length > 0 ? _node.Value : $"{service.Name}-external";
+        if (
+            (await client.Catalog.NodeAsync(node, new(), cancellationToken)).Value is { } stored
+            && !ExternalNodes.IsExternal(stored.Node)
+        )
+        {
+            return Fail(context, $"The node {node} exists, and is not an external node. Pass another -node.");
+        }
+
+        var checks = await client.Health.NodeAsync(node, new(), cancellationToken);
+        var registration = new RegisterRequest
+        {
+            Node = node,
+            Address = _address.Value,
+            NodeMeta = new Dictionary<string, string> { [ExternalNodes.MetaKey] = "true" },
+            SkipNodeUpdate = true,
+            Service = new()
+            {
+                Service = service.Name,
+                Address = _address.Value,
+                Port = (int)_port.Value,
+            },
+            Check = CreateCheck(service, checks.Value),
+        };
+        await client.Catalog.RegisterAsync(registration, cancellationToken);
+        context.Output.WriteLine(
+            $"Registered the service {service.Name} on the external node {node}. The leader checks {service.Check} every {_interval.Value}."
+        );
+        return ExitCodes.Success;
+    }
+
+    private static async Task<bool> IsKnownToBeOffAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (await client.Settings.GetExternalChecksAsync(cancellationToken)).Networks is null or [];
+        }
+        catch (ApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
+        {
+            // The registration does not need operator:read. The check's first output names the setting.
+            return false;
+        }
+    }
+
+    /// <summary>An existing check keeps its result, so that a repeated command leaves the service in DNS.</summary>
+    private HealthCheck CreateCheck(NewService service, IReadOnlyList<HealthCheck> stored)
+    {
+        var id = $"service:{service.Id}";
+        var before = stored.FirstOrDefault(it => it.CheckID == id);
+
+        // With the default timeout of 10 s, a service that drops packets could stay in DNS for many short intervals.
+        var timing = new HealthCheckDefinition
+        {
+            Interval = _interval.Value,
+            Timeout = new GoDuration(_interval.Value.Nanoseconds / 2),
+        };
+        return new()
+        {
+            CheckID = id,
+            Name = $"Service '{service.Name}' check",
+            ServiceID = service.Id,
+            Status = before?.Status ?? HealthStatus.Critical,
+            Output = before?.Output ?? $"The check has not run yet. It runs only after {EnableCommand}.",
+            Definition = service.CheckUrl() is { Scheme: "tcp" } url
+                ? timing with
+                {
+                    Tcp = url.Authority,
+                }
+                : timing with
+                {
+                    Http = service.Check,
+                },
+        };
+    }
+}

@@ -1,0 +1,56 @@
+using System.Net;
+
+namespace Praetor.Model.ExternalChecks;
+
+/// <summary>Decides which IP addresses the leader may probe. Pure.</summary>
+/// <param name="Allowed">The networks of the cluster setting.</param>
+/// <param name="Servers">The addresses of the servers, whose APIs often trust requests from their own hosts.</param>
+public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyList<IPAddress> Servers)
+{
+    // A connection to an unspecified address reaches the local host.
+    private static readonly IPNetwork[] Unspecified = [IPNetwork.Parse("0.0.0.0/8"), IPNetwork.Parse("::/128")];
+
+    private static readonly IPNetwork[] Protected =
+    [
+        IPNetwork.Parse("127.0.0.0/8"),
+        IPNetwork.Parse("::1/128"),
+        IPNetwork.Parse("169.254.0.0/16"),
+        IPNetwork.Parse("fe80::/10"),
+        // NAT64 (RFC 6052 and RFC 8215) would bypass the rules for IPv4.
+        IPNetwork.Parse("64:ff9b::/32"),
+        // The IPv6 address of AWS's metadata service is not link-local.
+        IPNetwork.Parse("fd00:ec2::254/128"),
+    ];
+
+    /// <summary>Returns the reason why the address may not be probed, or null if it may.</summary>
+    public string? FindDenial(IPAddress resolved)
+    {
+        var address = Normalize(resolved);
+        if (Unspecified.Any(it => it.Contains(address)))
+        {
+            return "it is not the address of a host";
+        }
+
+        if (Allowed.Where(it => it.Contains(address)).Max(static it => (int?)it.PrefixLength) is not { } narrowest)
+        {
+            return "it is outside the allowed networks";
+        }
+
+        foreach (var range in Protected)
+        {
+            if (range.Contains(address))
+            {
+                return narrowest >= range.PrefixLength ? null : $"only an entry inside {range} allows it";
+            }
+        }
+
+        var single = new IPNetwork(address, address.GetAddressBytes().Length * 8);
+        return narrowest < single.PrefixLength && Servers.Select(Normalize).Contains(address)
+            ? $"it belongs to a server, so only the entry {single} allows it"
+            : null;
+    }
+
+    /// <summary>Removes the IPv4 mapping and the IPv6 zone, with which equal addresses would differ.</summary>
+    private static IPAddress Normalize(IPAddress address) =>
+        address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : new IPAddress(address.GetAddressBytes());
+}

@@ -1,0 +1,180 @@
+using System.Net;
+using Microsoft.Extensions.Logging;
+using Praetor.Model.Catalog;
+using Praetor.Model.ExternalChecks;
+using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
+using Praetor.Server.Commands;
+using Praetor.Server.Leadership;
+using Praetor.Server.Requests;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.ExternalChecks;
+
+/// <summary>The leader task for the checks of external nodes. It drives <see cref="ExternalCheckCore"/>.</summary>
+internal sealed partial class ExternalCheckLoop(
+    StateStore store,
+    Proposals proposals,
+    ServerDirectory servers,
+    IExternalProber prober,
+    TimeProvider time,
+    ILogger<ExternalCheckLoop> logger
+)
+{
+    // A fixed pause bounds how often a busy catalog is read. It is short compared with the minimum interval of 1 s.
+    private static readonly TimeSpan RoundPause = TimeSpan.FromMilliseconds(200);
+
+    public void AddTo(LeaderTasks tasks, Random random) => tasks.Add("external checks", term => RunAsync(random, term));
+
+    /// <summary>Starts over after a restore and after each change of the setting.</summary>
+    private async Task RunAsync(Random random, CancellationToken term)
+    {
+        while (true)
+        {
+            using var setting = new WatchSet();
+            if (ReadNetworks(setting) is { Count: > 0 } networks)
+            {
+                await RunChecksAsync(new ExternalCheckCore(random), networks, setting.Changed, term);
+            }
+            else
+            {
+                await setting.WaitAsync(term);
+            }
+
+            term.ThrowIfCancellationRequested();
+        }
+    }
+
+    /// <summary>
+    /// Ignores the setting at Consul's cluster version. Consul keeps the setting, but a Consul leader does not require
+    /// <c>node:write</c> for a definition.
+    /// </summary>
+    private List<IPNetwork> ReadNetworks(WatchSet watch)
+    {
+        var view = store.View();
+        var networks = ExternalCatalog.GetNetworks(view, watch);
+        return
+            networks.Count > 0
+            && VersionRecord.Read(view.SystemMetadata(watch, VersionRecord.MetadataKey).Value).Version
+                >= ClusterVersions.V1
+            ? [.. networks.Select(ExternalCheckSetting.ParseNetwork).OfType<IPNetwork>()]
+            : [];
+    }
+
+    /// <summary>
+    /// Each round reads the catalog if it has changed, starts the due probes, and stores the finished results.
+    /// </summary>
+    private async Task RunChecksAsync(
+        ExternalCheckCore core,
+        List<IPNetwork> allowed,
+        Task settingChanged,
+        CancellationToken term
+    )
+    {
+        using var probing = new CancellationTokenSource();
+        var started = time.GetTimestamp();
+        var running = new List<Probe>();
+        WatchSet? catalog = null;
+        try
+        {
+            while (!settingChanged.IsCompleted)
+            {
+                var now = time.GetElapsedTime(started);
+                if (catalog is null || catalog.Changed.IsCompleted)
+                {
+                    catalog?.Dispose();
+                    catalog = new WatchSet();
+                    core.Update(ExternalCatalog.ListChecks(store.View(), catalog), now);
+                }
+
+                ProbeNetworks? networks = null;
+                while (running.Count < prober.ConcurrencyMax && core.TakeDue(now) is { Due.Probe: { } type } run)
+                {
+                    networks ??= new ProbeNetworks(allowed, servers.ListAddresses());
+                    running.Add(new Probe(run, prober.ProbeAsync(type, networks, probing.Token)));
+                }
+
+                await StoreResultsAsync(core, running, now, term);
+                await Task.Delay(RoundPause, time, term);
+            }
+        }
+        finally
+        {
+            catalog?.Dispose();
+            probing.Cancel();
+            try
+            {
+                await Task.WhenAll(running.Select(static it => it.Result));
+            }
+            catch (OperationCanceledException)
+            {
+                // A cancelled probe has no result, so its check keeps its status.
+            }
+        }
+    }
+
+    /// <summary>Each result has its own transaction, so that a conflict on one check cannot hold up others.</summary>
+    private async Task StoreResultsAsync(
+        ExternalCheckCore core,
+        List<Probe> running,
+        TimeSpan now,
+        CancellationToken term
+    )
+    {
+        var writes = new List<Task>();
+        var byCompletion = running.ToLookup(static it => it.Result.IsCompleted);
+        running.Clear();
+        running.AddRange(byCompletion[false]);
+        foreach (var (run, result) in byCompletion[true])
+        {
+            if (core.Complete(run, await result, store.View(), now) is { Count: > 0 } operations)
+            {
+                writes.Add(StoreAsync(run.Check, operations, term));
+            }
+        }
+
+        await Task.WhenAll(writes);
+    }
+
+    private async Task StoreAsync(HealthCheck check, IReadOnlyList<TxnOp> operations, CancellationToken term)
+    {
+        var result = await proposals.ProposeTxnAsync(new() { Ops = operations }, CommandAuthor.None, term);
+        if (
+            result.Error?.Code == RpcErrorCode.QuotaExceeded
+            && operations is [{ Check.Check: { Output: not "" } update }]
+            && update.Status != check.Status
+        )
+        {
+            // As for an agent's check, a change of health is stored without its output if the quota has no room.
+            await StoreAsync(check, ExternalCheckCore.CreateUpdate(update with { Output = "" }), term);
+        }
+        else if (
+            (result.Error?.Text ?? (result.Value.Errors is [var conflict, ..] ? conflict.What : null)) is { } error
+        )
+        {
+            LogNotStored(logger, check.Node, check.CheckID, error);
+        }
+        else if (operations[^1].Service is not null)
+        {
+            LogDeregistered(logger, check.Node, check.ServiceID, check.CheckID);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 5871,
+        Level = LogLevel.Debug,
+        Message = "The result of an external check was not stored. A later run will try again: node={Node} check={Check} error={Error}"
+    )]
+    private static partial void LogNotStored(ILogger logger, string node, string check, string error);
+
+    [LoggerMessage(
+        EventId = 5872,
+        Level = LogLevel.Information,
+        Message = "Deregistered an external service whose check was critical for too long: node={Node} service={Service} check={Check}"
+    )]
+    private static partial void LogDeregistered(ILogger logger, string node, string service, string check);
+
+    private sealed record Probe(ExternalRun Run, Task<ExternalResult> Result);
+}

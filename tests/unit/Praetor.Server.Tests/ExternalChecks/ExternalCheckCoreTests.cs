@@ -1,0 +1,149 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.ExternalChecks;
+using Praetor.Model.Transactions;
+using Praetor.Server.ExternalChecks;
+using Praetor.State;
+using Xunit;
+
+namespace Praetor.Server.Tests.ExternalChecks;
+
+public sealed class ExternalCheckCoreTests
+{
+    internal static readonly HealthCheck Check = new()
+    {
+        Node = "ext",
+        CheckID = "port",
+        ServiceID = "db",
+        Status = HealthStatus.Passing,
+        Definition = new() { Tcp = "10.1.0.5:5432", Interval = GoDuration.FromSeconds(1) },
+    };
+
+    internal static readonly RegisterRequest Registration = new()
+    {
+        Node = "ext",
+        Address = "10.1.0.5",
+        NodeMeta = new Dictionary<string, string> { ["external-node"] = "true" },
+        Service = new() { ID = "db", Service = "db" },
+        Check = Check,
+    };
+
+    private static readonly ExternalResult Refused = new(HealthStatus.Critical, "refused");
+
+    private readonly StateStore _store = new();
+    private readonly ExternalCheckCore _core = new(new Random(1));
+    private TimeSpan _now;
+    private ulong _index;
+
+    public ExternalCheckCoreTests() => Register(Registration);
+
+    private HealthCheck? Stored => _store.View().FindCheck("ext", "port", peer: "");
+
+    [Fact]
+    public void New_status_is_written_at_once_a_new_output_later_and_an_unchanged_result_never()
+    {
+        Assert.True(Run(Refused));
+        Assert.False(Run(Refused with { Output = "timeout" }));
+        _now += TimeSpan.FromMinutes(5);
+        Assert.False(Run(Refused));
+        Assert.True(Run(Refused with { Output = "timeout" }));
+        Assert.True(Run(new(HealthStatus.Passing, "fine")));
+        Assert.Equal((HealthStatus.Passing, "fine"), (Stored?.Status, Stored?.Output));
+    }
+
+    [Theory]
+    [InlineData("delete", true)]
+    [InlineData("delete", false)]
+    [InlineData("recreate", true)]
+    [InlineData("recreate", false)]
+    [InlineData("redefine", true)]
+    [InlineData("redefine", false)]
+    [InlineData("annotate", true)]
+    [InlineData("annotate", false)]
+    [InlineData("metadata", false)]
+    public void Result_does_not_touch_a_check_that_has_changed_meanwhile(string change, bool isAlreadyProposed)
+    {
+        var run = Assert.IsType<ExternalRun>(TakeNext());
+        var proposed = isAlreadyProposed ? _core.Complete(run, Refused, _store.View(), _now) : null;
+        if (change is "delete" or "recreate")
+        {
+            Write(static it => it.DeleteCheck("ext", "port", peer: ""));
+        }
+
+        Register(
+            change switch
+            {
+                "delete" => Registration with { Check = null },
+                "redefine" => Registration with { Check = Check with { Definition = new() { Tcp = "other:1" } } },
+                "annotate" => Registration with { Check = Check with { Notes = "new" } },
+                "metadata" => Registration with { NodeMeta = null },
+                _ => Registration,
+            }
+        );
+        var expected = Stored;
+
+        Apply(proposed ?? _core.Complete(run, Refused, _store.View(), _now));
+
+        Assert.Same(expected, Stored);
+    }
+
+    [Fact]
+    public void Imported_checks_scripts_and_checks_of_ordinary_nodes_do_not_run()
+    {
+        Assert.True(Run(Refused));
+        Register(Registration with { PeerName = "other" });
+        Register(Registration with { NodeMeta = null });
+        Assert.Null(TakeNext());
+
+        Register(Registration with { Check = Check with { Definition = new() { ScriptArgs = ["true"] } } });
+        Assert.Empty(ExternalCatalog.ListChecks(_store.View(), watch: null));
+    }
+
+    [Theory]
+    [InlineData(HealthStatus.Critical, false, true)]
+    [InlineData(HealthStatus.Critical, true, false)]
+    [InlineData(HealthStatus.Passing, false, false)]
+    public void Service_is_deregistered_only_after_a_minute_of_real_failures(
+        string status,
+        bool isDenied,
+        bool isRemoved
+    )
+    {
+        var definition = Check.Definition with { DeregisterCriticalServiceAfter = GoDuration.FromSeconds(1) };
+        Register(Registration with { Check = Check with { Definition = definition } });
+        Run(Refused);
+        Run(new(status, "") { IsDenied = isDenied });
+        _now += TimeSpan.FromMinutes(1);
+
+        Run(Refused);
+
+        Assert.Equal(isRemoved, _store.View().FindService("ext", "db", peer: "") is null);
+    }
+
+    /// <summary>Runs the check once, and returns whether the result caused a write.</summary>
+    private bool Run(ExternalResult result)
+    {
+        var operations = _core.Complete(Assert.IsType<ExternalRun>(TakeNext()), result, _store.View(), _now);
+        Apply(operations);
+        return operations.Count > 0;
+    }
+
+    private ExternalRun? TakeNext()
+    {
+        _core.Update(ExternalCatalog.ListChecks(_store.View(), watch: null), _now);
+        _now += TimeSpan.FromSeconds(2);
+        return _core.TakeDue(_now);
+    }
+
+    private void Apply(IReadOnlyList<TxnOp> operations) => Write(it => it.Txn(operations));
+
+    private void Register(RegisterRequest request) =>
+        Write(it => Assert.False(it.EnsureRegistration(request).IsRefused));
+
+    private void Write(Action<StateTransaction> change)
+    {
+        using var transaction = _store.Begin(++_index);
+        change(transaction);
+        transaction.Commit();
+    }
+}
