@@ -16,6 +16,24 @@ test('nodes are found by role and metadata, and show their services and round-tr
   await expect(row(page, 'db-2')).toContainText('1.2 ms');
 });
 
+test('external checks are turned on, and a check that may not run says why', async ({ page, estate }) => {
+  await estate.put('/v1/catalog/register', {
+    Node: 'managed',
+    Address: '192.0.2.1',
+    NodeMeta: { 'external-node': 'true' },
+    Check: { Name: 'port', Definition: { TCP: '192.0.2.1:5432', Interval: '1s' } },
+  });
+  await page.goto('dc1/nodes');
+  await button(page, 'External checks').click();
+  await expect(card(page, 'Check definitions')).toContainText('TCP 192.0.2.1:5432');
+  await page.getByLabel('Allowed networks').fill('10.20.0.0/16');
+  await submit(page).click();
+  await link(page, 'managed').click();
+  await expect(card(page, 'Health checks')).toContainText('The servers may not probe 192.0.2.1');
+  await estate.put('/v1/praetor/external-checks', {});
+  await estate.put('/v1/catalog/deregister', { Node: 'managed' });
+});
+
 test('a passing node says that a service on it fails', async ({ page }) => {
   await page.goto('dc1/nodes/app-3/metadata');
   await expect(page.locator('main .badge')).toHaveText(['Passing', '1 failing service check']);

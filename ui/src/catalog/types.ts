@@ -12,6 +12,8 @@ export interface Check {
   ServiceID: string;
   ServiceName: string;
   Interval?: string;
+  /** Only a check that was registered through the catalog has these fields. */
+  Definition?: { HTTP?: string; TCP?: string; Interval?: string };
   ModifyIndex: number;
 }
 

@@ -14,6 +14,12 @@ export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] })
   const t = useText();
   const isUnreported = hasFailedAgent(checks);
   const sorted = checks.toSorted((a, b) => compareStates(stateOfCheck(a), stateOfCheck(b)));
+  function describe({ CheckID, Type, Interval, Definition }: Check) {
+    const interval = Interval || Definition?.Interval;
+    return [CheckID, Type, Definition?.HTTP ?? Definition?.TCP, interval && t.every(interval)]
+      .filter(Boolean)
+      .join(' · ');
+  }
   return (
     <Card
       title={t.checks}
@@ -32,9 +38,7 @@ export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] })
               <h3>{check.Name || check.CheckID}</h3>
               <CheckSubject dc={dc} check={check} />
               <span className="grow wide-only" />
-              <span className="muted small">
-                {[check.CheckID, check.Type, check.Interval && t.every(check.Interval)].filter(Boolean).join(' · ')}
-              </span>
+              <span className="muted small">{describe(check)}</span>
             </div>
             {check.Notes && <p>{check.Notes}</p>}
             {check.Output && <CheckOutput dc={dc} output={check.Output} />}

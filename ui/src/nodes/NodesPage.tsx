@@ -18,6 +18,7 @@ import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
 import { LeaderBadge } from '../servers/ServerTable';
+import { ExternalChecksButton } from './ExternalChecksButton';
 import { useText } from './messages';
 import { roleFrom, roles, versionOf } from './role';
 
@@ -32,6 +33,7 @@ export function NodesPage({ dc }: { dc: string }) {
     <Page
       title={t.nodes}
       summary={catalog.data && t.nodesIn(count, dc)}
+      actions={<ExternalChecksButton dc={dc} />}
       question={{ http: path`/v1/catalog/nodes?dc=${dc}` }}
     >
       <LoadedCatalog live={catalog}>

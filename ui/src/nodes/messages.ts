@@ -26,6 +26,15 @@ export const useText = defineMessages(
     howToJoin: 'A node appears when its agent joins the cluster (praetor join) and the servers have a leader.',
     noInstances: 'No services on this node',
     noMetadata: 'None. Set “node_meta” in the configuration of the agent.',
+    externalChecks: 'External checks',
+    externalAdvice:
+      'The leader runs the HTTP and TCP checks of external nodes. A check outside these networks becomes critical. An empty list turns the checks off.',
+    networks: 'Allowed networks, one per line, for example 10.20.0.0/16',
+    saveNetworks: 'Save',
+    definitions: 'Check definitions in the catalog',
+    noDefinitions: 'There are no definitions to show.',
+    notExternal: 'does not run, because the node is not external',
+    hiddenDefinitions: 'The catalog has further definitions that your token may not read.',
   },
   {
     nodes: '节点',
@@ -51,5 +60,14 @@ export const useText = defineMessages(
     howToJoin: 'Agent 加入集群（praetor join）且服务器选出领导者后，节点就会出现。',
     noInstances: '此节点上没有服务',
     noMetadata: '暂无。可在 Agent 配置中设置“node_meta”。',
+    externalChecks: '外部检查',
+    externalAdvice:
+      'Leader 会执行外部节点的 HTTP 和 TCP 检查。地址不在这些网段内的检查将变为故障。列表为空则关闭此功能。',
+    networks: '允许的网段，每行一个，例如 10.20.0.0/16',
+    saveNetworks: '保存',
+    definitions: '服务目录中的检查定义',
+    noDefinitions: '没有可显示的定义。',
+    notExternal: '不会执行，因为该节点不是外部节点',
+    hiddenDefinitions: '服务目录中还有当前令牌无权读取的定义。',
   },
 );
