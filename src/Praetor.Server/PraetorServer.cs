@@ -195,6 +195,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// </summary>
     public void EndWaits() => _leaving.Cancel();
 
+    /// <summary>Frees the history of the change stream under memory pressure. From any thread.</summary>
+    public void DropCaches() => _core.Feeds.DropHistory();
+
     public async ValueTask DisposeAsync()
     {
         await _raft.DisposeAsync();

@@ -13,6 +13,7 @@ using Praetor.Server.Leadership;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
+using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
 using Praetor.Server.Versions;
 using Praetor.State;
@@ -41,6 +42,7 @@ internal sealed class ServerCore
         LockDelays = new LockDelays(Time);
         Invalidations = new InvalidationLog(Time, Logger<InvalidationLog>());
         Journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
+        Feeds = new ChangeFeeds(Store, settings.MemoryBytes, Time);
         Raft = CreateRaft(raftOptions);
 
         // The path of a request.
@@ -96,6 +98,8 @@ internal sealed class ServerCore
     public StateHashes Hashes { get; } = new();
 
     public JournalRecorder Journal { get; }
+
+    public ChangeFeeds Feeds { get; }
 
     public RaftNode Raft { get; }
 
@@ -167,6 +171,7 @@ internal sealed class ServerCore
                 )
                 {
                     ClusterVersionMax = Settings.ClusterVersionMax,
+                    Published = Feeds.Advance,
                 },
                 Time = Time,
                 Random = Seams.Random,

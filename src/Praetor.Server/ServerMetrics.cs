@@ -10,6 +10,7 @@ using Praetor.Server.Leadership;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
+using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
 using Praetor.State;
 
@@ -70,6 +71,8 @@ internal sealed class ServerMetrics : IDisposable
     public ReplicationMetrics RoleReplication { get; }
 
     public ReplicationMetrics TokenReplication { get; }
+
+    public ChangeMetrics CreateChanges(ChangeFeeds feeds) => new(_meter, feeds);
 
     /// <summary>Makes the instruments of the log verifier: a server without it does not list them.</summary>
     public VerifierMetrics CreateVerifier() => new(_meter);

@@ -1,4 +1,6 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
 using Praetor.State.Store;
 using Praetor.State.Tables;
 
@@ -36,6 +38,12 @@ public sealed class StateStore
         set => Volatile.Write(ref field, value);
     }
 
+    /// <summary>
+    /// The log index at which the snapshot of <see cref="ReplacedAt"/> was saved. An operator's restore gives a snapshot
+    /// a higher index. Only the apply loop uses this property.
+    /// </summary>
+    public ulong SavedAt { get; set; }
+
     /// <summary>Differs after each change of a token, role or policy. From any thread; allocates nothing.</summary>
     public (long Epoch, ulong Index) AclVersion
     {
@@ -55,6 +63,10 @@ public sealed class StateStore
     /// </summary>
     public void ObserveInstances(IRecordObserver<CheckServiceNode> observer) =>
         _batch.Observers.Add(Schema.Instances, observer, relatedTree: Schema.ConfigEntries.Tree);
+
+    public void ObserveKv(IRecordObserver<DirEntry> observer) => Observe(Schema.Kv, observer);
+
+    public void ObserveMetadata(IRecordObserver<SystemMetadataEntry> observer) => Observe(Schema.Metadata, observer);
 
     /// <summary>
     /// Reports each change to a table. Each subscription topic should have a public method like

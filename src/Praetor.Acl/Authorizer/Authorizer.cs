@@ -52,11 +52,8 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>True for a management token and while ACLs are disabled. Responses then need no filtering.</summary>
     public bool AllowsEverything { get; } = rules.AllowsEverything;
 
-    /// <summary>
-    /// A key for caching what these permissions may read. Authorizers with the same key have the same rules. The key
-    /// does not keep the rules in memory.
-    /// </summary>
-    public object RulesKey => Rules.Identity;
+    /// <summary>A hash of the rules and the default policy, which is the same at every server.</summary>
+    public ulong RulesHash => Rules.Hash;
 
     internal RuleSet Rules { get; } = rules;
 

@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
 using Praetor.Acl.Authorizer;
 
 namespace Praetor.Acl.Rules;
@@ -33,7 +35,8 @@ public sealed class RuleSet
 
     internal bool AllowsEverything { get; }
 
-    internal object Identity { get; } = new();
+    /// <summary>Computed at the first use. Threads that race compute the same value.</summary>
+    internal ulong Hash => field == 0 ? field = ComputeHash() : field;
 
     /// <summary>
     /// Whether the token may read all names of a resource. This is true for most service tokens, so their lists of
@@ -71,6 +74,27 @@ public sealed class RuleSet
 
     internal bool HasSameRules(RuleSet other) =>
         this == other || (_allowsByDefault == other._allowsByDefault && _rules.SequenceEqual(other._rules));
+
+    private ulong ComputeHash()
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData([Convert.ToByte(_allowsByDefault)]);
+        Span<byte> length = stackalloc byte[sizeof(int)];
+        foreach (var rule in _rules)
+        {
+            BinaryPrimitives.WriteInt32BigEndian(length, rule.Name.Length);
+            hash.AppendData([
+                (byte)rule.Resource,
+                (byte)rule.Level,
+                Convert.ToByte(rule.IsPrefix),
+                Convert.ToByte(rule.IsImplied),
+            ]);
+            hash.AppendData(length);
+            hash.AppendData(rule.Name.Span);
+        }
+
+        return BinaryPrimitives.ReadUInt64BigEndian(hash.GetHashAndReset());
+    }
 
     private RuleTable TableOf(AclResource resource)
     {

@@ -24,7 +24,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// </summary>
     private const long SharedInstanceBytesMax = 16 * 1024;
 
-    private static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
+    internal static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
     private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Of);
     private static readonly KeptEncodings<InstanceList, SharedResponse> Responses = new();
 

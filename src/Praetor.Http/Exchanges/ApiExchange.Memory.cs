@@ -114,6 +114,13 @@ internal sealed partial class ApiExchange
         HoldResponse(0, method.IsRead);
     }
 
+    /// <summary>Claims the memory of a stream's next events, and returns an error if there is no room.</summary>
+    public RpcError? HoldEvents(long bytes)
+    {
+        _replyBytes = bytes;
+        return TryHoldResponse(0) || _responseClaim is not { } claim ? null : OverloadErrors.Reject(claim, bytes);
+    }
+
     /// <summary>Claims the memory of the response's buffer; false if there is no room.</summary>
     public bool TryHoldResponse(int length) =>
         _replyBytes + length <= ResponseFreeBytes
@@ -160,6 +167,11 @@ internal sealed partial class ApiExchange
         _lease = default;
         RequestClaim?.Dispose();
         RequestClaim = null;
+        ReleaseReply();
+    }
+
+    private void ReleaseReply()
+    {
         _responseClaim?.Dispose();
         _responseClaim = null;
         _replyBytes = 0;

@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.IO.Pipelines;
+using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Connections;
 using Praetor.Http.Serving;
@@ -70,6 +72,48 @@ internal sealed partial class ApiExchange
         _response.StatusCode = status;
         _response.Headers.ContentType = contentType;
         return _body.Stream;
+    }
+
+    /// <summary>Begins a response of server-sent events. It is neither compressed nor indented.</summary>
+    public Task OpenEventsAsync()
+    {
+        _response.Headers.ContentType = "text/event-stream";
+        _response.Headers.CacheControl = "no-store";
+
+        // Without this header, nginx holds the events back until its buffer is full.
+        _response.Headers["X-Accel-Buffering"] = "no";
+        return _body.StartAsync(Aborted);
+    }
+
+    /// <summary>Begins an event, and returns the writer for its data.</summary>
+    public Utf8JsonWriter BeginEvent(ReadOnlySpan<byte> name)
+    {
+        _buffer.Write("event: "u8);
+        _buffer.Write(name);
+        _buffer.Write("\ndata: "u8);
+        _compact.Reset();
+        return _compact;
+    }
+
+    /// <summary>The ID comes last, so that a client cannot take it from an event whose data is incomplete.</summary>
+    public void EndEvent(string? id)
+    {
+        _compact.Flush();
+        if (id is not null)
+        {
+            _buffer.Write("\nid: "u8);
+            Encoding.UTF8.GetBytes(id, _buffer);
+        }
+
+        _buffer.Write("\n\n"u8);
+    }
+
+    /// <summary>Sends the written events, and frees their memory while the stream waits.</summary>
+    public async ValueTask SendEventsAsync()
+    {
+        await SendPartAsync();
+        _buffer.Release();
+        ReleaseReply();
     }
 
     /// <summary>Responds with encoded JSON that several clients share.</summary>

@@ -10,14 +10,15 @@ namespace Praetor.Http.Exchanges;
 /// version is encoded once for all readers.
 /// </summary>
 /// <param name="normalize">The form in which clients see the record.</param>
-internal sealed class EncodedOnce<T>(Func<T, T> normalize)
+/// <param name="bytesMax">Limits the cache. The default is a share of the heap limit.</param>
+internal sealed class EncodedOnce<T>(Func<T, T> normalize, long? bytesMax = null)
     where T : class, IJsonRecord<T>
 {
     // Each instance repeats the checks of its node, so a copy of every long record could take far more memory than the
     // state. An instance with three checks that have the longest output fits.
     private const int KeptBytesMax = 16 * 1024;
 
-    private readonly KeptEncodings<T, byte[]> _encoded = new();
+    private readonly KeptEncodings<T, byte[]> _encoded = bytesMax is { } max ? new(max) : new();
 
     /// <summary>Writes the record, indented if the writer is.</summary>
     public void Write(Utf8JsonWriter json, T record)

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Bytes;
 using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -28,6 +29,18 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
             _ => route,
         };
 
+    public static ClientRead CreateRead(ApiExchange exchange, ReadSubject subject, ByteString name)
+    {
+        var program = exchange.RequestHeaders.UserAgent.ToString();
+        return new(
+            subject,
+            name,
+            ReaderEntry.Http,
+            exchange.ClientAddress,
+            program[..Math.Min(program.Length, ProgramLengthMax)]
+        );
+    }
+
     /// <summary>A request is recorded when it arrives, so that a blocking query is listed while it waits.</summary>
     private Route Recording(Route route, ReadSubject subject) =>
         route with
@@ -36,13 +49,10 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
             {
                 if (exchange.Method == "GET" && !exchange.Query.Has("keys"))
                 {
-                    var program = exchange.RequestHeaders.UserAgent.ToString();
-                    var read = new ClientRead(
+                    var read = CreateRead(
+                        exchange,
                         subject == ReadSubject.Key && exchange.Query.Has("recurse") ? ReadSubject.Prefix : subject,
-                        exchange.PathRest,
-                        ReaderEntry.Http,
-                        exchange.ClientAddress,
-                        program[..Math.Min(program.Length, ProgramLengthMax)]
+                        exchange.PathRest
                     );
                     agent.Process.Reads.Add(read, exchange.Query.Has("index"));
                 }

@@ -77,7 +77,7 @@ internal sealed partial record Route
             return VitalCalls.ClassifyKvRead(exchange.PathRest, isList, IsBlocking(query));
         }
 
-        if (IsBlocking(query))
+        if (IsBlocking(query) || Pattern == "/v1/praetor/watch")
         {
             return RequestKind.BlockingQuery;
         }

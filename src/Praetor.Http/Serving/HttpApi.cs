@@ -22,6 +22,7 @@ using Praetor.Http.Routing;
 using Praetor.Http.Sessions;
 using Praetor.Http.Settings;
 using Praetor.Http.Snapshots;
+using Praetor.Http.Subscriptions;
 using Praetor.Http.Transactions;
 using Praetor.Http.WebUi;
 
@@ -60,6 +61,7 @@ public static class HttpApi
         IEnumerable<IEnumerable<Route>> groups =
         [
             new KvEndpoints(settings, agent).Routes,
+            new ChangeEndpoints(agent).Routes,
             new SessionEndpoints(settings, agent).Routes,
             new StatusEndpoints(agent).Routes,
             new ClusterStatusEndpoints(agent).Routes,

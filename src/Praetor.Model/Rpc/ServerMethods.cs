@@ -17,6 +17,7 @@ using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
 using Praetor.Model.Settings;
+using Praetor.Model.Subscriptions;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 
@@ -35,6 +36,7 @@ public static class ServerMethods
         .. AutoConfigMethods.Family.Methods,
         .. CAMethods.Family.Methods,
         .. CatalogMethods.Family.Methods,
+        .. ChangeMethods.Family.Methods,
         .. ConfigEntryMethods.Family.Methods,
         .. CoordinateMethods.Family.Methods,
         .. DiscoveryChainMethods.Family.Methods,

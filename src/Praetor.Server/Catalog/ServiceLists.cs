@@ -36,7 +36,7 @@ internal sealed class ServiceLists
         }
 
         var selections = _selections.GetOrAdd(all, static _ => new());
-        var key = new Key(index, permissions.RulesKey, request.Filter, JoinPairs(request.NodeMetaFilters));
+        var key = new Key(index, permissions.RulesHash, request.Filter, JoinPairs(request.NodeMetaFilters));
         if (selections.Find(key) is { } known)
         {
             return known;
@@ -90,7 +90,7 @@ internal sealed class ServiceLists
             };
 
     /// <summary>With a filter, the index also changes when a node changes.</summary>
-    private sealed record Key(ulong Index, object Rules, string Filter, string NodeMeta);
+    private sealed record Key(ulong Index, ulong RulesHash, string Filter, string NodeMeta);
 
     private sealed class Selections
     {

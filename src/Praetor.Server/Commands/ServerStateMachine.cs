@@ -36,6 +36,9 @@ internal sealed partial class ServerStateMachine(
     /// <inheritdoc cref="ServerSettings.ClusterVersionMax"/>
     public int ClusterVersionMax { get; init; } = ClusterVersions.Latest;
 
+    /// <summary>Receives the index of the last entry of each batch, once readers can see the batch.</summary>
+    public Action<ulong>? Published { get; init; }
+
     /// <summary>The entries from before the cluster version was lowered may use features of a higher version.</summary>
     public LogIndex ReplayFloor => new(Volatile.Read(ref _replayFloor));
 
@@ -71,6 +74,7 @@ internal sealed partial class ServerStateMachine(
     {
         journal?.Publish(applied.Value);
         store.Publish();
+        Published?.Invoke(applied.Value);
         _applied = applied;
     }
 

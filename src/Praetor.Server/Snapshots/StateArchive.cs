@@ -62,6 +62,7 @@ public static class StateArchive
             ArrayPool<byte>.Shared.Return(buffer);
         }
 
+        store.SavedAt = restore.LastIndex;
         restore.Commit();
         return true;
     }

@@ -1,4 +1,5 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
 using Praetor.Model.Subscriptions;
 using Praetor.State;
 
@@ -13,6 +14,9 @@ internal static class FeedWeight
 {
     /// <summary>An entry with its task and its lists, and a change.</summary>
     public const int ChangeBytes = 512;
+
+    // The references to a KV entry in the history and in a cached event.
+    private const long KvWriteBytes = 32;
 
     /// <param name="writes">The log entry's writes that at least one feed follows.</param>
     public static long Of(IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
@@ -47,6 +51,10 @@ internal static class FeedWeight
 
         return gone is null ? 0 : Of(gone);
     }
+
+    /// <summary>A new KV entry does not count, because the state has it until a later write replaces it.</summary>
+    public static long Measure(IReadOnlyList<RecordWrite<DirEntry>> writes) =>
+        ChangeBytes + writes.Sum(static write => KvWriteBytes + (write.Before?.HeapBytes() ?? 0));
 
     private static HashSet<object> SetOf(IEnumerable<object> items) => new(items, ReferenceEqualityComparer.Instance);
 

@@ -15,8 +15,7 @@ namespace Praetor.Server.Subscriptions;
 /// own state, so that client agents spread over the servers.
 /// </summary>
 internal sealed partial class ServiceSubscriptions(
-    StateStore store,
-    InstanceFeeds feeds,
+    ChangeFeeds feeds,
     ListSubscriptions lists,
     TokenResolver tokens,
     StateWait state,
@@ -163,7 +162,7 @@ internal sealed partial class ServiceSubscriptions(
             return (newest.Index, newest.Version, true);
         }
 
-        var snapshot = feeds.SnapshotOf(cursor.Feed, store);
+        var snapshot = feeds.SnapshotOf(cursor.Feed);
         cursor.MoveTo(snapshot);
         return (snapshot.Index, snapshot.Version, false);
     }

@@ -303,7 +303,11 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var overload = new OverloadMonitor(
             role.Queue,
             role.MeasureState,
-            interfaces.DropCaches,
+            () =>
+            {
+                interfaces.DropCaches();
+                (role as ServerRole)?.DropCaches();
+            },
             new OverloadMetrics(role.Queue, _telemetry.Metrics),
             PreciseClock.Instance,
             _loggers.CreateLogger<OverloadMonitor>()

@@ -216,6 +216,8 @@ internal sealed class ServerRole : IAgentRole
     public ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken) =>
         _server.HandOverLeadershipAsync(cancellationToken);
 
+    public void DropCaches() => _server.DropCaches();
+
     public void EndWaits() => _server.EndWaits();
 
     public async ValueTask DisposeAsync()

@@ -10,7 +10,7 @@ public sealed class InstanceFeedTests
 {
     private static readonly NodeService Web = new() { Service = "web" };
 
-    private readonly InstanceFeeds _feeds = new(memoryBytes: 256 << 20, TimeProvider.System);
+    private readonly ChangeFeeds _feeds = new(new StateStore(), memoryBytes: 256 << 20, TimeProvider.System);
 
     /// <summary>
     /// Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.

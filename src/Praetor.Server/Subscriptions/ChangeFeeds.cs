@@ -6,14 +6,15 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Distributes instance changes to the feeds of their services. A feed exists while it has subscribers. A change
-/// without subscribers costs the apply loop only a table lookup.
+/// Distributes changes to the feeds of their services and KV prefixes. A feed exists while it has subscribers. Until
+/// the change stream is used, a change without subscribers costs the apply loop only a table lookup.
 /// </summary>
 /// <remarks>
 /// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself,
 /// and two log entries in quick succession would become one event, which Consul's clients never see.
 /// </remarks>
-internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IRecordObserver<CheckServiceNode>
+internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, TimeProvider time)
+    : IRecordObserver<CheckServiceNode>
 {
     // How often the cursors are checked while _behindMax bytes are appended. There may be 100,000 cursors, so a check
     // for each entry would be too slow.
@@ -32,13 +33,13 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         128 * 1024 * 1024
     );
 
-    // Guards the two fields below, and what the feeds hold.
+    // Guards the fields of both parts of this class, the feeds and the histories.
     private readonly Lock _gate = new();
-    private readonly Dictionary<FeedSubject, InstanceFeed> _feeds = [];
+    private readonly Dictionary<FeedSubject, ChangeFeed> _feeds = [];
     private long _weight;
     private volatile bool _isObserving;
 
-    public bool IsObserving => _isObserving;
+    public bool IsObserving => _isObserving || KeepsHistory;
 
     /// <summary>
     /// A cursor at the end of a subject's feed, for one more subscriber, who must <see cref="Leave"/> it.
@@ -47,12 +48,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     {
         lock (_gate)
         {
-            if (!_feeds.TryGetValue(subject, out var feed))
-            {
-                _feeds[subject] = feed = new InstanceFeed(subject);
-                _isObserving = true;
-            }
-
+            var feed = GetFeedLocked(subject);
             var cursor = new FeedCursor(feed);
             feed.Cursors.Add(cursor);
             return cursor;
@@ -65,17 +61,12 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         lock (_gate)
         {
             feed.Cursors.Remove(cursor);
-            // After the state was replaced there may be a new feed of the same subject.
-            if (feed.Cursors.Count == 0 && _feeds.GetValueOrDefault(feed.Subject) == feed)
-            {
-                _feeds.Remove(feed.Subject);
-                _isObserving = _feeds.Count > 0;
-            }
+            RemoveIfUnusedLocked(feed);
         }
     }
 
     /// <summary>The subject's instances: from a snapshot that is at most 10 s old, or from the current state.</summary>
-    public FeedSnapshot SnapshotOf(InstanceFeed feed, StateStore store)
+    public FeedSnapshot SnapshotOf(ChangeFeed feed)
     {
         FeedEntry position;
         lock (_gate)
@@ -112,13 +103,13 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     {
         lock (_gate)
         {
-            var concerned = new OrderedDictionary<InstanceFeed, List<InstanceChange>>();
+            var concerned = new OrderedDictionary<ChangeFeed, List<InstanceChange>>();
             var followed = new List<RecordWrite<CheckServiceNode>>();
             foreach (var write in changes)
             {
                 var isOwn = Sort(write, static it => it.Service?.Service, isConnect: false, concerned);
                 var isProxied = Sort(write, static it => it.Service?.ProxiedName, isConnect: true, concerned);
-                if (isOwn || isProxied)
+                if (isOwn || isProxied || KeepsHistory)
                 {
                     followed.Add(write);
                 }
@@ -130,13 +121,20 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
                 linked += Sort(gateway, concerned, followed);
             }
 
-            // A deleted instance counts among those that are gone.
-            followed.RemoveAll(static write => write.After is null);
+            // A deleted instance counts among those that are gone. The history also keeps those that no feed follows.
+            if (!KeepsHistory)
+            {
+                followed.RemoveAll(static write => write.After is null);
+            }
+
+            AppendLocked(Instances, index, changes);
             AddWeightLocked(
                 FeedWeight.Of(followed) + FeedWeight.OfGone(concerned.Values) + ((long)FeedWeight.ChangeBytes * linked)
             );
             foreach (var (feed, its) in concerned)
             {
+                TakeWaitersLocked(feed, index - 1);
+
                 // In one log entry, an instance can leave and come again under the same ID: as a proxy with a new name,
                 // or first as a gateway.
                 feed.Append(
@@ -150,12 +148,16 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
                 }
             }
         }
+
+        WakeWaiters();
     }
 
     public void Replaced()
     {
         lock (_gate)
         {
+            _isRestored = store.SavedAt != store.ReplacedAt;
+            RestartHistoryLocked(store.ReplacedAt);
             foreach (var feed in _feeds.Values)
             {
                 // An entry without changes ends the list. A subscriber that reads nothing never gets there, and would
@@ -165,7 +167,39 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
             }
 
             _feeds.Clear();
+            _prefixLengths.Clear();
             _isObserving = false;
+        }
+
+        WakeWaiters();
+    }
+
+    private ChangeFeed GetFeedLocked(FeedSubject subject)
+    {
+        if (!_feeds.TryGetValue(subject, out var feed))
+        {
+            _feeds[subject] = feed = new ChangeFeed(subject);
+            _isObserving = true;
+            if (subject.Prefix is { Length: var length })
+            {
+                _prefixLengths[length] = _prefixLengths.GetValueOrDefault(length) + 1;
+            }
+        }
+
+        return feed;
+    }
+
+    private void RemoveIfUnusedLocked(ChangeFeed feed)
+    {
+        // After the state was replaced there may be a new feed of the same subject.
+        if (feed.Cursors.Count + feed.Waiters.Count == 0 && _feeds.GetValueOrDefault(feed.Subject) == feed)
+        {
+            _feeds.Remove(feed.Subject);
+            _isObserving = _feeds.Count > 0;
+            if (feed.Subject.Prefix is { Length: var length } && --_prefixLengths[length] == 0)
+            {
+                _prefixLengths.Remove(length);
+            }
         }
     }
 
@@ -185,6 +219,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         }
 
         _weight += weight;
+        Entries.DropBefore(_weight - _behindMax);
+        Instances.DropBefore(_weight - _behindMax);
     }
 
     /// <summary>
@@ -194,7 +230,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         RecordWrite<CheckServiceNode> write,
         Func<CheckServiceNode, string?> nameOf,
         bool isConnect,
-        OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned
+        OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned
     )
     {
         var (before, after) = write;
@@ -220,14 +256,14 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     /// </summary>
     private int Sort(
         GatewayChanges gateway,
-        OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned,
+        OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned,
         List<RecordWrite<CheckServiceNode>> followed
     )
     {
         var feeds =
             gateway
                 .Services?.Select(name => _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, name, peer: "")))
-                .OfType<InstanceFeed>()
+                .OfType<ChangeFeed>()
             ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Peer: "" });
         var count = 0;
         foreach (var feed in feeds)
@@ -244,8 +280,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     }
 
     private static void Add(
-        OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned,
-        InstanceFeed feed,
+        OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned,
+        ChangeFeed feed,
         InstanceChange change
     )
     {
@@ -257,7 +293,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         changes.Add(change);
     }
 
-    private InstanceFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>
+    private ChangeFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>
         name is null
             ? null
             : _feeds.GetValueOrDefault(new FeedSubject(isConnect, name, instance.Service?.PeerName ?? ""));

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
@@ -8,6 +9,13 @@ namespace Praetor.Server.Subscriptions;
 /// <summary>Identifies a feed. The names of services and peers are case-insensitive.</summary>
 internal readonly record struct FeedSubject
 {
+    /// <summary>Longer prefixes share a feed, so that a write needs at most this many look-ups.</summary>
+    public const int PrefixLengthMax = 128;
+
+    public FeedSubject(ReadOnlySpan<byte> prefix)
+        : this(isConnect: false, service: "", peer: "") =>
+        Prefix = ByteString.Copy(prefix[..Math.Min(prefix.Length, PrefixLengthMax)]);
+
     public FeedSubject(bool isConnect, string service, string peer)
     {
         IsConnect = isConnect;
@@ -21,14 +29,17 @@ internal readonly record struct FeedSubject
     public string Peer { get; }
 
     public string Service { get; }
+
+    /// <summary>The KV prefix, or null if the subject is a service.</summary>
+    public ByteString? Prefix { get; }
 }
 
 /// <summary>
 /// The changes of one subject for all its subscribers. They form a list that each subscriber walks at its own speed: an
 /// entry is freed when the slowest has passed it, or was dropped for being too far behind. Guarded by the lock of
-/// <see cref="InstanceFeeds"/>, except where noted.
+/// <see cref="ChangeFeeds"/>, except where noted.
 /// </summary>
-internal sealed class InstanceFeed(FeedSubject subject)
+internal sealed class ChangeFeed(FeedSubject subject)
 {
     private volatile FeedEntry _newest = FeedEntry.NewFirst();
 
@@ -36,6 +47,9 @@ internal sealed class InstanceFeed(FeedSubject subject)
 
     /// <summary>One for each subscription that walks the list.</summary>
     public HashSet<FeedCursor> Cursors { get; } = [];
+
+    /// <summary>One for each change stream that waits. These read the changes from the history.</summary>
+    public HashSet<FeedWaiter> Waiters { get; } = [];
 
     /// <summary>The end of the list. May be read without the lock.</summary>
     public FeedEntry Newest => _newest;
@@ -71,16 +85,25 @@ internal sealed class InstanceFeed(FeedSubject subject)
     }
 }
 
+/// <summary>Waits for the next change of a feed. Guarded by the lock of <see cref="ChangeFeeds"/>.</summary>
+internal sealed class FeedWaiter
+{
+    public TaskCompletionSource Signal { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The index before the first change. It is null until a change, and 0 if the history was lost.</summary>
+    public ulong? UnchangedUpTo { get; set; }
+}
+
 /// <summary>
 /// One subscriber's position in a feed. It must be the subscriber's only reference to an entry or a snapshot. An entry
 /// keeps all later entries in memory, and a snapshot keeps records that the state has replaced. Thread-safe.
 /// </summary>
-internal sealed class FeedCursor(InstanceFeed feed)
+internal sealed class FeedCursor(ChangeFeed feed)
 {
     private FeedEntry? _position = feed.Newest;
     private IEnumerator<CheckServiceNode>? _instances;
 
-    public InstanceFeed Feed => feed;
+    public ChangeFeed Feed => feed;
 
     /// <summary>The last entry that the subscriber has taken; null after it was dropped.</summary>
     public FeedEntry? Position => Volatile.Read(ref _position);

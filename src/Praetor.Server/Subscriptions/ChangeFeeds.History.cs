@@ -1,0 +1,242 @@
+using Praetor.Foundation.Bytes;
+using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
+using Praetor.State;
+
+namespace Praetor.Server.Subscriptions;
+
+// The part of the feeds that serves the change stream. While the state has an epoch (see HistoryEpochs), the writes of
+// all subjects stay in a history, for as long as the slowest allowed subscriber would keep them.
+internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordObserver<SystemMetadataEntry>
+{
+    // The number of feeds for each length of a KV prefix.
+    private readonly Dictionary<int, int> _prefixLengths = [];
+
+    // Only the apply loop uses this list. It wakes the waiters after it has released the lock, which they need first.
+    private readonly List<FeedWaiter> _woken = [];
+
+    // Only the apply loop writes the epoch, so that loop may read it without the lock.
+    private ulong _epoch;
+    private bool _isRestored;
+
+    public ChangeHistory<DirEntry> Entries { get; } = new();
+
+    public ChangeHistory<CheckServiceNode> Instances { get; } = new();
+
+    /// <summary>A client gets the state again instead of a larger change, because a state comes in pages.</summary>
+    public long ChangeBytesMax => _behindMax / 4;
+
+    /// <summary>The stored epoch or 0, and whether an operator may have restored it from a snapshot.</summary>
+    public (ulong Value, bool IsRestored) Epoch
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return (_epoch, _isRestored);
+            }
+        }
+    }
+
+    public long HistoryBytes
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _weight - Math.Min(Entries.Oldest?.Weight ?? _weight, Instances.Oldest?.Weight ?? _weight);
+            }
+        }
+    }
+
+    bool IRecordObserver<DirEntry>.IsObserving => KeepsHistory;
+
+    bool IRecordObserver<SystemMetadataEntry>.IsObserving => true;
+
+    private bool KeepsHistory => _epoch != 0;
+
+    /// <summary>Returns the history after an index, or null if this server has no valid epoch.</summary>
+    public HistoryWindow<T>? FindWindow<T>(ChangeHistory<T> history, ulong after)
+        where T : class
+    {
+        lock (_gate)
+        {
+            return history.View is { } view && !_isRestored
+                ? new(_epoch, history.Floor, history.Index, view, history.FindAfter(after))
+                : null;
+        }
+    }
+
+    /// <summary>Waits until a subject may have changed after an index. Cancelling the wait does not throw.</summary>
+    /// <returns>
+    /// The index up to which the subject is unchanged. The caller skips the history up to there, so writes to other
+    /// subjects cost it nothing, and cannot push its cursor out of the history.
+    /// </returns>
+    public async ValueTask<ulong> WaitAsync<T>(
+        ChangeHistory<T> history,
+        FeedSubject subject,
+        ulong after,
+        CancellationToken ended
+    )
+        where T : class
+    {
+        var waiter = new FeedWaiter();
+        ChangeFeed feed;
+        lock (_gate)
+        {
+            if (history.Index != after)
+            {
+                return after;
+            }
+
+            feed = GetFeedLocked(subject);
+            feed.Waiters.Add(waiter);
+        }
+
+        using var registration = ended.Register(() => waiter.Signal.TrySetResult());
+        await waiter.Signal.Task;
+        lock (_gate)
+        {
+            feed.Waiters.Remove(waiter);
+            RemoveIfUnusedLocked(feed);
+            return Math.Max(after, waiter.UnchangedUpTo ?? history.Index);
+        }
+    }
+
+    /// <summary>Accepts the epoch of a snapshot, if the leader still had that epoch after the snapshot.</summary>
+    public void ConfirmEpoch(ulong epoch, ulong leaderIndex)
+    {
+        lock (_gate)
+        {
+            if (epoch == _epoch && leaderIndex >= store.ReplacedAt)
+            {
+                _isRestored = false;
+            }
+        }
+    }
+
+    /// <summary>Frees the history under memory pressure. Streams that are waiting for a change lose nothing.</summary>
+    public void DropHistory()
+    {
+        lock (_gate)
+        {
+            Entries.DropBefore(long.MaxValue);
+            Instances.DropBefore(long.MaxValue);
+        }
+    }
+
+    /// <summary>The apply loop calls this after each batch, when it has reported all writes up to the index.</summary>
+    public void Advance(ulong index)
+    {
+        if (KeepsHistory)
+        {
+            var view = store.View();
+            lock (_gate)
+            {
+                Entries.Advance(index, view);
+                Instances.Advance(index, view);
+            }
+        }
+    }
+
+    void IRecordObserver<DirEntry>.Changed(
+        ulong index,
+        StateVersion version,
+        IReadOnlyList<RecordWrite<DirEntry>> changes,
+        StateChange? whole
+    )
+    {
+        var weight = FeedWeight.Measure(changes);
+        lock (_gate)
+        {
+            AppendLocked(Entries, index, changes);
+            AddWeightLocked(weight);
+            ByteString? previous = null;
+            foreach (var (before, after) in changes)
+            {
+                var key = (after ?? before)!.Key; // A write has at least one of its records.
+
+                // The prefixes that this key shares with the previous key have been looked up already.
+                var shared = previous is { } known ? key.Span.CommonPrefixLength(known.Span) : -1;
+                previous = key;
+                foreach (var length in _prefixLengths.Keys)
+                {
+                    if (
+                        length > shared
+                        && length <= key.Length
+                        && _feeds.TryGetValue(new(key.Span[..length]), out var feed)
+                    )
+                    {
+                        TakeWaitersLocked(feed, index - 1);
+                    }
+                }
+            }
+        }
+
+        WakeWaiters();
+    }
+
+    void IRecordObserver<SystemMetadataEntry>.Changed(
+        ulong index,
+        StateVersion version,
+        IReadOnlyList<RecordWrite<SystemMetadataEntry>> changes,
+        StateChange? whole
+    )
+    {
+        if (HistoryEpochs.Read(store.View()) != _epoch)
+        {
+            lock (_gate)
+            {
+                _isRestored &= !changes.Any(static it => it.After?.Key == HistoryEpochs.MetadataKey);
+                RestartHistoryLocked(index);
+            }
+
+            WakeWaiters();
+        }
+    }
+
+    // The store calls each observer, and the observer of the instances handles the snapshot for all tables.
+    void IRecordObserver<DirEntry>.Replaced() { }
+
+    void IRecordObserver<SystemMetadataEntry>.Replaced() { }
+
+    private void AppendLocked<T>(ChangeHistory<T> history, ulong index, IReadOnlyList<RecordWrite<T>> writes)
+        where T : class
+    {
+        if (KeepsHistory && writes.Count > 0)
+        {
+            history.Append(new HistoryEntry<T>(index, _weight, writes));
+            history.Advance(index, store.View());
+        }
+    }
+
+    private void RestartHistoryLocked(ulong index)
+    {
+        _epoch = HistoryEpochs.Read(store.View());
+        var view = KeepsHistory ? store.View() : null;
+        Entries.Restart(index, view);
+        Instances.Restart(index, view);
+        foreach (var feed in _feeds.Values)
+        {
+            TakeWaitersLocked(feed, unchangedUpTo: 0);
+        }
+    }
+
+    private void TakeWaitersLocked(ChangeFeed feed, ulong unchangedUpTo)
+    {
+        foreach (var waiter in feed.Waiters)
+        {
+            waiter.UnchangedUpTo = unchangedUpTo;
+            _woken.Add(waiter);
+        }
+
+        feed.Waiters.Clear();
+    }
+
+    private void WakeWaiters()
+    {
+        _woken.ForEach(static waiter => waiter.Signal.TrySetResult());
+        _woken.Clear();
+    }
+}

@@ -1,0 +1,162 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Consensus.Driver;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Subscriptions;
+
+/// <summary>Serves the change stream from this server's history, one reply for each call.</summary>
+/// <remarks>
+/// 1. The server waits until it has a valid epoch and has applied the cursor's index.
+/// 2. It builds the reply, and starts again if the token's rules have changed meanwhile.
+/// 3. If the reply is empty and the request may block, the server waits at the subject's feed and starts again.
+/// </remarks>
+internal sealed class ChangeHandlers(
+    ChangeFeeds feeds,
+    HistoryEpochs epochs,
+    RaftNode raft,
+    TokenResolver tokens,
+    ChangeMetrics metrics,
+    TimeProvider time,
+    CancellationToken stopping
+)
+{
+    // A healthy follower lags by a few of these intervals at most.
+    private static readonly TimeSpan LagInterval = TimeSpan.FromMilliseconds(20);
+
+    // A client agent repeats the call at another server after this code.
+    private static readonly RpcError Stopping = new(RpcErrorCode.Interrupted, "the server is stopping");
+
+    private static readonly RpcError Lagging = new(
+        RpcErrorCode.NotReady,
+        "This server has not yet reached the index of the cursor. Resume later or at another agent, or start without a cursor"
+    );
+
+    public void AddTo(MethodTable table) =>
+        table.Add(
+            ChangeMethods.Read,
+            ServedBy.Leader,
+            (request, caller, cancellationToken) =>
+                request.Service.Length > 0
+                    ? ReadAsync(
+                        feeds.Instances,
+                        new ServiceSubject(request.Service),
+                        request,
+                        caller.Permissions,
+                        cancellationToken
+                    )
+                    : ReadAsync(
+                        feeds.Entries,
+                        new PrefixSubject(request.Prefix, tokens.Settings),
+                        request,
+                        caller.Permissions,
+                        cancellationToken
+                    )
+        );
+
+    private async ValueTask<RpcResult<ChangeReply>> ReadAsync<T>(
+        ChangeHistory<T> history,
+        StreamSubject<T> subject,
+        ChangeRequest request,
+        Authorizer permissions,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        using var deadline = new ResettableTimeout(ChangeRequest.WaitMax, time, cancellationToken);
+        using var stopped = stopping.Register(() => deadline.Restart(TimeSpan.Zero));
+        var cursor = request.Cursor;
+        var indexMin = cursor?.Index ?? 0;
+        while (!stopping.IsCancellationRequested)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (subject.RequireList(permissions) is { } denial)
+            {
+                return denial;
+            }
+
+            if (TryRead() is not { } reply)
+            {
+                if (!(await CatchUpAsync(history, request, cancellationToken)).TryGet(out indexMin, out var failure))
+                {
+                    return failure;
+                }
+
+                continue;
+            }
+
+            if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var current, out var error))
+            {
+                return error;
+            }
+
+            if (!current.HasSameRules(permissions))
+            {
+                permissions = current;
+            }
+            else if (reply is { State: null, Changes: null } && request.MinQueryIndex > 0 && !deadline.IsOver)
+            {
+                metrics.BeginWait();
+                cursor = reply.CreateCursor(await feeds.WaitAsync(history, subject.Feed, reply.Index, deadline.Token));
+                metrics.EndWait();
+            }
+            else
+            {
+                metrics.RecordReply(reply);
+                return reply with { KnownLeader = raft.KnowsLeader, LastContact = GoDuration.From(raft.StateAge) };
+            }
+        }
+
+        return Stopping;
+
+        ChangeReply? TryRead() =>
+            feeds.FindWindow(history, cursor?.Index ?? 0) is { } window && window.Index >= indexMin
+                ? new HistoryReader<T>(window, subject, permissions, feeds.ChangeBytesMax).Read(
+                    cursor,
+                    request.StateAfter
+                )
+                : null;
+    }
+
+    /// <summary>Performs step 1, and returns the index that the server had to reach.</summary>
+    private async ValueTask<RpcResult<ulong>> CatchUpAsync<T>(
+        ChangeHistory<T> history,
+        ChangeRequest request,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        var (index, epoch) = (request.Cursor?.Index ?? 0, request.Cursor?.Epoch ?? 0);
+        var leaderIndex = 0UL;
+        if (feeds.FindWindow(history, index)?.Epoch != epoch)
+        {
+            // Only the leader can tell whether this server lacks the cursor's epoch, or the cursor is outdated.
+            if (!(await epochs.RequestAsync(request.Token, cancellationToken)).TryGet(out var leader, out var error))
+            {
+                return error;
+            }
+
+            leaderIndex = leader.Index;
+            index = leader.Epoch == epoch ? Math.Max(index, leaderIndex) : leaderIndex;
+            epoch = leader.Epoch;
+        }
+
+        var began = time.GetTimestamp();
+        while (time.GetElapsedTime(began) < ChangeRequest.WaitMax && !stopping.IsCancellationRequested)
+        {
+            feeds.ConfirmEpoch(epoch, leaderIndex);
+            if (feeds.FindWindow(history, index)?.Index >= index)
+            {
+                return index;
+            }
+
+            await Task.Delay(LagInterval, time, cancellationToken);
+        }
+
+        return stopping.IsCancellationRequested ? Stopping : Lagging;
+    }
+}
