@@ -267,7 +267,7 @@ stage_mutants() {
 # The simulations with many more seeds than the unit tests use.
 stage_hunts() {
   once build
-  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "expiry --seeds 100" "catch-up --seeds 100" "peering --seeds 100" "versions --seeds 200" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
+  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "expiry --seeds 100" "stream --seeds 100" "catch-up --seeds 100" "peering --seeds 100" "versions --seeds 200" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
     echo "= $hunt"
     # shellcheck disable=SC2086
     check dotnet artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll --scenario $hunt

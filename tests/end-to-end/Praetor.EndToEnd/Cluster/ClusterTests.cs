@@ -87,6 +87,60 @@ public sealed class ClusterTests
         );
     }
 
+    [Fact]
+    [Trait("Needs", "Nothing")]
+    public async Task Change_stream_resumes_at_every_agent_and_outlives_the_server_of_a_client_agent()
+    {
+        await using var first = Server("s1", null);
+        await using var second = Server("s2", first);
+        await using var third = Server("s3", first);
+        await using var client = Client(first);
+        AgentProcess[] servers = [first, second, third];
+        await Task.WhenAll(servers.Select(server => server.StartAsync()));
+        await client.StartAsync();
+        await PutAsync(0);
+        using var original = await OpenAsync(first, cursor: "");
+        Assert.Equal(["reset", "state", "synced"], (await original.ReadUntilAsync("synced")).Select(it => it.Name));
+        for (var key = 1; key <= 10; key++)
+        {
+            await PutAsync(key);
+        }
+
+        using var atServer = await OpenAsync(second, original.Cursor);
+        using var atClient = await OpenAsync(client, original.Cursor);
+        for (var key = 1; key <= 10; key++)
+        {
+            await ExpectAsync(atServer, key);
+            await ExpectAsync(atClient, key);
+        }
+
+        // One of the three servers supplies the client agent's stream.
+        foreach (var (number, server) in servers.Index())
+        {
+            await server.KillAsync();
+            await server.StartAsync();
+            await PutAsync(11 + number);
+            await ExpectAsync(atClient, 11 + number);
+        }
+
+        Task PutAsync(int key) => Eventually.HoldsAsync("the write succeeds", () => TryPutAsync(client, key), it => it);
+
+        static async Task<EventStream> OpenAsync(AgentProcess agent, string cursor) =>
+            new(
+                await agent.Http.GetAsync(
+                    $"/v1/praetor/watch?prefix=w/&cursor={cursor}",
+                    HttpCompletionOption.ResponseHeadersRead
+                )
+            );
+
+        static async Task ExpectAsync(EventStream stream, int key)
+        {
+            var (name, data) = Assert.Single(await stream.ReadUntilAsync("change"));
+            Assert.True(name == "change", $"{name}: {data}");
+            Assert.Equal($"w/{key}", (string?)Assert.Single(data["Entries"]!.AsArray())!["Key"]);
+        }
+    }
+
     private static async Task<bool> TryPutAsync(AgentProcess agent, int key)
     {
         using var response = await agent.Http.PutAsync(

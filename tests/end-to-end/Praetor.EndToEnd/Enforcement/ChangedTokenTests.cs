@@ -1,3 +1,5 @@
+using Praetor.EndToEnd.Processes;
+
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>What an agent keeps or streams for a token follows a change of that token.</summary>
@@ -11,6 +13,24 @@ public sealed class ChangedTokenTests(GuardedEstate estate)
         "catalog/service/billing?cached",
         "query/invoices/execute?cached",
     ];
+
+    [Fact]
+    public async Task Change_stream_starts_again_with_new_permissions_and_closes_with_its_token()
+    {
+        var token = await estate.Server.IssueAsync("key:read:vault/key");
+        using var stream = new EventStream(
+            await estate.Client.OpenAsync(token.Secret, "GET /v1/praetor/watch?prefix=vault/")
+        );
+        Assert.Equal(["reset", "state", "synced"], (await stream.ReadUntilAsync("synced")).Select(it => it.Name));
+
+        await estate.Server.ChangeAsync(token, "key:read:other");
+        var events = await stream.ReadUntilAsync("synced");
+        Assert.Equal(["reset", "synced"], events.Select(it => it.Name));
+        Assert.Equal("permissions", (string?)events[0].Data["Reason"]);
+
+        await estate.Server.RevokeAsync(token);
+        Assert.Equal("token-not-found", (string?)Assert.Single(await stream.ReadUntilAsync("the end")).Data["Code"]);
+    }
 
     [Fact]
     public async Task Caches_and_subscriptions_follow_the_rules_and_the_deletion_of_a_token()

@@ -15,6 +15,12 @@ internal static class TokenRequests
         public async Task<Reply> SendAsync(string token, string call, string body = "")
         {
             using var response = await agent.OpenAsync(token, call, body);
+            if (response.Content.Headers.ContentType?.MediaType == "text/event-stream")
+            {
+                using var events = new EventStream(response);
+                return new Reply(200, string.Concat(await events.ReadUntilAsync("synced")), IsFiltered: false);
+            }
+
             var isStream = response.IsSuccessStatusCode && response.Content.Headers.ContentType is null;
             return new Reply(
                 (int)response.StatusCode,

@@ -14,6 +14,9 @@ internal sealed class StateComparer(ServerWorld world)
 
     private readonly Dictionary<(string Datacenter, ulong Index), (string Hash, string Server)> _states = [];
 
+    /// <summary>A management token, if the servers have ACLs.</summary>
+    public string Token { get; init; } = "";
+
     /// <summary>How many states were compared with that of another server.</summary>
     public int Compared { get; private set; }
 
@@ -28,7 +31,7 @@ internal sealed class StateComparer(ServerWorld world)
             return null;
         }
 
-        var request = new SnapshotRequest { AllowStale = true };
+        var request = new SnapshotRequest { AllowStale = true, Token = Token };
         var result = await server.Process.CallAsync(
             async () => await server.Server.Snapshots.SaveAsync(request, CancellationToken.None),
             CancellationToken.None

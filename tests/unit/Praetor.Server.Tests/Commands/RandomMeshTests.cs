@@ -76,12 +76,10 @@ public sealed class RandomMeshTests
 
     private static async Task RunAsync(int seed)
     {
-        var (random, store, feeds, index) = (
-            new Random(seed),
-            new StateStore(),
-            new InstanceFeeds(memoryBytes: 2L << 30, TimeProvider.System),
-            0UL
-        );
+        var random = new Random(seed);
+        var store = new StateStore();
+        var feeds = new ChangeFeeds(store, memoryBytes: 2L << 30, TimeProvider.System);
+        var index = 0UL;
         var machine = ConsulLogTests.Machine(store);
         store.ObserveInstances(feeds);
         var (cursor, followed) = (

@@ -19,6 +19,10 @@ public sealed class ServerSimulationTests
         Parallel.For(1, Effort.IsFull ? 41 : 3, static seed => MeshScenario.Run(seed));
 
     [Fact]
+    public void Change_streams_break_no_property_in_simulated_runs() =>
+        Parallel.For(1, Effort.IsFull ? 21 : 3, static seed => StreamScenario.Run(seed));
+
+    [Fact]
     public void Peered_clusters_break_no_property_in_simulated_runs() =>
         Parallel.For(1, Effort.IsFull ? 21 : 2, static seed => PeeringScenario.Run(seed));
 

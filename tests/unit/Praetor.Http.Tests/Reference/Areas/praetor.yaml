@@ -4,6 +4,7 @@ description: >-
   these endpoints.
 notes: >-
   [How Praetor's own endpoints work](../praetor-api.md) explains where the data comes from and how complete it is.
+  [The change stream](../change-stream.md) defines the events of `/v1/praetor/watch`.
 operations:
   - id: getClusterStatus
     call: GET /v1/praetor/status
@@ -72,6 +73,24 @@ operations:
     uses: [dc]
     responses:
       200: AgentLoad; The samples.
+
+  - id: streamChanges
+    call: GET /v1/praetor/watch
+    summary: Stream changes
+    description: >-
+      Sends the state of a KV prefix or of a service's health as server-sent events, and then each change. Set either
+      `prefix` or `service`.
+    permission: >-
+      The stream omits KV entries without `key:read`, and instances without `service:read` and `node:read`. With
+      `acl.enable_key_list_policy`, the prefix needs `key:list`.
+    uses: [dc]
+    example: /v1/praetor/watch?prefix=app/
+    parameters:
+      prefix: string; The KV prefix to follow. An empty value follows the whole KV store.
+      service: string; The service whose instances to follow.
+      cursor: string; Resumes after the event with this `id`. The header `Last-Event-ID` takes precedence.
+    responses:
+      200: text/event-stream; The events `reset`, `state`, `synced`, `change`, `heartbeat` and `error`.
 
   - id: listReaders
     call: GET /v1/praetor/readers

@@ -1,0 +1,236 @@
+using Praetor.Foundation.Storage;
+using Praetor.Model.Acl;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+using Praetor.Model.Versions;
+using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Simulation;
+using Xunit;
+
+namespace Praetor.Server.Tests.Subscriptions;
+
+/// <summary>The decisions of one server. <c>StreamScenario</c> tests several servers under faults.</summary>
+public sealed class ChangeStreamTests
+{
+    private const string Root = "11111111-1111-4111-8111-111111111111";
+
+    // The history has 1 MiB, and a change may have a quarter of that.
+    private static readonly ServerSettings Settings = RunningServer.Settings with
+    {
+        MemoryBytes = 16 << 20,
+        Acl = new()
+        {
+            Enabled = true,
+            DefaultPolicy = "deny",
+            InitialManagement = Root,
+            EnableKeyListPolicy = true,
+        },
+    };
+
+    private static readonly ChangeRequest First = new()
+    {
+        Token = Root,
+        Prefix = "app/",
+        AllowStale = true,
+    };
+
+    private readonly SimWorld _world = new(1);
+
+    [Fact]
+    public void Later_pages_show_the_state_of_the_first_page_and_the_changes_follow() =>
+        Run(async server =>
+        {
+            await PutAsync(server, "app/a", 200_000);
+            await PutAsync(server, "app/b");
+            await PutAsync(server, "app/d");
+            var request = await ContinueAsync(server, First);
+            await PutAsync(server, "app/b", 2);
+            await PutAsync(server, "app/c");
+            await server.CallAsync(KvMethods.Apply, new() { Token = Root, Op = KvOp.DeleteTree });
+
+            var page = await ReadAsync(server, request);
+            var changes = (await ReadAsync(server, request.ContinueAfter(page))).Changes!;
+
+            Assert.Equal(
+                ["app/b 1", "app/d 1"],
+                page.State!.Entries!.Select(static it => $"{it.Key} {it.Value!.Length}")
+            );
+            Assert.Equal([0, 0, 4], changes.Select(static it => it.DeletedKeys!.Count));
+        });
+
+    [Fact]
+    public void Writes_to_other_keys_reset_an_absent_client_but_not_a_waiting_one() =>
+        Run(async server =>
+        {
+            var request = await ContinueAsync(server, First);
+            var waiting = ReadAsync(server, request);
+            for (var write = 0; write < 8; write++)
+            {
+                await PutAsync(server, "other", 200_000 + write);
+            }
+
+            await PutAsync(server, "app/a");
+
+            Assert.Single((await waiting).Changes!);
+            Assert.Equal(ResetReasons.History, (await ReadAsync(server, request)).Reset);
+        });
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(4)]
+    [InlineData(300)]
+    public void Write_wakes_the_streams_of_its_prefix_with_one_shared_event(int prefixLength) =>
+        Run(async server =>
+        {
+            var request = await ContinueAsync(server, First with { Prefix = new string('k', prefixLength) });
+            var waiting = Task.WhenAll(ReadAsync(server, request), ReadAsync(server, request));
+            var began = _world.Now;
+            await PutAsync(server, new string('k', 300));
+
+            var replies = await waiting;
+            Assert.Same(replies[0].Changes![0], replies[1].Changes![0]);
+            Assert.True(_world.Now - began < ChangeRequest.WaitMax);
+        });
+
+    [Fact]
+    public void Idle_stream_gets_an_empty_reply_with_the_newest_index() =>
+        Run(async server =>
+        {
+            var request = await ContinueAsync(server, First);
+            var waiting = ReadAsync(server, request);
+            await PutAsync(server, "other");
+
+            var reply = await waiting;
+            Assert.True(reply is { State: null, Changes: null, KnownLeader: true });
+            Assert.True(reply.Index > request.Cursor!.Index);
+        });
+
+    [Fact]
+    public void Change_above_the_limit_is_replaced_by_the_state() =>
+        Run(async server =>
+        {
+            var request = await ContinueAsync(server, First);
+            await PutAsync(server, "app/a", 300_000);
+
+            Assert.Equal(ResetReasons.History, (await ReadAsync(server, request)).Reset);
+        });
+
+    [Fact]
+    public void Cursor_does_not_resume_another_subject_or_at_a_server_that_lags() =>
+        Run(async server =>
+        {
+            var request = await ContinueAsync(server, First);
+            var ahead = request with { Cursor = request.Cursor! with { Index = 1000 } };
+
+            Assert.Equal(ResetReasons.Permissions, (await ReadAsync(server, request with { Prefix = "a" })).Reset);
+            Assert.Equal(RpcErrorCode.NotReady, (await server.TryAsync(ChangeMethods.Read, ahead)).Error?.Code);
+        });
+
+    [Fact]
+    public void Token_needs_the_list_permission_and_does_not_share_the_events_of_other_rules() =>
+        Run(async server =>
+        {
+            const string Rules = """key_prefix "app/" { policy = "list" } key "app/secret" { policy = "deny" }""";
+            var policy = await server.CallAsync(
+                AclMethods.PolicySet,
+                new()
+                {
+                    Token = Root,
+                    Policy = new() { Name = "p", Rules = Rules },
+                }
+            );
+            var token = await server.CallAsync(
+                AclMethods.TokenSet,
+                new()
+                {
+                    Token = Root,
+                    Create = true,
+                    AclToken = new() { Policies = [new() { ID = policy.ID }] },
+                }
+            );
+            var limited = await ContinueAsync(server, First with { Token = token.SecretID });
+            var full = await ContinueAsync(server, First);
+            await PutAsync(server, "app/secret");
+
+            Assert.Single((await ReadAsync(server, full)).Changes!);
+            Assert.Null((await ReadAsync(server, limited)).Changes);
+            var denied = await server.TryAsync(ChangeMethods.Read, limited with { Prefix = "" });
+            Assert.Equal(RpcErrorCode.PermissionDenied, denied.Error?.Code);
+        });
+
+    [Fact]
+    public void Holding_version_0_closes_the_streams_until_the_hold_is_released() =>
+        Run(async server =>
+        {
+            var request = await ContinueAsync(server, First);
+            var waiting = server.TryAsync(ChangeMethods.Read, request);
+            await server.CallAsync(VersionMethods.Hold, new() { Token = Root, IsHeld = true });
+            Assert.Equal(RpcErrorCode.UnknownMethod, (await waiting).Error?.Code);
+
+            await server.CallAsync(VersionMethods.Hold, new() { Token = Root });
+            Assert.Equal(ResetReasons.History, (await ReadAsync(server, request)).Reset);
+        });
+
+    [Fact]
+    public async Task Cursor_survives_a_restart_from_a_snapshot_but_not_a_rebuilt_cluster()
+    {
+        var disk = new MemoryDisk();
+        ChangeRequest request;
+        byte[] archive;
+        await using (var server = await StartAsync(disk, seed: 1))
+        {
+            await ReadAsync(server, First);
+            archive = await server.SaveAsync(Root);
+            request = await ContinueAsync(server, First);
+            await PutAsync(server, "app/a");
+        }
+
+        await using var restarted = await StartAsync(disk, seed: 2);
+        Assert.Single((await ReadAsync(restarted, request)).Changes!);
+
+        // The lost cluster had reached a higher index.
+        await using var rebuilt = await StartAsync(new MemoryDisk(), seed: 3);
+        Assert.Null(await rebuilt.Snapshots.RestoreAsync(new() { Token = Root }, new MemoryStream(archive), default));
+        var reply = await ReadAsync(rebuilt, request with { Cursor = request.Cursor! with { Index = 1000 } });
+        Assert.Equal(ResetReasons.Restore, reply.Reset);
+
+        static async Task<RunningServer> StartAsync(IDisk disk, int seed)
+        {
+            var server = await RunningServer.StartEncryptedAsync(
+                Settings,
+                it => it with { Disk = disk, Random = new Random(seed) }
+            );
+            await server.AwaitFirstRoundAsync(Root);
+            return server;
+        }
+    }
+
+    private void Run(Func<RunningServer, Task> test) =>
+        _world.Run(
+            async () =>
+            {
+                await using var server = await RunningServer.StartAsync(_world, new MemoryDisk(), Settings);
+                await server.AwaitFirstRoundAsync(Root);
+                await test(server);
+            },
+            TimeSpan.FromMinutes(5)
+        );
+
+    private static Task<ChangeReply> ReadAsync(RunningServer server, ChangeRequest request) =>
+        server.CallAsync(ChangeMethods.Read, request);
+
+    private static async Task<ChangeRequest> ContinueAsync(RunningServer server, ChangeRequest request) =>
+        request.ContinueAfter(await ReadAsync(server, request));
+
+    private static Task<bool> PutAsync(RunningServer server, string key, int length = 1) =>
+        server.CallAsync(
+            KvMethods.Apply,
+            new()
+            {
+                Token = Root,
+                Op = KvOp.Set,
+                Entry = new() { Key = key, Value = new byte[length] },
+            }
+        );
+}
