@@ -81,7 +81,12 @@ internal sealed class ChangeHandlers(
 
             if (TryRead() is not { } reply)
             {
-                if (!(await CatchUpAsync(history, request, cancellationToken)).TryGet(out indexMin, out var failure))
+                if (
+                    !(await CatchUpAsync(history, request, permissions, cancellationToken)).TryGet(
+                        out indexMin,
+                        out var failure
+                    )
+                )
                 {
                     return failure;
                 }
@@ -126,6 +131,7 @@ internal sealed class ChangeHandlers(
     private async ValueTask<RpcResult<ulong>> CatchUpAsync<T>(
         ChangeHistory<T> history,
         ChangeRequest request,
+        Authorizer permissions,
         CancellationToken cancellationToken
     )
         where T : class
@@ -135,7 +141,12 @@ internal sealed class ChangeHandlers(
         if (feeds.FindWindow(history, index)?.Epoch != epoch)
         {
             // Only the leader can tell whether this server lacks the cursor's epoch, or the cursor is outdated.
-            if (!(await epochs.RequestAsync(request.Token, cancellationToken)).TryGet(out var leader, out var error))
+            if (
+                !(await epochs.RequestAsync(request.Token, permissions, cancellationToken)).TryGet(
+                    out var leader,
+                    out var error
+                )
+            )
             {
                 return error;
             }

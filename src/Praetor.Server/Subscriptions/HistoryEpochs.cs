@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Acl.Authorizer;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Operations;
@@ -47,13 +48,17 @@ internal sealed class HistoryEpochs(
         table.Add(
             ChangeMethods.StartHistory,
             ServedBy.Leader,
-            (_, _, cancellationToken) => StartAsync(cancellationToken)
+            (_, caller, cancellationToken) => StartAsync(caller.Permissions, cancellationToken)
         );
 
     /// <summary>Returns the leader's epoch and index. The leader writes an epoch first if it has none.</summary>
-    public ValueTask<RpcResult<ChangeReply>> RequestAsync(string token, CancellationToken cancellationToken) =>
+    public ValueTask<RpcResult<ChangeReply>> RequestAsync(
+        string token,
+        Authorizer permissions,
+        CancellationToken cancellationToken
+    ) =>
         raft.View.IsLeader
-            ? StartAsync(cancellationToken)
+            ? StartAsync(permissions, cancellationToken)
             : forwarding.ToLeaderAsync(ChangeMethods.StartHistory, new() { Token = token }, cancellationToken);
 
     /// <summary>
@@ -68,7 +73,10 @@ internal sealed class HistoryEpochs(
         }
     }
 
-    private async ValueTask<RpcResult<ChangeReply>> StartAsync(CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<ChangeReply>> StartAsync(
+        Authorizer permissions,
+        CancellationToken cancellationToken
+    )
     {
         if (!(await raft.ReadIndexAsync(cancellationToken)).IsConfirmed)
         {
@@ -86,6 +94,19 @@ internal sealed class HistoryEpochs(
                     RpcErrorCode.UnknownMethod,
                     $"The change stream needs cluster version 1, but {VersionLimit.Explain(obstacles)}"
                 );
+        }
+
+        // The history costs every server memory, so a client without any use for it must not switch it on.
+        if (
+            feeds.Epoch.Value == 0
+            && !permissions.AllowsAny(AclResource.Key, AclAccess.Read)
+            && !permissions.AllowsAny(AclResource.Service, AclAccess.Read)
+        )
+        {
+            return new RpcError(
+                RpcErrorCode.PermissionDenied,
+                $"{WellKnownErrors.PermissionDenied}: the first change stream of a cluster needs a token that may read a key or a service"
+            );
         }
 
         if (await WriteIfInvalidAsync(cancellationToken) is { } error)

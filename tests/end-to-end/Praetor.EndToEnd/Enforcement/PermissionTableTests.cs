@@ -76,6 +76,8 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
 
     private async Task CheckAsync(AgentProcess agent, string node, bool isHttp)
     {
+        // The table describes a cluster whose change stream is in use. The first stream needs a permission.
+        await agent.ManageAsync("GET /v1/praetor/watch?prefix=vault/");
         var subjects = new RowSubjects(agent, node);
         var table = PermissionRow.All.Where(row => row.IsHttp == isHttp).ToList();
         var rows = await Task.WhenAll(table.Select(subjects.CreateAsync));

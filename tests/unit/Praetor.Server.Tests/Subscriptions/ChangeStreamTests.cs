@@ -5,6 +5,7 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Model.Versions;
 using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
@@ -158,6 +159,33 @@ public sealed class ChangeStreamTests
             var denied = await server.TryAsync(ChangeMethods.Read, limited with { Prefix = "" });
             Assert.Equal(RpcErrorCode.PermissionDenied, denied.Error?.Code);
         });
+
+    [Fact]
+    public void Token_without_permissions_cannot_switch_the_history_on() =>
+        Run(async server =>
+        {
+            var anonymous = new ChangeRequest { Service = "consul" };
+            Assert.Equal(
+                RpcErrorCode.PermissionDenied,
+                (await server.TryAsync(ChangeMethods.Read, anonymous)).Error?.Code
+            );
+
+            await ReadAsync(server, First);
+            Assert.Empty((await ReadAsync(server, anonymous)).State!.Instances!);
+        });
+
+    [Fact]
+    [FuzzTarget(typeof(ChangeCursor))]
+    public void Decoder_survives_broken_cursors() =>
+        DecoderFuzz.RunTexts(
+            ["41-3f9c20d1b7a6e845-5be1c07a9d3f2e84", "18446744073709551615-1-0"],
+            static text =>
+            {
+                var cursor = ChangeCursor.Parse(text);
+                Assert.Equal(cursor, ChangeCursor.Parse(cursor?.ToText() ?? ""));
+                return cursor is not null;
+            }
+        );
 
     [Fact]
     public void Holding_version_0_closes_the_streams_until_the_hold_is_released() =>
