@@ -19,7 +19,7 @@ internal sealed class GroupBench : IAsyncDisposable
 
     public RaftNode Leader => _nodes.First(node => node.ServesNewest);
 
-    public static async Task<GroupBench> StartAsync(string folder, Func<IStateMachine> machine)
+    public static async Task<GroupBench> StartAsync(string directory, Func<IStateMachine> machine)
     {
         var bench = new GroupBench();
         var servers = new List<RaftServer>();
@@ -33,7 +33,7 @@ internal sealed class GroupBench : IAsyncDisposable
 
         foreach (var server in servers)
         {
-            var disk = Directory.CreateDirectory(Path.Join(folder, server.Id.Value)).FullName;
+            var disk = Directory.CreateDirectory(Path.Join(directory, server.Id.Value)).FullName;
             var node = new RaftNode(
                 new RaftOptions { LocalId = server.Id, LocalAddress = server.Address },
                 new RaftSeams

@@ -17,7 +17,7 @@ namespace Praetor.Benchmarks;
 /// </summary>
 internal static class RaftBench
 {
-    public sealed record Options(string Folder, int Callers, int Bytes, TimeSpan Length);
+    public sealed record Options(string DirectoryPath, int Callers, int Bytes, TimeSpan Length);
 
     public static Options Parse(string[] args)
     {
@@ -39,15 +39,15 @@ internal static class RaftBench
         for (var round = 1; round <= 3; round++)
         {
             Print(round, "floor", await FloorAsync(options));
-            Print(round, "raft", await RaftAsync(options, new FileDisk(NewFolder(options))));
+            Print(round, "raft", await RaftAsync(options, new FileDisk(NewDirectory(options))));
             Print(round, "raft in memory", await RaftAsync(options, new MemoryDisk()));
             Print(round, "floor of three", await ReplicatedFloorAsync(options));
             Print(round, "raft of three", await GroupAsync(options));
         }
     }
 
-    private static string NewFolder(Options options) =>
-        Directory.CreateDirectory(Path.Join(options.Folder, $"praetor-bench-{Guid.NewGuid():N}")).FullName;
+    private static string NewDirectory(Options options) =>
+        Directory.CreateDirectory(Path.Join(options.DirectoryPath, $"praetor-bench-{Guid.NewGuid():N}")).FullName;
 
     private static async Task<List<TimeSpan>> RaftAsync(Options options, IDisk disk)
     {
@@ -108,9 +108,9 @@ internal static class RaftBench
 
     private static async Task<List<TimeSpan>> GroupAsync(Options options)
     {
-        var folder = NewFolder(options);
+        var directory = NewDirectory(options);
         List<TimeSpan> times;
-        await using (var group = await GroupBench.StartAsync(folder, static () => new CountingMachine()))
+        await using (var group = await GroupBench.StartAsync(directory, static () => new CountingMachine()))
         {
             var leader = group.Leader;
             var command = new byte[options.Bytes];
@@ -120,27 +120,27 @@ internal static class RaftBench
             );
         }
 
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(directory, recursive: true);
         return times;
     }
 
     private static async Task<List<TimeSpan>> ReplicatedFloorAsync(Options options)
     {
-        var folder = NewFolder(options);
+        var directory = NewDirectory(options);
         List<TimeSpan> times;
-        using (var floor = new ReplicatedFloor(folder))
+        using (var floor = new ReplicatedFloor(directory))
         {
             var record = new byte[options.Bytes + 56];
             times = await CallAsync(options, () => floor.WriteAsync(record));
         }
 
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(directory, recursive: true);
         return times;
     }
 
     private static async Task<List<TimeSpan>> FloorAsync(Options options)
     {
-        var disk = new FileDisk(NewFolder(options));
+        var disk = new FileDisk(NewDirectory(options));
         List<TimeSpan> times;
         using (var file = disk.OpenAppend("floor"))
         {

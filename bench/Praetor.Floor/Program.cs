@@ -14,15 +14,15 @@ using Praetor.Floor;
 //
 // BYTES is the size of a log entry, as docs/performance.md gives it. `replicated` writes as a group of three does.
 // Datagrams to the same port get the posted bytes too.
-if (args is not [var port, var folder, var size, ("single" or "replicated") and var mode])
+if (args is not [var port, var directory, var size, ("single" or "replicated") and var mode])
 {
     Console.Error.WriteLine("usage: Praetor.Floor PORT FOLDER BYTES single|replicated");
     return 2;
 }
 
 var entry = new byte[int.Parse(size, CultureInfo.InvariantCulture)];
-using var log = mode == "single" ? new GroupedLog(Path.Combine(folder, "floor.log")) : null;
-using var group = mode == "single" ? null : new ReplicatedFloor(folder);
+using var log = mode == "single" ? new GroupedLog(Path.Combine(directory, "floor.log")) : null;
+using var group = mode == "single" ? null : new ReplicatedFloor(directory);
 var builder = WebApplication.CreateSlimBuilder();
 builder.Logging.ClearProviders();
 builder.WebHost.ConfigureKestrel(kestrel =>

@@ -24,13 +24,13 @@ internal sealed class ReplicatedFloor : IDisposable
     private List<(byte[] Record, TaskCompletionSource Done)> _queue = [];
     private bool _isStopped;
 
-    public ReplicatedFloor(string folder)
+    public ReplicatedFloor(string directory)
     {
         for (var other = 0; other < 2; other++)
         {
             var listener = new TcpListener(IPAddress.Loopback, 0);
             listener.Start();
-            var file = Open(folder, $"other-{other}");
+            var file = Open(directory, $"other-{other}");
             Start(() => Follow(listener, file));
             var client = new TcpClient { NoDelay = true };
             client.Connect((IPEndPoint)listener.LocalEndpoint);
@@ -40,7 +40,7 @@ internal sealed class ReplicatedFloor : IDisposable
             Start(() => ReadResponses(stream));
         }
 
-        var own = Open(folder, "own");
+        var own = Open(directory, "own");
         Start(() =>
         {
             while (_own.Take() is { Bytes: not null } batch)
@@ -174,9 +174,9 @@ internal sealed class ReplicatedFloor : IDisposable
         RandomAccess.FlushToDisk(file.SafeFileHandle);
     }
 
-    private FileStream Open(string folder, string name)
+    private FileStream Open(string directory, string name)
     {
-        var file = new FileStream(Path.Join(folder, name), FileMode.Create, FileAccess.Write, FileShare.Read, 0);
+        var file = new FileStream(Path.Join(directory, name), FileMode.Create, FileAccess.Write, FileShare.Read, 0);
         _open.Add(file);
         return file;
     }

@@ -147,13 +147,13 @@ public sealed class LocalAgent
     public AgentTelemetry Telemetry => _seams.Telemetry;
 
     /// <summary>The members of the LAN pool, including left and failed members that are not reaped yet.</summary>
-    public IReadOnlyList<Member> Members => [.. Pools.Lan.View.Members.Select(Member.Of)];
+    public IReadOnlyList<Member> Members => [.. Pools.Lan.View.Members.Select(Member.From)];
 
     /// <summary>The members of the WAN pool; empty if this agent is not in that pool.</summary>
-    public IReadOnlyList<Member> WanMembers => Pools.Wan is { } wan ? [.. wan.View.Members.Select(Member.Of)] : [];
+    public IReadOnlyList<Member> WanMembers => Pools.Wan is { } wan ? [.. wan.View.Members.Select(Member.From)] : [];
 
     /// <summary>This agent as a member of the LAN pool.</summary>
-    public Member OwnMember => Member.Of(Pools.Lan.View.Find(Pools.Lan.Name)!); // A member never forgets itself.
+    public Member OwnMember => Member.From(Pools.Lan.View.Find(Pools.Lan.Name)!); // A member never forgets itself.
 
     /// <summary>The agent's network coordinate; the origin before the first round trip.</summary>
     public NetworkCoordinate Coordinate => Pools.Coordinate ?? NetworkCoordinate.Origin;
@@ -247,7 +247,7 @@ public sealed class LocalAgent
     public void ServerJoined() => _antiEntropy.CompareSoon();
 
     /// <summary>The ACL token for the requests that the agent sends on behalf of a service.</summary>
-    public string TokenOf(ServiceEntry entry) => Tokens.Of(entry);
+    public string TokenOf(ServiceEntry entry) => Tokens.Get(entry);
 
     /// <summary>
     /// Call this before the agent leaves. The leader then removes the node from the catalog. A later update of a check
@@ -289,7 +289,7 @@ public sealed class LocalAgent
             Local,
             _runner,
             config.Node.Name,
-            entry => Tokens.Of(entry) is { Length: > 0 } token ? token : Tokens.OwnToken,
+            entry => Tokens.Get(entry) is { Length: > 0 } token ? token : Tokens.OwnToken,
             seams.Tokens,
             seams.Time,
             new RemoteNodes(seams.Server, config.Node.Datacenter, Logger<RemoteNodes>()).Watch(
@@ -329,7 +329,7 @@ public sealed class LocalAgent
             Leaves,
             Cache,
             config.Node.Datacenter,
-            entry => Tokens.Of(entry),
+            entry => Tokens.Get(entry),
             seams.Time,
             jitter,
             Logger<SidecarLeaves>()
@@ -340,7 +340,7 @@ public sealed class LocalAgent
             Local,
             seams.Server,
             config.Node.Datacenter,
-            entry => Tokens.Of(entry),
+            entry => Tokens.Get(entry),
             seams.Time,
             jitter,
             Logger<ProxyConfigLoop>()

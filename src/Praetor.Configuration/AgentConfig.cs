@@ -116,5 +116,5 @@ public sealed record AgentConfig
     public IEnumerable<ConfigProblem> WarningsAboutIgnoredKeys() => IgnoredKeys.Unfulfilled(Raw);
 
     /// <inheritdoc cref="ConfigProblem.Source"/>
-    public string SourceOf(string key) => Raw.Find(key)?.Source ?? "";
+    public string GetSource(string key) => Raw.Find(key)?.Source ?? "";
 }

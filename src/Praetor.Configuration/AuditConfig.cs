@@ -59,7 +59,7 @@ public sealed record AuditConfig
                 var body = (value is ListNode { Items: [var only] } ? only : value) as ObjectNode;
                 blocks[label] = WeakDecoder.Read<T>(body ?? ObjectNode.Empty, out var errors);
                 if (
-                    (body is null ? "expected a block with a name" : FaultOf(errors) ?? faultOf(blocks[label])) is
+                    (body is null ? "expected a block with a name" : Validate(errors) ?? faultOf(blocks[label])) is
                     { } fault
                 )
                 {
@@ -71,7 +71,7 @@ public sealed record AuditConfig
         }
     }
 
-    private static string? FaultOf(DecodeErrors errors) =>
+    private static string? Validate(DecodeErrors errors) =>
         errors.UnknownKeys is [var unknown, ..] ? $"invalid config key {unknown}"
         : errors.WrongValues is [var wrong, ..] ? wrong
         : null;

@@ -23,19 +23,19 @@ public sealed record ConfigValidation(bool IsValid, IReadOnlyList<string> Output
     {
         if (paths.Count == 0)
         {
-            return Refused("Must specify at least one config file or directory");
+            return Rejected("Must specify at least one config file or directory");
         }
 
         if (!ConfigInput.IsKnownFormat(format))
         {
-            return Refused(ConfigInput.UnknownFormat);
+            return Rejected(ConfigInput.UnknownFormat);
         }
 
         var outcome = AgentConfigLoader.Load(new ConfigInput { Paths = paths, Format = format }, files, network);
-        return outcome.Config is null ? Refused($"Config validation failed: {outcome.ErrorText}")
+        return outcome.Config is null ? Rejected($"Config validation failed: {outcome.ErrorText}")
             : quiet ? new ConfigValidation(true, [], [])
             : new ConfigValidation(true, ["Configuration is valid!"], outcome.Warnings);
     }
 
-    private static ConfigValidation Refused(string error) => new(false, [], [error]);
+    private static ConfigValidation Rejected(string error) => new(false, [], [error]);
 }

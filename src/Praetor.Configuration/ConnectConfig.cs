@@ -19,7 +19,7 @@ public sealed record ConnectConfig
     /// <summary>The initial CA configuration. It applies only if the servers have not stored one yet.</summary>
     public required CAConfiguration CA { get; init; }
 
-    /// <summary>Whether configuration entries are merged into the agent's proxies and gateways.</summary>
+    /// <summary>Whether config entries are merged into the agent's proxies and gateways.</summary>
     public required bool MergesServiceConfig { get; init; }
 
     /// <summary>Reach other datacenters through mesh gateways.</summary>

@@ -58,12 +58,12 @@ internal static class FilterFields
     private static string ValueOf(FieldModel field) =>
         field.Type.Kind switch
         {
-            TypeKindModel.Duration => field.ValueOf("it") + ".Nanoseconds",
-            TypeKindModel.Nullable when field.Type.Element!.Kind == TypeKindModel.Duration => field.ValueOf("it")
+            TypeKindModel.Duration => field.GetValue("it") + ".Nanoseconds",
+            TypeKindModel.Nullable when field.Type.Element!.Kind == TypeKindModel.Duration => field.GetValue("it")
                 + ".GetValueOrDefault().Nanoseconds",
-            TypeKindModel.Nullable => field.ValueOf("it") + ".GetValueOrDefault()",
+            TypeKindModel.Nullable => field.GetValue("it") + ".GetValueOrDefault()",
             TypeKindModel.Record when field.Type.IsNullable =>
-                $"{field.ValueOf("it")} ?? {field.Type.Name.TrimEnd('?')}.Empty",
-            _ => field.ValueOf("it"),
+                $"{field.GetValue("it")} ?? {field.Type.Name.TrimEnd('?')}.Empty",
+            _ => field.GetValue("it"),
         };
 }

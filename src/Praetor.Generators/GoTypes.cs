@@ -3,12 +3,12 @@ namespace Praetor.Generators;
 /// <summary>What Go calls a type in its error texts.</summary>
 internal static class GoTypes
 {
-    public static string NameOf(TypeModel type) =>
+    public static string GetName(TypeModel type) =>
         type.Kind switch
         {
             TypeKindModel.Text or TypeKindModel.Key => "string",
             TypeKindModel.Boolean => "bool",
-            TypeKindModel.Nullable => NameOf(type.Element!),
+            TypeKindModel.Nullable => GetName(type.Element!),
             TypeKindModel.Signed32 => "int",
             TypeKindModel.Unsigned32 => "uint",
             TypeKindModel.Signed64 => "int64",
@@ -19,8 +19,8 @@ internal static class GoTypes
             TypeKindModel.Time => "time.Time",
             TypeKindModel.Bytes => "[]uint8",
             TypeKindModel.Untyped => "interface {}",
-            TypeKindModel.List => "[]" + NameOf(type.Element!),
-            TypeKindModel.Map => "map[string]" + NameOf(type.Element!),
+            TypeKindModel.List => "[]" + GetName(type.Element!),
+            TypeKindModel.Map => "map[string]" + GetName(type.Element!),
             _ => "structs." + Simple(type.Name),
         };
 

@@ -124,7 +124,7 @@ internal static class JsonCodec
         return type.Kind switch
         {
             TypeKindModel.Duration when HasOwnForm(field) =>
-                $"{Read}.Duration(ref reader, DurationForm.{field.Json.Duration}, {field.ValueOf("defaults")})",
+                $"{Read}.Duration(ref reader, DurationForm.{field.Json.Duration}, {field.GetValue("defaults")})",
             TypeKindModel.Record when type.IsNullable =>
                 $"reader.TokenType == {Token}.Null ? null : {NameOf(type)}.ReadJson(ref reader, {present})",
             TypeKindModel.Record => $"{NameOf(type)}.ReadJson(ref reader, {present})",
@@ -199,7 +199,7 @@ internal static class JsonCodec
     private static string ReadLambda(TypeModel collection)
     {
         var element = collection.Element!;
-        return $"static (ref {Reader} r) => {Parse(element, Literal(GoTypes.NameOf(element)), "r")}";
+        return $"static (ref {Reader} r) => {Parse(element, Literal(GoTypes.GetName(element)), "r")}";
     }
 
     private static string Literal(string text) => "\"" + text.Replace("\\", "\\\\").Replace("\"", "\\\"") + "\"";

@@ -99,7 +99,7 @@ internal static class RecordReading
             new JsonRules(
                 Flag(json, "Ignore"),
                 Flag(json, "OmitEmpty"),
-                Text(json, "GoType") ?? GoTypes.NameOf(type),
+                Text(json, "GoType") ?? GoTypes.GetName(type),
                 DurationForm(json),
                 new EquatableList<string>(Texts(json, "Aliases")),
                 new EquatableList<string>(Texts(json, "InlinedAliases"))

@@ -20,7 +20,7 @@ internal static class ShapeFields
         foreach (var field in record.Fields.Where(IsDecoded))
         {
             var aliases = string.Concat(field.Json.Aliases.Select(alias => $", \"{alias}\""));
-            text.Line($"    new {Field}({ShapeOf(field.Type)}, \"{field.WireName}\"{aliases}),");
+            text.Line($"    new {Field}({GetShape(field.Type)}, \"{field.WireName}\"{aliases}),");
         }
 
         text.Line("]);").Close();
@@ -29,7 +29,7 @@ internal static class ShapeFields
     private static bool IsDecoded(FieldModel field) =>
         !field.Wire.Ignore && !field.Json.Ignore && !ContentComparison.IsIndex(field);
 
-    private static string ShapeOf(TypeModel type) =>
+    private static string GetShape(TypeModel type) =>
         type.Kind switch
         {
             TypeKindModel.Text or TypeKindModel.Bytes => $"{Value}.Text",
@@ -42,9 +42,9 @@ internal static class ShapeFields
             TypeKindModel.Duration => $"{Value}.Duration",
             TypeKindModel.Time => $"{Value}.Time",
             TypeKindModel.Untyped => $"{Value}.Untyped",
-            TypeKindModel.Nullable => ShapeOf(type.Element!),
-            TypeKindModel.List => $"{Value}.ListOf({ShapeOf(type.Element!)})",
-            TypeKindModel.Map => $"{Value}.MapOf({ShapeOf(type.Element!)})",
+            TypeKindModel.Nullable => GetShape(type.Element!),
+            TypeKindModel.List => $"{Value}.ListOf({GetShape(type.Element!)})",
+            TypeKindModel.Map => $"{Value}.MapOf({GetShape(type.Element!)})",
             _ => $"{type.Name.TrimEnd('?')}.Shape",
         };
 }

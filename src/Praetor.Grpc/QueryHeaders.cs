@@ -22,10 +22,10 @@ internal static class QueryHeaders
         var headers = TokenHeader.Of(query.Token);
         (string Name, string Value)[] options =
         [
-            (MinIndex, TextOf(query.MinQueryIndex)),
-            (WaitMax, TextOf(query.MaxQueryTime)),
-            (AllowStale, TextOf(query.AllowStale)),
-            (Consistent, TextOf(query.RequireConsistent)),
+            (MinIndex, ToText(query.MinQueryIndex)),
+            (WaitMax, ToText(query.MaxQueryTime)),
+            (AllowStale, ToText(query.AllowStale)),
+            (Consistent, ToText(query.RequireConsistent)),
         ];
         foreach (var (name, value) in options.Where(static it => it.Value is not ("0" or "0s" or "false")))
         {
@@ -56,9 +56,9 @@ internal static class QueryHeaders
     public static Metadata Of(QueryMeta reply) =>
         new()
         {
-            { Index, TextOf(reply.Index) },
-            { KnownLeader, TextOf(reply.KnownLeader) },
-            { LastContact, TextOf(reply.LastContact) },
+            { Index, ToText(reply.Index) },
+            { KnownLeader, ToText(reply.KnownLeader) },
+            { LastContact, ToText(reply.LastContact) },
             { "backend", "blocking-query" },
         };
 
@@ -75,12 +75,12 @@ internal static class QueryHeaders
             LastContact = DurationOf(headers.GetValue(LastContact)),
         };
 
-    private static string TextOf(ulong number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string ToText(ulong number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private static string TextOf(bool flag) => flag ? "true" : "false";
+    private static string ToText(bool flag) => flag ? "true" : "false";
 
     // A header is ASCII.
-    private static string TextOf(GoDuration duration) => duration.ToString().Replace('µ', 'u');
+    private static string ToText(GoDuration duration) => duration.ToString().Replace('µ', 'u');
 
     private static ulong? NumberOf(string? text) =>
         ulong.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;

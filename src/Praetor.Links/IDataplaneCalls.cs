@@ -16,7 +16,7 @@ public interface IDataplaneCalls
     /// Returns null if the client has a token with any permissions, or if ACLs are disabled. Otherwise, returns the
     /// error.
     /// </summary>
-    ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken);
+    ValueTask<RpcError?> AuthorizeFeaturesAsync(string token, CancellationToken cancellationToken);
 
     /// <summary>
     /// Streams the root certificates of the service mesh, and waits if there are none yet. It accepts any token except

@@ -22,7 +22,7 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
     };
 
     // An immediate rejection takes less than this, even on a slow network.
-    private static readonly TimeSpan RefusalMax = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RejectionMax = TimeSpan.FromSeconds(2);
 
     private static readonly GoDuration ShortestWait = GoDuration.FromMilliseconds(1);
 
@@ -55,7 +55,7 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
     /// </summary>
     public bool TryRestart()
     {
-        if (!_isBlocking || time.GetElapsedTime(_attemptBegan) < RefusalMax)
+        if (!_isBlocking || time.GetElapsedTime(_attemptBegan) < RejectionMax)
         {
             return false;
         }

@@ -40,7 +40,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         }
 
         using var limit = new CancellationTokenSource(
-            TimeLimit.Of(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
+            TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
@@ -114,7 +114,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         }
 
         var step = broken.GetBaseException() is SocketException ? "Error while dialing: " : "";
-        return Failed(StatusCode.Unavailable, $"connection error: desc = \"transport: {step}{Reasons.Of(broken)}\"");
+        return Failed(StatusCode.Unavailable, $"connection error: desc = \"transport: {step}{Reasons.Describe(broken)}\"");
     }
 
     /// <summary>Go and .NET use the same names for status codes, except for the spelling of Canceled.</summary>

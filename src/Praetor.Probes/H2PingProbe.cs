@@ -22,7 +22,7 @@ public sealed class H2PingProbe(TimeProvider time, Func<AgentTls?> agent) : IChe
         }
 
         using var limit = new CancellationTokenSource(
-            TimeLimit.Of(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
+            TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
@@ -48,9 +48,9 @@ public sealed class H2PingProbe(TimeProvider time, Func<AgentTls?> agent) : IChe
 
             return new ProbeResult(HealthStatus.Passing, "HTTP2 ping was successful");
         }
-        catch (SocketException refused)
+        catch (SocketException failure)
         {
-            return Failed(target.Describe("tcp", refused));
+            return Failed(target.Describe("tcp", failure));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -58,7 +58,7 @@ public sealed class H2PingProbe(TimeProvider time, Func<AgentTls?> agent) : IChe
         }
         catch (IOException broken)
         {
-            return Failed(Reasons.Of(broken));
+            return Failed(Reasons.Describe(broken));
         }
     }
 

@@ -41,7 +41,7 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
     public static bool IsMethod(string text) => IsToken(text);
 
     /// <summary>Why a check's headers cannot be sent, in Go's words; null if they can.</summary>
-    public static string? FaultOfHeaders(CheckType check)
+    public static string? ValidateHeaders(CheckType check)
     {
         foreach (var (name, values) in HeadersOf(check))
         {
@@ -70,7 +70,7 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
             : check.Http;
 
     /// <summary>Why a URL cannot be requested, in Go's words; null if it can.</summary>
-    public static string? FaultOfUrl(string url)
+    public static string? ValidateUrl(string url)
     {
         var scheme = SchemeOf(url);
         if (scheme != Uri.UriSchemeHttp && scheme != Uri.UriSchemeHttps)
@@ -122,7 +122,7 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
         if (
             !Uri.TryCreate(text, isRelative ? UriKind.Relative : UriKind.Absolute, out var target)
             || !Uri.TryCreate(Url, target, out var url)
-            || FaultOfUrl(url.OriginalString) is not null
+            || ValidateUrl(url.OriginalString) is not null
         )
         {
             return null;

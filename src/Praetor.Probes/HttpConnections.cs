@@ -52,9 +52,9 @@ internal static class HttpConnections
         {
             connection = new NetworkStream(await target.ConnectAsync(filter, cancellationToken), ownsSocket: true);
         }
-        catch (SocketException refused)
+        catch (SocketException failure)
         {
-            throw new DialException(target.Describe("tcp", refused), refused);
+            throw new DialException(target.Describe("tcp", failure), failure);
         }
 
         // The HTTP client uses an SslStream as it is, without another handshake.

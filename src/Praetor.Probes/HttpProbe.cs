@@ -41,13 +41,13 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         }
 
         var url = HttpCheckRequest.UrlOf(type);
-        if ((HttpCheckRequest.FaultOfUrl(url) ?? HttpCheckRequest.FaultOfHeaders(type)) is { } fault)
+        if ((HttpCheckRequest.ValidateUrl(url) ?? HttpCheckRequest.ValidateHeaders(type)) is { } fault)
         {
             return Failed(method, type.Http, fault);
         }
 
         using var limit = new CancellationTokenSource(
-            TimeLimit.Of(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
+            TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
@@ -99,13 +99,13 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         {
             return HidesResponse
                 ? Failed(method, type.Http, DescribeWithoutResponse(broken))
-                : Failed(method, current.Url.OriginalString, Reasons.Of(broken));
+                : Failed(method, current.Url.OriginalString, Reasons.Describe(broken));
         }
     }
 
     /// <summary>.NET's errors quote an invalid response, which could be the greeting of another protocol.</summary>
     private static string DescribeWithoutResponse(Exception broken) =>
-        broken.InnerException is DialException or TlsException ? Reasons.Of(broken) : "no valid HTTP response";
+        broken.InnerException is DialException or TlsException ? Reasons.Describe(broken) : "no valid HTTP response";
 
     private HttpClient Client(CheckType type)
     {

@@ -24,12 +24,12 @@ internal static class OrphanedWriters
             .Select(static pipe => TargetOf("/proc/self", pipe.SafePipeHandle.DangerousGetHandle()))
             .Where(static name => name is not null)
             .ToList();
-        foreach (var folder in Directory.EnumerateDirectories("/proc"))
+        foreach (var directory in Directory.EnumerateDirectories("/proc"))
         {
             if (
-                int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id)
+                int.TryParse(Path.GetFileName(directory), CultureInfo.InvariantCulture, out var id)
                 && id != Environment.ProcessId
-                && (pipes.Contains(TargetOf(folder, 1)) || pipes.Contains(TargetOf(folder, 2)))
+                && (pipes.Contains(TargetOf(directory, 1)) || pipes.Contains(TargetOf(directory, 2)))
             )
             {
                 Kill(id);

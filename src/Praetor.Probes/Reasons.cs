@@ -12,7 +12,7 @@ internal static class Reasons
     /// Describes a network or TLS exception, with Go's error text if that is known. It looks at the inner exceptions,
     /// because .NET's outer exceptions only refer to them.
     /// </summary>
-    public static string Of(Exception failure)
+    public static string Describe(Exception failure)
     {
         for (var cause = failure; cause is not null; cause = cause.InnerException)
         {
@@ -22,11 +22,11 @@ internal static class Reasons
                     return cause.Message;
                 case HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded } or EndOfStreamException:
                     return "EOF";
-                case SocketException refused:
-                    return SocketErrors.Describe(refused);
+                case SocketException rejected:
+                    return SocketErrors.Describe(rejected);
             }
         }
 
-        return TlsFailure.ReasonOf(failure) ?? failure.GetBaseException().Message;
+        return TlsFailure.FindReason(failure) ?? failure.GetBaseException().Message;
     }
 }

@@ -14,7 +14,7 @@ public sealed class ScriptProbe(TimeProvider time) : ICheckProbe
     {
         var result = await ChildCommand.RunAsync(
             request.Type.ScriptArgs ?? [],
-            TimeLimit.Of(request.Type.Timeout, TimeLimit.Command),
+            TimeLimit.Choose(request.Type.Timeout, TimeLimit.Command),
             request.OutputMax,
             time,
             cancellationToken

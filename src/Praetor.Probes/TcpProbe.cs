@@ -24,7 +24,7 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
         }
 
         using var limit = new CancellationTokenSource(
-            TimeLimit.Of(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
+            TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
@@ -46,17 +46,17 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
             );
             return new ProbeResult(HealthStatus.Passing, $"TCP+TLS connect {type.Tcp}: Success");
         }
-        catch (SocketException refused)
+        catch (SocketException rejected)
         {
-            return Failed(target.Describe("tcp", refused));
+            return Failed(target.Describe("tcp", rejected));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return Failed(target.DescribeTimeout("tcp"));
         }
-        catch (TlsException refused)
+        catch (TlsException rejected)
         {
-            return Failed(refused.Message);
+            return Failed(rejected.Message);
         }
     }
 

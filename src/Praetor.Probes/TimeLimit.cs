@@ -12,6 +12,6 @@ internal static class TimeLimit
     public static readonly GoDuration Command = GoDuration.FromSeconds(30);
 
     /// <summary>The check's own timeout, or the default.</summary>
-    public static GoDuration Of(GoDuration own, GoDuration usual) =>
+    public static GoDuration Choose(GoDuration own, GoDuration usual) =>
         own > GoDuration.Zero ? GoDuration.From(own.ToTimeout()) : usual;
 }

@@ -52,7 +52,7 @@ internal static class Tls
                 throw;
             }
 
-            throw new TlsException(Reasons.Of(failure), failure);
+            throw new TlsException(Reasons.Describe(failure), failure);
         }
     }
 }

@@ -25,7 +25,7 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
         }
 
         using var limit = new CancellationTokenSource(
-            TimeLimit.Of(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
+            TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
@@ -44,9 +44,9 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
         {
             // Windows reports a response that is longer than the buffer as an error. The check passes.
         }
-        catch (SocketException refused)
+        catch (SocketException failure)
         {
-            return new ProbeResult(HealthStatus.Critical, target.Describe("udp", refused));
+            return new ProbeResult(HealthStatus.Critical, target.Describe("udp", failure));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

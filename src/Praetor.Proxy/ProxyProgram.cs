@@ -109,7 +109,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         Offer(plan.Readiness, pages.ServeReadinessAsync);
         if (plan.Handover is { } handover)
         {
-            loops.Run("handover", token => handover(FaultOfAny, token), ended.Token);
+            loops.Run("handover", token => handover(ValidateAny, token), ended.Token);
         }
 
         await DrainAsync(proxies, pagePorts, plan.DrainTime, draining, ended.Token)
@@ -123,7 +123,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         await QueuedOutput.AwaitLastLinesAsync(writing, time);
         return !hasFailed;
 
-        string? FaultOfAny() => proxies.Select(static it => it.FaultOf()).FirstOrDefault(static it => it is not null);
+        string? ValidateAny() => proxies.Select(static it => it.Validate()).FirstOrDefault(static it => it is not null);
 
         void Offer(IPEndPoint? address, RequestDelegate page)
         {

@@ -71,7 +71,7 @@ internal sealed class RunningProxy : IDisposable
     }
 
     /// <summary>Returns why the proxy is not ready for traffic, or null if it is ready.</summary>
-    public string? FaultOf()
+    public string? Validate()
     {
         if (_isDraining)
         {
@@ -83,9 +83,9 @@ internal sealed class RunningProxy : IDisposable
             return $"{Id} has no listeners from its agent yet";
         }
 
-        if (Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused)
+        if (Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } rejected)
         {
-            return $"{Id} has rejected {refused.Key.Name}: {fault}";
+            return $"{Id} has rejected {rejected.Key.Name}: {fault}";
         }
 
         if (Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed)

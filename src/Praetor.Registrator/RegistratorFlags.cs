@@ -83,7 +83,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     /// <exception cref="TemplateException"><c>-tags</c> is not a valid template.</exception>
     internal RegistratorSettings SettingsOf(string uri, Func<string, string?> variable, ILogger logger)
     {
-        if (FaultOfPeriods() is { } fault)
+        if (ValidatePeriods() is { } fault)
         {
             throw new FormatException(fault);
         }
@@ -109,7 +109,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
         };
     }
 
-    private string? FaultOfPeriods()
+    private string? ValidatePeriods()
     {
         if ((_ttl.Value > 0) != (_ttlRefresh.Value > 0))
         {
@@ -187,12 +187,12 @@ public sealed class RegistratorFlags(GoFlagSet flags)
             return null;
         }
 
-        var folder = variable("DOCKER_CERT_PATH") is { Length: > 0 } path ? path : $"{variable("HOME")}/.docker";
+        var directory = variable("DOCKER_CERT_PATH") is { Length: > 0 } path ? path : $"{variable("HOME")}/.docker";
         return new ClientTlsSettings
         {
-            CAFile = Path.Combine(folder, "ca.pem"),
-            CertificateFile = Path.Combine(folder, "cert.pem"),
-            KeyFile = Path.Combine(folder, "key.pem"),
+            CAFile = Path.Combine(directory, "ca.pem"),
+            CertificateFile = Path.Combine(directory, "cert.pem"),
+            KeyFile = Path.Combine(directory, "key.pem"),
         };
     }
 }

@@ -14,7 +14,7 @@ internal sealed class TagTemplate
     // A normal template fetches only a few URLs. The limit stops a loop that keeps generating new URLs.
     private const int UrlsMax = 16;
 
-    private static readonly GoType StringMap = GoType.MapOf(GoType.String, GoType.String);
+    private static readonly GoType StringMap = GoType.CreateMap(GoType.String, GoType.String);
 
     private readonly string _text;
 
@@ -79,14 +79,14 @@ internal sealed class TagTemplate
             .Add("toLower", static (string text) => text.ToLowerInvariant())
             .Add(new("replace", [GoType.Int, GoType.String, GoType.String, GoType.String], (_, all) => Replace(all)))
             .Add("join", static (string separator, IReadOnlyList<string> items) => string.Join(separator, items))
-            .Add("split", static (string separator, string text) => GoValues.ListOf(text.Split(separator)))
+            .Add("split", static (string separator, string text) => GoValues.ToList(text.Split(separator)))
             .Add(
                 "matchFirstElement",
                 static (string pattern, IReadOnlyList<string> items) => Matching(pattern, items).FirstOrDefault("")
             )
             .Add(
                 "matchAllElements",
-                static (string pattern, IReadOnlyList<string> items) => GoValues.ListOf(Matching(pattern, items))
+                static (string pattern, IReadOnlyList<string> items) => GoValues.ToList(Matching(pattern, items))
             )
             .Add("httpGet", (string url) => responses.Of(url))
             .Add("jsonParse", static (string json, string path) => MemberOf(json, path));

@@ -28,7 +28,7 @@ public static class ProgramPath
             .GetEnvironmentVariable("PATH")
             ?.Split(':')
             .Where(Path.IsPathRooted)
-            .Select(folder => Path.Combine(folder, name))
+            .Select(directory => Path.Combine(directory, name))
             .FirstOrDefault(IsProgram);
     }
 

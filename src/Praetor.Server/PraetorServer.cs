@@ -81,7 +81,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public TokenResolver Tokens => _core.Tokens;
 
     /// <summary>Why this server must not start; null if it may.</summary>
-    public string? FaultOfSettings => _features.AutoConfigError?.Text;
+    public string? ValidateSettings => _features.AutoConfigError?.Text;
 
     /// <summary>The roots of the mesh in this server's state, in PEM. From any thread.</summary>
     public string MeshRoots() =>
@@ -103,7 +103,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public void UseRaftTimes(RaftOptions times) => _raft.UseTimes(times);
 
     /// <summary>
-    /// Replaces the configuration entries that the leader writes where they are missing. From any thread.
+    /// Replaces the config entries that the leader writes where they are missing. From any thread.
     /// </summary>
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {
@@ -166,7 +166,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         if (
             change is { Change: MemberChange.Joined, Who: var member }
-            && ServerMember.Of(member.Name, member.Address, member.Tags) is { Address: var server }
+            && ServerMember.From(member.Name, member.Address, member.Tags) is { Address: var server }
             && server.Datacenter == _core.Settings.Datacenter
         )
         {

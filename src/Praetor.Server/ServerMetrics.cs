@@ -61,7 +61,7 @@ internal sealed class ServerMetrics : IDisposable
     /// <summary>Measures the tasks that only a leader runs.</summary>
     public LeaderMetrics Leadership { get; }
 
-    /// <summary>The configuration entries that the leader copies from the primary datacenter.</summary>
+    /// <summary>The config entries that the leader copies from the primary datacenter.</summary>
     public ReplicationMetrics Replication { get; }
 
     public ReplicationMetrics FederationReplication { get; }

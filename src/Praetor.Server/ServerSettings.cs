@@ -55,7 +55,7 @@ public sealed record ServerSettings
     /// </summary>
     public bool HasLocalTokens => IsPrimary || Acl.EnableTokenReplication;
 
-    /// <summary>The configuration entries that a new leader writes where they are missing.</summary>
+    /// <summary>The config entries that a new leader writes where they are missing.</summary>
     public IReadOnlyList<ConfigEntry> BootstrapEntries { get; init; } = [];
 
     /// <summary>

@@ -58,7 +58,7 @@ public sealed class StateStore
     }
 
     /// <summary>
-    /// Reports each change of an instance, by service, node and ID, and each change of a configuration entry. Called
+    /// Reports each change of an instance, by service, node and ID, and each change of a config entry. Called
     /// before the first entry is applied.
     /// </summary>
     public void ObserveInstances(IRecordObserver<CheckServiceNode> observer) =>

@@ -7,10 +7,10 @@ namespace Praetor.State;
 /// </summary>
 public readonly record struct WriteOutcome
 {
-    private WriteOutcome(bool isDone, string? refusal)
+    private WriteOutcome(bool isDone, string? rejection)
     {
         IsDone = isDone;
-        Refusal = refusal;
+        Rejection = rejection;
     }
 
     /// <summary>It was written, or there was nothing to write.</summary>
@@ -26,18 +26,18 @@ public readonly record struct WriteOutcome
     /// <summary>
     /// Whether the request was invalid. The transaction must be aborted, because it may contain partial writes.
     /// </summary>
-    [MemberNotNullWhen(true, nameof(Refusal))]
-    public bool IsRefused => Refusal is not null;
+    [MemberNotNullWhen(true, nameof(Rejection))]
+    public bool IsRejected => Rejection is not null;
 
     /// <summary>Consul's error text. Null unless the request was rejected.</summary>
-    public string? Refusal { get; }
+    public string? Rejection { get; }
 
     /// <summary>Rejects an invalid request with Consul's error text.</summary>
-    public static WriteOutcome Refused(string text) => new(false, text);
+    public static WriteOutcome Rejected(string text) => new(false, text);
 
     /// <summary>Done if the condition held.</summary>
     public static WriteOutcome If(bool condition) => condition ? Done : NotDone;
 
     /// <summary>Adds a context prefix to the error text, if there is one.</summary>
-    public WriteOutcome Within(string context) => IsRefused ? Refused($"{context}: {Refusal}") : this;
+    public WriteOutcome Within(string context) => IsRejected ? Rejected($"{context}: {Rejection}") : this;
 }

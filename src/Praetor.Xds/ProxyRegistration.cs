@@ -17,7 +17,7 @@ internal sealed class ProxyRegistration(NodeService service)
     public NodeService Service => service;
 
     /// <summary>The service whose identity the proxy has: its destination, or a gateway's own.</summary>
-    public string Identity => IdentityOf(service);
+    public string Identity => GetIdentity(service);
 
     /// <summary>
     /// The secret of the ACL token that registered the proxy with this agent. Null for a proxy from the catalog, whose
@@ -36,7 +36,7 @@ internal sealed class ProxyRegistration(NodeService service)
 
     public Place Place { get; } = Place.Of(service.Locality);
 
-    public static string IdentityOf(NodeService service) =>
+    public static string GetIdentity(NodeService service) =>
         service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service;
 
     /// <summary>A service without a locality inherits its node's locality.</summary>
@@ -104,7 +104,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
         if (services is not null && service is null)
         {
             context.Note(
-                $"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}, or the token has no right to it"
+                $"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}, or the token has no permission for it"
             );
         }
 

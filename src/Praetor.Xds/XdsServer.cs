@@ -158,7 +158,7 @@ public sealed class XdsServer
         ];
     }
 
-    internal string SigningKeyOf(IssuedCert leaf) => _agent.Certificates.DetailsOf(leaf.CertPEM).AuthorityKeyId;
+    internal string SigningKeyOf(IssuedCert leaf) => _agent.Certificates.GetDetails(leaf.CertPEM).AuthorityKeyId;
 
     internal void Add(ProxyStream stream)
     {

@@ -58,11 +58,11 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
         var numbers = new JsonWebKey
         {
             Kty = jwk["kty"].Text,
-            N = NumberOf(jwk["n"]),
-            E = NumberOf(jwk["e"]),
+            N = ReadNumber(jwk["n"]),
+            E = ReadNumber(jwk["e"]),
             Crv = jwk["crv"].Text is "P-256" or "P-384" or "P-521" ? jwk["crv"].Text : null,
-            X = NumberOf(jwk["x"]),
-            Y = NumberOf(jwk["y"]),
+            X = ReadNumber(jwk["x"]),
+            Y = ReadNumber(jwk["y"]),
         };
         return
             jwk["use"].Text is "" or "sig"
@@ -100,7 +100,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
     /// <summary>
     /// Normalizes a base64url number to the form that both the library and Go accept. Null if it is malformed.
     /// </summary>
-    private static string? NumberOf(ForeignJson member)
+    private static string? ReadNumber(ForeignJson member)
     {
         try
         {

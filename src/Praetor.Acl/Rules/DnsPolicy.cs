@@ -8,7 +8,7 @@ public static class DnsPolicy
     /// <summary>Why a policy allows more than DNS needs; null if it does not.</summary>
     /// <param name="name">The policy's name, for the message.</param>
     /// <param name="rules">The policy's text.</param>
-    public static string? FaultOf(string name, string rules) =>
+    public static string? Validate(string name, string rules) =>
         PolicyParser.TryParse(rules, out var parsed, out _) && parsed.All(IsForDns)
             ? null
             : $"the policy {name} allows more than reading nodes, services and prepared queries";

@@ -20,10 +20,10 @@ public static class ObjectNames
 
     public static bool IsRole(string name) => name.Length is > 0 and <= LengthMax && name.All(IsPlain);
 
-    public static bool IsPolicy(string name) => FaultOfPolicy(name) is null;
+    public static bool IsPolicy(string name) => ValidatePolicy(name) is null;
 
     /// <summary>Why a policy cannot have the name; null if it can.</summary>
-    public static string? FaultOfPolicy(string name)
+    public static string? ValidatePolicy(string name)
     {
         if (name.Length is 0 or > PolicyLengthMax)
         {

@@ -34,7 +34,7 @@ public static class PolicyParser
     /// rejected, because the second value could silently replace a deny. <see cref="TryParse"/> accepts such a key,
     /// because stored policies must keep working. A key may be repeated with the same value, which consul-k8s does.
     /// </summary>
-    public static string? FaultOfNew(string text) =>
+    public static string? ValidateNew(string text) =>
         TryParse(text, out _, out var error)
         && HclTree.TryRead(text, out var document, out _)
         && FindRepeatedKey(document) is { } repeated
@@ -57,7 +57,7 @@ public static class PolicyParser
                 var repeated =
                     block.FirstReplacement
                     ?? block.Entries.FirstOrDefault(it =>
-                        TextOf(it.Value) is { } text && !firstValues.TryAdd(it.Key, text) && firstValues[it.Key] != text
+                        ReadText(it.Value) is { } text && !firstValues.TryAdd(it.Key, text) && firstValues[it.Key] != text
                     );
                 if (repeated is not null)
                 {
@@ -93,12 +93,12 @@ public static class PolicyParser
 
     private static string? ReadSingle(AclResource resource, ValueNode value, List<Rule> rules)
     {
-        if (TextOf(value) is not { } text)
+        if (ReadText(value) is not { } text)
         {
             return NoText(value, resource.Name);
         }
 
-        if (LevelOf(text, resource) is not { } level)
+        if (ParseLevel(text, resource) is not { } level)
         {
             return text.Length == 0 ? null : $"Invalid {resource.Name} policy: {GoQuote.Quote(text)}";
         }
@@ -125,23 +125,23 @@ public static class PolicyParser
     private static string? ReadBody(Rule rule, ObjectNode body, List<Rule> rules)
     {
         var isService = rule.Resource == AclResource.Service;
-        if (TextOf(body.Find("policy")) is not { } policy)
+        if (ReadText(body.Find("policy")) is not { } policy)
         {
             return NoText(body, "policy");
         }
 
-        if (TextOf(isService ? body.Find("intentions") : null) is not { } intentions)
+        if (ReadText(isService ? body.Find("intentions") : null) is not { } intentions)
         {
             return NoText(body, "intentions");
         }
 
         var kind = rule.Resource.Name + (rule.IsPrefix ? PrefixSuffix : "");
-        if (LevelOf(policy, rule.Resource) is not { } level)
+        if (ParseLevel(policy, rule.Resource) is not { } level)
         {
             return $"Invalid {kind} policy: {GoSyntaxOf(rule, (policy, intentions))}";
         }
 
-        var explicitLevel = LevelOf(intentions, AclResource.Intention);
+        var explicitLevel = ParseLevel(intentions, AclResource.Intention);
         if (explicitLevel is null && intentions.Length > 0)
         {
             return $"Invalid {kind} intentions policy: {GoSyntaxOf(rule, (policy, intentions))}";
@@ -164,7 +164,7 @@ public static class PolicyParser
         return null;
     }
 
-    private static RuleLevel? LevelOf(string text, AclResource resource) =>
+    private static RuleLevel? ParseLevel(string text, AclResource resource) =>
         text.ToUpperInvariant() switch
         {
             "READ" => RuleLevel.Read,
@@ -175,7 +175,7 @@ public static class PolicyParser
         };
 
     /// <summary>Empty for a missing value; null for one of another type.</summary>
-    private static string? TextOf(ValueNode? value) => value is null or NullNode ? "" : (value as TextNode)?.Text;
+    private static string? ReadText(ValueNode? value) => value is null or NullNode ? "" : (value as TextNode)?.Text;
 
     private static string NoText(ValueNode at, string key) => $"{Unreadable}At {at.Position}: {key}: expected a string";
 

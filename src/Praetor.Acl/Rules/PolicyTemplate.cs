@@ -85,7 +85,7 @@ public sealed record PolicyTemplate
             : "";
 
     /// <summary>Why the template cannot be used with a name; null if it can.</summary>
-    public string? FaultOf(string name) =>
+    public string? Validate(string name) =>
         !NeedsName || ObjectNames.IsIdentity(name) ? null
         : name.Length == 0 ? "name is required"
         : $"{GoQuote.Quote(name)} is an invalid name. Only lowercase alphanumeric characters, '-' and '_' are allowed";

@@ -21,7 +21,7 @@ public sealed record RuleSource(string Kind, string Name)
     /// other datacenters.
     /// </summary>
     /// <returns>The sources, and whether any source, even a skipped one, is limited to some datacenters.</returns>
-    public static (RuleSource[] Sources, bool IsLimited) Of(
+    public static (RuleSource[] Sources, bool IsLimited) From(
         AclToken token,
         IReadOnlyList<AclRole> roles,
         Func<string, AclPolicy?> policyById,
@@ -58,26 +58,26 @@ public sealed record RuleSource(string Kind, string Name)
                     .Select(link => policyById(link.ID))
                     .OfType<AclPolicy>()
                     .Where(it => Applies(it.Datacenters))
-                    .Select(Of),
-                .. (services ?? []).Where(it => Applies(it.Datacenters)).Select(Of),
-                .. (nodes ?? []).Where(it => Applies([it.Datacenter])).Select(Of),
-                .. (templated ?? []).Where(it => Applies(it.Datacenters)).Select(Of),
+                    .Select(From),
+                .. (services ?? []).Where(it => Applies(it.Datacenters)).Select(From),
+                .. (nodes ?? []).Where(it => Applies([it.Datacenter])).Select(From),
+                .. (templated ?? []).Where(it => Applies(it.Datacenters)).Select(From),
             ];
             sources.AddRange(own.Select(source => source with { Role = role }));
         }
     }
 
-    private static RuleSource Of(AclPolicy policy) =>
+    private static RuleSource From(AclPolicy policy) =>
         new("policy", policy.Name) { Id = policy.ID, Text = policy.Rules };
 
-    private static RuleSource Of(AclServiceIdentity identity) =>
+    private static RuleSource From(AclServiceIdentity identity) =>
         new("service-identity", identity.ServiceName) { Text = PolicyTemplate.Service.Render(identity.ServiceName) };
 
-    private static RuleSource Of(AclNodeIdentity identity) =>
+    private static RuleSource From(AclNodeIdentity identity) =>
         new("node-identity", identity.NodeName) { Text = PolicyTemplate.Node.Render(identity.NodeName) };
 
     // An unknown template from a newer version grants nothing.
-    private static RuleSource Of(AclTemplatedPolicy policy) =>
+    private static RuleSource From(AclTemplatedPolicy policy) =>
         new("templated-policy", policy.TemplateName)
         {
             Text = PolicyTemplate.Find(policy.TemplateName)?.Render(policy.TemplateVariables?.Name ?? "") ?? "",

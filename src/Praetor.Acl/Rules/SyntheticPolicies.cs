@@ -14,34 +14,34 @@ public static class SyntheticPolicies
     private static readonly UInt128 FnvPrime = new(0x0000000001000000, 0x000000000000013b);
 
     /// <summary>One policy for each identity and templated policy of a token or role.</summary>
-    public static IEnumerable<AclPolicy> Of(IAclGrants grants) =>
+    public static IEnumerable<AclPolicy> Create(IAclGrants grants) =>
         [
             .. (grants.ServiceIdentities ?? []).Select(it =>
-                Of(
+                Create(
                     PolicyTemplate.Service.Render(it.ServiceName),
                     it.Datacenters,
                     $"for service identity {GoQuote.Quote(it.ServiceName)}"
                 )
             ),
             .. (grants.NodeIdentities ?? []).Select(it =>
-                Of(
+                Create(
                     PolicyTemplate.Node.Render(it.NodeName),
                     [it.Datacenter],
                     $"for node identity {GoQuote.Quote(it.NodeName)}"
                 )
             ),
-            .. (grants.TemplatedPolicies ?? []).Select(Of),
+            .. (grants.TemplatedPolicies ?? []).Select(Create),
         ];
 
     /// <summary>A template of a newer version gives a policy without rules.</summary>
-    public static AclPolicy Of(AclTemplatedPolicy policy) =>
-        Of(
+    public static AclPolicy Create(AclTemplatedPolicy policy) =>
+        Create(
             PolicyTemplate.Find(policy.TemplateName)?.Render(policy.TemplateVariables?.Name ?? "") ?? "",
             policy.Datacenters,
             $"generated from templated policy: {policy.TemplateName}"
         );
 
-    private static AclPolicy Of(string rules, IReadOnlyList<string>? datacenters, string origin)
+    private static AclPolicy Create(string rules, IReadOnlyList<string>? datacenters, string origin)
     {
         // FNV-1a with 128 bits: the same rules have the same ID.
         var id = Encoding

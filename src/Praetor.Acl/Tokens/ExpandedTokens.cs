@@ -25,13 +25,13 @@ public static class ExpandedTokens
             return TokenErrors.LocalIn(reply.SourceDatacenter);
         }
 
-        var (sources, _) = RuleSource.Of(
+        var (sources, _) = RuleSource.From(
             token,
             reply.ExpandedRoles ?? [],
             id => reply.ExpandedPolicies?.FirstOrDefault(policy => policy.ID == id),
             datacenter
         );
-        return new RuleSets(reply.AgentAclDefaultPolicy == "allow").Of(sources).TryGet(out var rules, out error)
+        return new RuleSets(reply.AgentAclDefaultPolicy == "allow").Get(sources).TryGet(out var rules, out error)
             ? new Permissions(rules, token.AccessorID) { Token = token, Sources = sources }
             : error;
     }

@@ -82,7 +82,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
                     out var reply,
                     out var error
                 )
-                    ? RpcResult.Of(reply with { Policies = [.. (reply.Policies ?? []).Select(WithSharedText)] })
+                    ? RpcResult.Success(reply with { Policies = [.. (reply.Policies ?? []).Select(WithSharedText)] })
                     : error,
             cancellationToken
         );

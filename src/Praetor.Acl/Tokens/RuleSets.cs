@@ -22,7 +22,7 @@ public sealed class RuleSets(bool allowsByDefault)
         && left.Select(static it => it.Text).SequenceEqual(right.Select(static it => it.Text));
 
     /// <summary>Fails if a policy cannot be parsed: skipping it would also skip its deny rules.</summary>
-    public RpcResult<RuleSet> Of(RuleSource[] sources)
+    public RpcResult<RuleSet> Get(RuleSource[] sources)
     {
         if (_merged.Find(sources) is { } known)
         {

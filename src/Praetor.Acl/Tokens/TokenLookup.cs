@@ -38,7 +38,7 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
                 && (await PoliciesAsync(token, roles, cancellationToken)).TryGet(out var policyById, out error)
             )
             {
-                var (sources, isLimited) = RuleSource.Of(token, roles, policyById, datacenter);
+                var (sources, isLimited) = RuleSource.From(token, roles, policyById, datacenter);
                 return new FoundToken(token, sources, isLimited || token.Local, _staleAt);
             }
 
@@ -116,11 +116,11 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
                 is not { Length: > 0 } ids
         )
         {
-            return RpcResult.Of((string id) => state?.Policy(id));
+            return RpcResult.Success((string id) => state?.Policy(id));
         }
 
         return Used(await remote.PoliciesAsync(secret, ids, cancellationToken)).TryGet(out var reply, out var error)
-            ? RpcResult.Of((string id) => reply.Policies?.FirstOrDefault(policy => policy.ID == id))
+            ? RpcResult.Success((string id) => reply.Policies?.FirstOrDefault(policy => policy.ID == id))
             : error;
     }
 

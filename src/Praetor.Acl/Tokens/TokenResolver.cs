@@ -96,7 +96,7 @@ public sealed class TokenResolver : IDisposable
     /// <summary>
     /// Identifies the sender of a request for the fair queue, from what this agent knows without waiting.
     /// </summary>
-    public ClientId ClientOf(string secret, IPAddress? address)
+    public ClientId GetClient(string secret, IPAddress? address)
     {
         var withoutToken = ClientId.OfAddress(
             address,
@@ -127,7 +127,7 @@ public sealed class TokenResolver : IDisposable
         return isInvalid ? withoutToken : ClientId.OfAddress(address);
     }
 
-    /// <summary>Resolves a token in the background, so that <see cref="ClientOf"/> knows it from then on.</summary>
+    /// <summary>Resolves a token in the background, so that <see cref="GetClient"/> knows it from then on.</summary>
     public void Recognize(string secret)
     {
         if (secret is not ("" or AnonymousToken.Secret))
@@ -225,7 +225,7 @@ public sealed class TokenResolver : IDisposable
         var merged =
             before is not null && RuleSets.HaveSameTexts(before.Found.Sources, found.Sources)
                 ? before.Permissions.Rules
-                : _ruleSets.Of(found.Sources);
+                : _ruleSets.Get(found.Sources);
         if (!merged.TryGet(out var rules, out var error))
         {
             return error;

@@ -77,14 +77,14 @@ internal sealed partial class AgentCommandLoop(
             return RegistrationFault.UnknownService(id);
         }
 
-        var token = tokens().Of(entry);
+        var token = tokens().Get(entry);
         return command.Action switch
         {
             AgentCommandActions.Deregister => await registrar.DeregisterServiceAsync(id, stopping),
-            AgentCommandActions.SetWeights => await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping)
+            AgentCommandActions.SetWeights => await ValidateTokenAsync(token, it => it.ChangeService(id), stopping)
                 ?? await registrar.SetWeightsAsync(id, command.Weights, stopping),
             _ when isMaintenance => (
-                starts ? await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping) : null
+                starts ? await ValidateTokenAsync(token, it => it.ChangeService(id), stopping) : null
             ) ?? await registrar.SetServiceMaintenanceAsync(id, starts, command.Reason, token, stopping),
             _ => RegistrationFault.Invalid("The agent does not support the action"),
         };
@@ -110,8 +110,8 @@ internal sealed partial class AgentCommandLoop(
             Check = command.CheckPort ? new CheckType { Tcp = target, Interval = CheckInterval } : null,
         };
         var token = command.ServiceToken.Length > 0 ? command.ServiceToken : tokens().Default;
-        return ServiceRules.FaultOf(definition)
-            ?? await FaultOfTokenAsync(token, it => it.Register(definition), stopping)
+        return ServiceRules.Validate(definition)
+            ?? await ValidateTokenAsync(token, it => it.Register(definition), stopping)
             ?? await agent.Registrar.RegisterServiceAsync(
                 definition,
                 command.ServiceToken,
@@ -124,7 +124,7 @@ internal sealed partial class AgentCommandLoop(
     /// Checks the token in advance. Anti-entropy only logs a denied write, so the client would otherwise see success
     /// for a change that never reaches the catalog.
     /// </summary>
-    private async ValueTask<RegistrationFault?> FaultOfTokenAsync(
+    private async ValueTask<RegistrationFault?> ValidateTokenAsync(
         string token,
         Func<RegistrationPermissions, RegistrationFault?> faultOf,
         CancellationToken stopping
@@ -132,7 +132,7 @@ internal sealed partial class AgentCommandLoop(
         (await agent.TokenResolver.ResolveAsync(token, stopping)).TryGet(out var permissions, out _)
         && faultOf(new RegistrationPermissions(permissions, agent.Local.View, agent.Config.Node.Name)) is null
             ? null
-            : RegistrationFault.Refused("The agent has no ACL token that may write this service to the catalog");
+            : RegistrationFault.Rejected("The agent has no ACL token that may write this service to the catalog");
 
     [LoggerMessage(
         EventId = 11751,

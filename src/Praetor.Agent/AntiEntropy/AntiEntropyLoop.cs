@@ -241,9 +241,9 @@ internal sealed partial class AntiEntropyLoop(
             remote = new NodeServiceList();
         }
 
-        if (await ClaimNodeAsync(remote.Node, current, cancellationToken) is { } refusal)
+        if (await ClaimNodeAsync(remote.Node, current, cancellationToken) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         var checks = await ReadAsync(HealthMethods.NodeChecks, request, OnlySerfHealth, cancellationToken);

@@ -30,7 +30,7 @@ internal sealed partial class CatalogWriter(
 
     private const string NodeInfo = "node info";
 
-    private readonly RefusedRecords _refused = new();
+    private readonly RejectedRecords _rejected = new();
     private int _nodeDenials;
 
     /// <summary>Writes the entries that are out of sync. A rejected entry does not stop the others.</summary>
@@ -45,7 +45,7 @@ internal sealed partial class CatalogWriter(
         }
 
         // 2. Write the services and checks concurrently.
-        var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_refused.RoundOf(local.View));
+        var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_rejected.RoundOf(local.View));
 
         var writers = Enumerable
             .Range(0, Math.Min(UnderWayMax, pending.Count))
@@ -95,7 +95,7 @@ internal sealed partial class CatalogWriter(
         switch (await SendAsync(step, cancellationToken))
         {
             case null:
-                _refused.Note(step, isRefused: false);
+                _rejected.Note(step, isRejected: false);
                 MarkSynced(step, rejection: "");
                 break;
             case { Kind: RpcErrorKind.LeaderUnavailable or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited } error:
@@ -103,8 +103,8 @@ internal sealed partial class CatalogWriter(
                 break;
             case { Kind: RpcErrorKind.PermissionDenied } error:
                 metrics.Denied(step);
-                _refused.Note(step, isRefused: true);
-                LogRefused(logger, Describe(step), error.Text);
+                _rejected.Note(step, isRejected: true);
+                LogRejected(logger, Describe(step), error.Text);
                 MarkSynced(step, error.Text);
                 if (step is SyncStep.Register { Service: null, Checks: [] } && ++_nodeDenials <= NodeRetriesMax)
                 {
@@ -116,7 +116,7 @@ internal sealed partial class CatalogWriter(
                 break;
             case { } error:
                 LogItemFailed(logger, Describe(step), error.Text);
-                if (_refused.Note(step, isRefused: true))
+                if (_rejected.Note(step, isRejected: true))
                 {
                     outcome.HasFailures = true;
                 }
@@ -271,7 +271,7 @@ internal sealed partial class CatalogWriter(
         Message = "Update of the catalog blocked by ACLs. The agent will retry at the next anti-entropy sync. "
             + "Check the ACL token's permissions: {What} error={Fault}"
     )]
-    private static partial void LogRefused(ILogger logger, string what, string fault);
+    private static partial void LogRejected(ILogger logger, string what, string fault);
 
     [LoggerMessage(
         EventId = 11207,

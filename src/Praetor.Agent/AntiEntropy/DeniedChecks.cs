@@ -60,7 +60,7 @@ internal static class DeniedChecks
         entry is { IsAlias: true, Type: { } type }
         && (type.AliasNode.Length == 0 || NameCase.Same(type.AliasNode, entry.Check.Node))
         && (type.AliasService.Length == 0 || view.Service(type.AliasService) is not null)
-            ? view.ChecksOf(type.AliasService)
+            ? view.GetChecks(type.AliasService)
             : null;
 
     /// <summary>

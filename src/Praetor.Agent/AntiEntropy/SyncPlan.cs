@@ -118,10 +118,10 @@ internal static class SyncPlan
         ServiceEntry entry
     )
     {
-        var token = tokens.Of(entry);
+        var token = tokens.Get(entry);
         CheckEntry[] checks =
         [
-            .. view.ChecksOf(entry.Service.ID).Where(check => !check.IsInSync && tokens.Of(check) == token),
+            .. view.GetChecks(entry.Service.ID).Where(check => !check.IsInSync && tokens.Get(check) == token),
         ];
         return new SyncStep.Register(
             WithChecks(Registration(view, node) with { Service = entry.Service, Token = token }, checks),
@@ -141,7 +141,7 @@ internal static class SyncPlan
                 Registration(view, node) with
                 {
                     Service = ServiceFor(entry, view),
-                    Token = tokens.Of(entry),
+                    Token = tokens.Get(entry),
                 },
                 [entry]
             ),

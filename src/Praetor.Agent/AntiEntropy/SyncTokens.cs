@@ -16,15 +16,15 @@ public sealed record SyncTokens(string Default, string Agent, string FileRegistr
     public string OwnToken => Agent.Length > 0 ? Agent : Default;
 
     /// <summary>The token an entry is registered with.</summary>
-    public string Of(ServiceEntry entry) => Of(entry.Token, entry.Source);
+    public string Get(ServiceEntry entry) => Get(entry.Token, entry.Source);
 
     /// <summary>The token for a check. Node maintenance that the leader requested uses the agent token.</summary>
-    public string Of(CheckEntry entry) =>
+    public string Get(CheckEntry entry) =>
         entry is { Token: "", Check: { CheckID: Maintenance.NodeCheckId, ServiceID: "" } }
             ? OwnToken
-            : Of(entry.Token, entry.Source);
+            : Get(entry.Token, entry.Source);
 
-    private string Of(string token, EntrySource source) =>
+    private string Get(string token, EntrySource source) =>
         token.Length > 0 ? token
         : source == EntrySource.File && FileRegistration.Length > 0 ? FileRegistration
         : Default;

@@ -49,13 +49,13 @@ internal sealed partial class CertificateRenewal(
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken stopping)
     {
         var result = await FollowAsync(index, stopping);
-        var isRefused = _reached is { } reached && seams.Time.GetElapsedTime(reached) > UnreachableMax;
+        var isRejected = _reached is { } reached && seams.Time.GetElapsedTime(reached) > UnreachableMax;
         // A restored snapshot may be older than the token.
         var lacksToken = result.Error?.Kind == RpcErrorKind.PermissionDenied && enrollment.Values is not null;
         var given = enrollment.GivenToken;
         if (
             result.Error is not null
-            && (isRefused || lacksToken || Leaf.Expires <= seams.Time.GetUtcNow())
+            && (isRejected || lacksToken || Leaf.Expires <= seams.Time.GetUtcNow())
             && await enrollment.TryRequestAsync(tokens.OwnToken, stopping)
         )
         {
@@ -82,7 +82,7 @@ internal sealed partial class CertificateRenewal(
         (_roots, _reached) = (roots, seams.Time.GetTimestamp());
         if (
             now < Leaf.DueAt(roots, isWaiting: true)
-            || await FaultOfRenewalAsync(reply, roots, stopping) is not { } fault
+            || await ValidateRenewalAsync(reply, roots, stopping) is not { } fault
         )
         {
             return roots.Index;
@@ -93,7 +93,7 @@ internal sealed partial class CertificateRenewal(
         return fault;
     }
 
-    private async ValueTask<RpcError?> FaultOfRenewalAsync(
+    private async ValueTask<RpcError?> ValidateRenewalAsync(
         IndexedCARoots reply,
         KnownRoots roots,
         CancellationToken stopping
@@ -115,7 +115,7 @@ internal sealed partial class CertificateRenewal(
 
         leaf = _source.SoonerValid(Leaf, leaf);
         var response = enrollment.Response.Clone();
-        (response.Certificate, response.CARoots) = (AutoConfigForms.Of(leaf.Certificate), AutoConfigForms.Of(reply));
+        (response.Certificate, response.CARoots) = (AutoConfigForms.From(leaf.Certificate), AutoConfigForms.From(reply));
         try
         {
             await enrollment.UseAsync(response);
@@ -136,7 +136,7 @@ internal sealed partial class CertificateRenewal(
     private Leaf LeafInUse()
     {
         var pem = enrollment.Response.Certificate.CertPEM;
-        var node = seams.Certificates.DetailsOf(pem);
+        var node = seams.Certificates.GetDetails(pem);
         var certificate = new IssuedCert
         {
             CertPEM = pem,

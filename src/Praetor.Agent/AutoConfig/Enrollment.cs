@@ -124,7 +124,7 @@ public sealed partial class Enrollment
     {
         if (response.Certificate is { } leaf && leaf.CertPEM != _response.Certificate?.CertPEM)
         {
-            var expires = _seams.Certificates.DetailsOf(leaf.CertPEM).Terms.NotAfter;
+            var expires = _seams.Certificates.GetDetails(leaf.CertPEM).Terms.NotAfter;
             // With auto_config, this is an ordinary configuration key, which the agent's files may override.
             var verifiesName = !_config.AutoConfig.Enabled && response.Config?.TLS?.VerifyServerHostname == true;
             _seams.Use(leaf.CertPEM, leaf.PrivateKeyPEM, verifiesName);

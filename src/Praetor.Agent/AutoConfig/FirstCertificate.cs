@@ -18,7 +18,7 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
 {
     /// <summary>A key of the type that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
     public string NewKey() =>
-        ProviderSettings.Of(config.Connect.CA with { Provider = ProviderSettings.BuiltIn }).TryGet(out var own, out _)
+        ProviderSettings.Parse(config.Connect.CA with { Provider = ProviderSettings.BuiltIn }).TryGet(out var own, out _)
             ? seams.Certificates.NewKey(own.PrivateKeyType, own.PrivateKeyBits)
             : seams.Certificates.NewKey("ec", 256);
 
@@ -118,8 +118,8 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
             ? new AutoConfigResponse
             {
                 Config = new() { TLS = new() { VerifyServerHostname = reply.VerifyServerHostname } },
-                CARoots = AutoConfigForms.Of(roots),
-                Certificate = AutoConfigForms.Of(leaf),
+                CARoots = AutoConfigForms.From(roots),
+                Certificate = AutoConfigForms.From(leaf),
             }
             : RpcError.Invalid("the server's response has no certificate");
     }

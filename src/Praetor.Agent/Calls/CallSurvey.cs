@@ -126,7 +126,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             .FirstOrDefault(static it => it is not null);
         if (upstream is { DestinationPeer: { Length: > 0 } peer })
         {
-            return RpcResult.Of<List<List<ChainTarget>>>([
+            return RpcResult.Success<List<List<ChainTarget>>>([
                 [new ChainTarget { Service = destination, Peer = peer }],
             ]);
         }

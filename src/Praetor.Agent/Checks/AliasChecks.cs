@@ -84,7 +84,7 @@ internal sealed class AliasChecks(
             var found = IsRemote(entry)
                 ? RemoteResultOf(entry)
                 : await AsSeenAsync(
-                    AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry), ofNode, InnerResultOf),
+                    AliasHealth.ResultOf(view, entry.Check.CheckID, GetCheckType(entry), ofNode, InnerResultOf),
                     entry,
                     late
                 );
@@ -140,7 +140,7 @@ internal sealed class AliasChecks(
             return null;
         }
 
-        var result = AliasHealth.ResultOf(health, TypeOf(entry));
+        var result = AliasHealth.ResultOf(health, GetCheckType(entry));
         return result with { Output = CheckOutput.Shorten(result.Output, RemoteOutputMax) };
     }
 
@@ -149,9 +149,9 @@ internal sealed class AliasChecks(
         IsRemote(entry) ? RemoteResultOf(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
 
     private bool IsRemote(CheckEntry entry) =>
-        TypeOf(entry).AliasNode is { Length: > 0 } name && !NameCase.Same(name, nodeName);
+        GetCheckType(entry).AliasNode is { Length: > 0 } name && !NameCase.Same(name, nodeName);
 
-    private RemoteNode NodeOf(CheckEntry entry) => new(TypeOf(entry).AliasNode, tokenOf(entry));
+    private RemoteNode NodeOf(CheckEntry entry) => new(GetCheckType(entry).AliasNode, tokenOf(entry));
 
-    private static CheckType TypeOf(CheckEntry entry) => entry.Type!; // An alias check has one.
+    private static CheckType GetCheckType(CheckEntry entry) => entry.Type!; // An alias check has one.
 }

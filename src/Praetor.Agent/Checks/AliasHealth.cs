@@ -98,7 +98,7 @@ internal static class AliasHealth
                 return new(Missing(alias.Type, alias.Prefix), alias.Path);
             }
 
-            foreach (var entry in owners.Add(serviceId) ? view.ChecksOf(serviceId) : [])
+            foreach (var entry in owners.Add(serviceId) ? view.GetChecks(serviceId) : [])
             {
                 var check = entry.Check;
                 if (entry is { IsAlias: true, Type: { } inner })

@@ -91,7 +91,7 @@ internal sealed partial class CheckRunner
         var now = Now;
         ChangeSchedule(() =>
         {
-            if (entry.Type is { } type && CheckKinds.Of(type) != CheckKind.Alias)
+            if (entry.Type is { } type && CheckKinds.Get(type) != CheckKind.Alias)
             {
                 _schedule.Add(entry.Check.CheckID, entry.Registration, type, now);
             }
@@ -274,7 +274,7 @@ internal sealed partial class CheckRunner
         ProbeResult result;
         try
         {
-            result = await _probes[CheckKinds.Of(type)].ProbeAsync(new ProbeRequest(type, OutputMaxOf(type)), stopping);
+            result = await _probes[CheckKinds.Get(type)].ProbeAsync(new ProbeRequest(type, OutputMaxOf(type)), stopping);
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {

@@ -39,7 +39,7 @@ internal sealed partial class ServiceReaper(
     }
 
     private bool IsOverdue(string id) =>
-        local.View.ChecksOf(id).Any(check => CriticalServices.IsOverdue(check, settings, runner.Now));
+        local.View.GetChecks(id).Any(check => CriticalServices.IsOverdue(check, settings, runner.Now));
 
     [LoggerMessage(
         EventId = 11303,

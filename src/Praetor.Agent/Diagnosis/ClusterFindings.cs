@@ -126,7 +126,7 @@ internal static class ClusterFindings
         Warning(
             "not-examined",
             "This agent has an invalid certificate, and could not examine these servers: "
-                + NamesOf(agents.Where(static it => it is { Server: true, Failure.Length: > 0 })),
+                + FormatNames(agents.Where(static it => it is { Server: true, Failure.Length: > 0 })),
             "Repair the certificate first, or run `praetor status` on a server"
         );
 
@@ -234,7 +234,7 @@ internal static class ClusterFindings
             from it in reports
             where it.Report.MissingSettings?.Contains(OwnReport.AgentTokenSetting) == true
             select it.Agent;
-        return NamesOf(servers) is { Length: > 0 } names
+        return FormatNames(servers) is { Length: > 0 } names
             ? Warning(
                 "agent-token",
                 $"Servers have no working agent token, and cannot update their own nodes in the catalog: {names}",
@@ -250,7 +250,7 @@ internal static class ClusterFindings
         group it.Agent by port into closed
         select Warning(
             "port",
-            $"{closed.Key.Node} is not reachable at {closed.Key.Address} from {NamesOf(closed)}",
+            $"{closed.Key.Node} is not reachable at {closed.Key.Address} from {FormatNames(closed)}",
             "If the agent is running, open the port in the firewalls between these nodes. "
                 + "UDP must pass in both directions, and the nodes need the same gossip key"
         );
@@ -374,7 +374,7 @@ internal static class ClusterFindings
     }
 
     private static Finding? OfFailedClients(IReadOnlyList<AgentStatus> agents) =>
-        NamesOf(agents.Where(static it => !it.Server && it.Failure.Length > 0)) is { Length: > 0 } names
+        FormatNames(agents.Where(static it => !it.Server && it.Failure.Length > 0)) is { Length: > 0 } names
             ? Warning(
                 "agent-down",
                 $"Client agents have failed: {names}",
@@ -385,7 +385,7 @@ internal static class ClusterFindings
     private static Finding? OfVersions(IReadOnlyList<AgentStatus> agents)
     {
         var versions = agents.Where(static it => it.Failure.Length == 0).ToLookup(static it => it.Version);
-        var list = string.Join("; ", versions.Select(static it => $"{it.Key} on {NamesOf(it)}"));
+        var list = string.Join("; ", versions.Select(static it => $"{it.Key} on {FormatNames(it)}"));
         return versions.Count > 1
             ? Warning(
                 "versions",
@@ -449,13 +449,13 @@ internal static class ClusterFindings
         group it.Agent by setting into open
         select Warning(
             "open",
-            $"{OpenSettings.RiskWithout(open.Key)}: {NamesOf(open)}",
+            $"{OpenSettings.RiskWithout(open.Key)}: {FormatNames(open)}",
             $"Set {open.Key}. See docs/howto/prepare-for-production.md"
         );
 
-    private static string NamesOf(IEnumerable<AgentStatus> agents) => ListOf([.. agents.Select(static it => it.Node)]);
+    private static string FormatNames(IEnumerable<AgentStatus> agents) => FormatList([.. agents.Select(static it => it.Node)]);
 
-    public static string ListOf(List<string> names) =>
+    public static string FormatList(List<string> names) =>
         string.Join(", ", names.Take(NamesMax))
         + (names.Count > NamesMax ? Invariant($" and {names.Count - NamesMax} more") : "");
 

@@ -30,9 +30,9 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     {
         var pool = agent.Pools.Lan;
         // Create the local report first, so that the limit on reports also limits the calls to servers.
-        if (!(await own.MakeAsync("", cancellationToken)).TryGet(out var report, out var refusal))
+        if (!(await own.MakeAsync("", cancellationToken)).TryGet(out var report, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         var responses = await Task.WhenAll(
@@ -254,7 +254,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                         Report = report,
                         ClockOffset = OffsetOf(report, sent, time.GetUtcNow() - sent),
                     },
-                refusal => status with { ReportError = refusal.Text }
+                rejection => status with { ReportError = rejection.Text }
             );
         }
 

@@ -40,7 +40,7 @@ internal static class ClusterVersionFindings
                 Severity = HealthStatus.Warning,
                 Kind = "older-agents",
                 Problem = Invariant(
-                    $"Client agents do not support cluster version {status.Version}, and ignore its access rules and other features: {ClusterFindings.ListOf(older)}"
+                    $"Client agents do not support cluster version {status.Version}, and ignore its access rules and other features: {ClusterFindings.FormatList(older)}"
                 ),
                 Remedy = "Upgrade these agents before you use newer features. See docs/compatibility/promise.md",
             };

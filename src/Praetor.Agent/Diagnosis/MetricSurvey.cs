@@ -26,7 +26,7 @@ public static class MetricSurvey
     {
         if (!StatusMetrics.HasLeader(status) || agent.Pools.HasConsulServer)
         {
-            return StatusMetrics.Of(status, CatalogSummary.Empty, []);
+            return StatusMetrics.Format(status, CatalogSummary.Empty, []);
         }
 
         var result = await CallDeadline.RunAsync(
@@ -41,7 +41,7 @@ public static class MetricSurvey
         }
 
         List<Finding> findings = [.. status.Findings ?? [], ClusterFindings.OfUnexaminedServices(error.Text)];
-        return StatusMetrics.Of(status with { Findings = findings }, CatalogSummary.Empty, []);
+        return StatusMetrics.Format(status with { Findings = findings }, CatalogSummary.Empty, []);
     }
 
     private static async ValueTask<RpcResult<string>> ReadAsync(
@@ -70,6 +70,6 @@ public static class MetricSurvey
             return error;
         }
 
-        return StatusMetrics.Of(status, catalog.Summary, traffic.Edges ?? []);
+        return StatusMetrics.Format(status, catalog.Summary, traffic.Edges ?? []);
     }
 }

@@ -84,7 +84,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
         (
             from member in pool.View.Members
             where member.Status is MemberStatus.Alive or MemberStatus.Failed
-            let server = ServerMember.Of(member.Name, member.Address, member.Tags)
+            let server = ServerMember.From(member.Name, member.Address, member.Tags)
             where server is not null
             orderby member.Status
             select (member, server)
@@ -142,7 +142,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
             $"{gossip}/udp"
         );
         yield return UnlessAsync(pool.Trials.ConnectsAsync(gossip, cancellationToken), $"{gossip}/tcp");
-        if (ServerMember.Of(member.Name, member.Address, member.Tags)?.Address.Address is { } port)
+        if (ServerMember.From(member.Name, member.Address, member.Tags)?.Address.Address is { } port)
         {
             yield return UnlessAsync(
                 pool.Trials.ConnectsAsync(IPEndPoint.Parse(port), cancellationToken),

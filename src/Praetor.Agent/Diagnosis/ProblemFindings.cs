@@ -71,5 +71,5 @@ internal static class ProblemFindings
         };
 
     private static string NodesOf(List<AgentProblem> same) =>
-        ClusterFindings.ListOf([.. same.Select(static it => it.Node).Order(StringComparer.Ordinal)]);
+        ClusterFindings.FormatList([.. same.Select(static it => it.Node).Order(StringComparer.Ordinal)]);
 }

@@ -27,7 +27,7 @@ internal sealed class StatusMetrics
 
     public static bool HasLeader(ClusterStatus status) => (status.Agents ?? []).Any(static it => it.Leader);
 
-    public static string Of(ClusterStatus status, CatalogSummary catalog, IReadOnlyList<EdgeTraffic> traffic)
+    public static string Format(ClusterStatus status, CatalogSummary catalog, IReadOnlyList<EdgeTraffic> traffic)
     {
         var metrics = new StatusMetrics(status.Datacenter);
         metrics.AddFindings(status);
@@ -128,7 +128,7 @@ internal sealed class StatusMetrics
         var written =
             from label in labels.Prepend((Name: "datacenter", Text: _datacenter))
             where label.Text.Length > 0
-            select PrometheusText.LabelOf(label.Name, Shortened(label.Text));
+            select PrometheusText.FormatLabel(label.Name, Shortened(label.Text));
         return (string.Join(',', written), value);
     }
 

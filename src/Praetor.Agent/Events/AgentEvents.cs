@@ -86,7 +86,7 @@ public sealed partial class AgentEvents(
         CancellationToken cancellationToken
     )
     {
-        if (EventFilters.FaultOf(wanted) is { } fault)
+        if (EventFilters.Validate(wanted) is { } fault)
         {
             return new RpcError(RpcErrorCode.Invalid, fault);
         }

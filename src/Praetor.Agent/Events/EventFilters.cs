@@ -24,7 +24,7 @@ internal static class EventFilters
     private const int StepsMax = 5_000_000;
 
     /// <summary>Consul's error text for filters that are not valid; null if they are.</summary>
-    public static string? FaultOf(UserEvent it)
+    public static string? Validate(UserEvent it)
     {
         if (it.TagFilter.Length > 0 && it.ServiceFilter.Length == 0)
         {

@@ -75,13 +75,13 @@ public sealed partial class LeafCache
     /// </summary>
     public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
     {
-        if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var refusal))
+        if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var rejection))
         {
-            return new(refusal, Age: null);
+            return new(rejection, Age: null);
         }
 
         if (
-            (permissions.Require(ResourceOf(query.Kind), AclAccess.Write, query.Service) ?? FaultOf(query.Service)) is
+            (permissions.Require(ResourceOf(query.Kind), AclAccess.Write, query.Service) ?? Validate(query.Service)) is
             { } fault
         )
         {
@@ -131,7 +131,7 @@ public sealed partial class LeafCache
             _ => AclResource.Service,
         };
 
-    private static RpcError? FaultOf(string service) =>
+    private static RpcError? Validate(string service) =>
         service.Length switch
         {
             0 => RpcError.Invalid("URI must be either service, agent, server, or kind"),

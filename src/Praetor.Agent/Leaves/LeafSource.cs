@@ -160,7 +160,7 @@ internal sealed class LeafSource(
         return new Leaf
         {
             Certificate = certificate,
-            AuthorityKeyId = issuer.DetailsOf(certificate.CertPEM).AuthorityKeyId,
+            AuthorityKeyId = issuer.GetDetails(certificate.CertPEM).AuthorityKeyId,
             Roots = roots,
             Fetched = now,
             RenewAt = renewal,

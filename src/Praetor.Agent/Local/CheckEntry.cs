@@ -14,7 +14,7 @@ public sealed record CheckEntry
     public CheckType? Type { get; init; }
 
     /// <summary>Whether the check mirrors the health of a service or node.</summary>
-    public bool IsAlias => Type is { } type && CheckKinds.Of(type) == CheckKind.Alias;
+    public bool IsAlias => Type is { } type && CheckKinds.Get(type) == CheckKind.Alias;
 
     /// <summary>The token it was registered with; empty for the agent's own.</summary>
     public string Token { get; init; } = "";

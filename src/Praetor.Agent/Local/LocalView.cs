@@ -59,7 +59,7 @@ public sealed record LocalView
     public ImmutableSortedDictionary<string, ExposedCheck> Exposed { get; init; } =
         ImmutableSortedDictionary.Create<string, ExposedCheck>(StringComparer.Ordinal);
 
-    /// <summary>Whether the configuration entries for a proxy are not known yet.</summary>
+    /// <summary>Whether the config entries for a proxy are not known yet.</summary>
     public bool AwaitsCentralConfig => ProxyIds.Any(id => Services[id].AwaitsCentralConfig);
 
     /// <summary>Counts the registrations and removals of the services in <c>ProxyIds</c>.</summary>
@@ -102,13 +102,13 @@ public sealed record LocalView
     public CheckEntry? Check(string id) => Checks.TryGetValue(id, out var entry) && !entry.IsDeleted ? entry : null;
 
     /// <summary>The checks of a service, by ID; of the node for the empty ID.</summary>
-    public IEnumerable<CheckEntry> ChecksOf(string serviceId) =>
+    public IEnumerable<CheckEntry> GetChecks(string serviceId) =>
         CheckIds.TryGetValue(serviceId, out var ids)
             ? ids.Select(id => Checks[id]).Where(static entry => !entry.IsDeleted)
             : [];
 
     /// <summary>The checks that determine a service's health: its own checks and the node's checks.</summary>
-    public IEnumerable<CheckEntry> ChecksFor(string serviceId) => ChecksOf(serviceId).Concat(ChecksOf(""));
+    public IEnumerable<CheckEntry> ChecksFor(string serviceId) => GetChecks(serviceId).Concat(GetChecks(""));
 
     /// <summary>The view with a service added, or replaced if there is one with its ID.</summary>
     public LocalView With(ServiceEntry entry)
@@ -157,7 +157,7 @@ public sealed record LocalView
         }
 
         var view = With(entry with { IsDeleted = true, IsInSync = false });
-        return ChecksOf(id).Aggregate(view, static (rest, check) => rest.WithoutCheck(check.Check.CheckID));
+        return GetChecks(id).Aggregate(view, static (rest, check) => rest.WithoutCheck(check.Check.CheckID));
     }
 
     /// <summary>The view with a check marked as deleted, for anti-entropy to remove it from the catalog.</summary>
@@ -314,7 +314,7 @@ public sealed record LocalView
         }
 
         var view = With(entry with { IsInSync = false, WithdrawnFor = cause.CheckID });
-        return ChecksOf(cause.ServiceID)
+        return GetChecks(cause.ServiceID)
             .Where(it => it.Check.CheckID != cause.CheckID)
             .Aggregate(view, static (rest, check) => rest.With(check with { IsInSync = false }));
     }

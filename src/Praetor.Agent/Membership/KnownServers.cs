@@ -55,7 +55,7 @@ public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<
             var lines =
                 from member in lan.View.Members
                 where member.Status is MemberStatus.Alive or MemberStatus.Failed
-                where ServerMember.Of(member.Name, member.Address, member.Tags) is not null
+                where ServerMember.From(member.Name, member.Address, member.Tags) is not null
                 orderby member.Status != MemberStatus.Alive
                 select $"{new IPEndPoint(member.Address, member.Port)}\n";
             if (string.Concat(lines.Take(CountMax)) is { Length: > 0 } text && text != written)

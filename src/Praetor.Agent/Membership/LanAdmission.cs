@@ -17,17 +17,17 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
     private static readonly Version IdsSince = new(0, 8, 5);
 
     /// <summary>Whether to accept a member.</summary>
-    public bool Admits(SerfMember member) => FaultOf([member]) is null;
+    public bool Admits(SerfMember member) => Validate([member]) is null;
 
     /// <summary>
     /// Consul's error text if the members of another pool must not be merged with this one; null if they may.
     /// </summary>
-    public string? FaultOf(IReadOnlyList<SerfMember> members)
+    public string? Validate(IReadOnlyList<SerfMember> members)
     {
         var names = new Dictionary<string, string>(NameCase.Comparer);
         foreach (var member in members)
         {
-            if (FaultOfId(member, names) is { } conflict)
+            if (ValidateId(member, names) is { } conflict)
             {
                 return conflict;
             }
@@ -49,7 +49,7 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
             ? NameCase.Lower(id)
             : null;
 
-    private string? FaultOfId(SerfMember member, Dictionary<string, string> names)
+    private string? ValidateId(SerfMember member, Dictionary<string, string> names)
     {
         // A member that left may return under another name.
         var id = member.Tags.GetValueOrDefault("id", "");
@@ -72,5 +72,5 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
         return null;
     }
 
-    private static bool HasLastingId(SerfMember member) => MemberVersion.Of(member.Tags) >= IdsSince;
+    private static bool HasLastingId(SerfMember member) => MemberVersion.Parse(member.Tags) >= IdsSince;
 }

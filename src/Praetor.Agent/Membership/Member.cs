@@ -49,7 +49,7 @@ public sealed record Member : IFilterRecord<Member>
         );
 
     /// <summary>Converts a member of the gossip pool.</summary>
-    public static Member Of(SerfMember member) =>
+    public static Member From(SerfMember member) =>
         new()
         {
             Name = member.Name,

@@ -29,7 +29,7 @@ public sealed class PoolEventLoop(
                         memberChanged(member);
                         if (
                             change == MemberChange.Joined
-                            && ServerMember.Of(who.Name, who.Address, who.Tags) is not null
+                            && ServerMember.From(who.Name, who.Address, who.Tags) is not null
                         )
                         {
                             serverJoined();

@@ -14,7 +14,7 @@ internal static class WanAdmission
     /// <summary>
     /// Consul's error text if the members of another pool must not be merged with this one; null if they may.
     /// </summary>
-    public static string? FaultOf(IReadOnlyList<SerfMember> members) =>
+    public static string? Validate(IReadOnlyList<SerfMember> members) =>
         members.FirstOrDefault(static member => !IsServer(member)) is { } other
             ? $"Member '{other.Name}' is not a server"
             : null;

@@ -19,9 +19,9 @@ namespace Praetor.Agent.Persistence;
 /// </remarks>
 internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFiles> logger)
 {
-    private const string ServiceFolder = "services";
-    private const string CheckFolder = "checks";
-    private const string StateFolder = "checks/state";
+    private const string ServiceDirectory = "services";
+    private const string CheckDirectory = "checks";
+    private const string StateDirectory = "checks/state";
 
     // A definition is limited by the API's maximum body size.
     private const int FileLengthMax = 4 * 1024 * 1024 + 64 * 1024;
@@ -30,22 +30,22 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     /// <exception cref="StorageException">The disk fails.</exception>
     public void Open()
     {
-        disk.CreateDirectory(ServiceFolder);
-        disk.CreateDirectory(CheckFolder);
-        disk.CreateDirectory(StateFolder);
-        disk.SyncDirectory(CheckFolder);
+        disk.CreateDirectory(ServiceDirectory);
+        disk.CreateDirectory(CheckDirectory);
+        disk.CreateDirectory(StateDirectory);
+        disk.SyncDirectory(CheckDirectory);
         disk.SyncDirectory("");
     }
 
     /// <summary>The persisted services, ordered by file name.</summary>
-    public IEnumerable<PersistedService> Services() => ReadAll<PersistedService>(ServiceFolder);
+    public IEnumerable<PersistedService> Services() => ReadAll<PersistedService>(ServiceDirectory);
 
     /// <summary>The persisted checks, ordered by file name.</summary>
-    public IEnumerable<PersistedCheck> Checks() => ReadAll<PersistedCheck>(CheckFolder);
+    public IEnumerable<PersistedCheck> Checks() => ReadAll<PersistedCheck>(CheckDirectory);
 
     /// <summary>The last report of a check; null if there is none.</summary>
     public PersistedCheckState? State(string checkId) =>
-        TryRead<PersistedCheckState>(PathOf(StateFolder, checkId)) is { } state && state.CheckID == checkId
+        TryRead<PersistedCheckState>(GetPath(StateDirectory, checkId)) is { } state && state.CheckID == checkId
             ? state
             : null;
 
@@ -67,41 +67,41 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     /// <exception cref="StorageException">The disk fails.</exception>
     public void Save(PersistedCheckState state)
     {
-        var path = PathOf(StateFolder, state.CheckID);
+        var path = GetPath(StateDirectory, state.CheckID);
         using (var file = ReplacedFile.CreateTemporary(disk, path))
         {
             file.Append(GoJson.Encode(state, GoJson.Compact));
         }
 
-        disk.Rename(ReplacedFile.TemporaryOf(path), path);
+        disk.Rename(ReplacedFile.GetTemporaryPath(path), path);
     }
 
     /// <summary>Deletes a service's file.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public void DeleteService(string id) => Delete(ServiceFolder, id);
+    public void DeleteService(string id) => Delete(ServiceDirectory, id);
 
     /// <summary>Deletes a check's file and its last report.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public void DeleteCheck(string id)
     {
-        Delete(CheckFolder, id);
+        Delete(CheckDirectory, id);
         DeleteState(id);
     }
 
     /// <summary>Deletes the last report of a check.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public void DeleteState(string id) => disk.Delete(PathOf(StateFolder, id));
+    public void DeleteState(string id) => disk.Delete(GetPath(StateDirectory, id));
 
-    private static string PathOf(string folder, string id) =>
-        $"{folder}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)))}";
+    private static string GetPath(string directory, string id) =>
+        $"{directory}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)))}";
 
-    private void Delete(string folder, string id)
+    private void Delete(string directory, string id)
     {
-        var path = PathOf(folder, id);
+        var path = GetPath(directory, id);
         if (disk.FileExists(path))
         {
             disk.Delete(path);
-            disk.SyncDirectory(folder);
+            disk.SyncDirectory(directory);
         }
     }
 
@@ -114,7 +114,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             Source = "remote",
             LocallyRegisteredAsSidecar = entry.Service.LocallyRegisteredAsSidecar,
         };
-        return (PathOf(ServiceFolder, entry.Service.ID), GoJson.Encode(service, GoJson.Compact));
+        return (GetPath(ServiceDirectory, entry.Service.ID), GoJson.Encode(service, GoJson.Compact));
     }
 
     private static (string Path, byte[] Content) FileOf(CheckEntry entry)
@@ -126,15 +126,15 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             Token = entry.Token,
             Source = "remote",
         };
-        return (PathOf(CheckFolder, entry.Check.CheckID), GoJson.Encode(check, GoJson.Compact));
+        return (GetPath(CheckDirectory, entry.Check.CheckID), GoJson.Encode(check, GoJson.Compact));
     }
 
-    private IEnumerable<T> ReadAll<T>(string folder)
+    private IEnumerable<T> ReadAll<T>(string directory)
         where T : class, IJsonRecord<T>
     {
-        foreach (var name in disk.List(folder))
+        foreach (var name in disk.List(directory))
         {
-            var path = $"{folder}/{name}";
+            var path = $"{directory}/{name}";
             if (name.EndsWith(ReplacedFile.TemporarySuffix, StringComparison.Ordinal))
             {
                 // A crash before the rename left this file, so the registration was never acknowledged.

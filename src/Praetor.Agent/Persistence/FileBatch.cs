@@ -10,7 +10,7 @@ namespace Praetor.Agent.Persistence;
 /// <param name="lengthMax">In bytes. A longer file is invalid, and is not restored after a failure.</param>
 internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logger)
 {
-    private readonly OrderedDictionary<string, string> _folderByPath = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, string> _directoryByPath = new(StringComparer.Ordinal);
     private readonly Stack<(string Path, byte[]? Before)> _renamed = [];
 
     /// <param name="files">
@@ -24,7 +24,7 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
             // 1. Start the write-back of all files, so that the disk writes them together.
             foreach (var (path, content) in files)
             {
-                _folderByPath[path] = path[..path.LastIndexOf('/')];
+                _directoryByPath[path] = path[..path.LastIndexOf('/')];
                 using var file = ReplacedFile.CreateTemporary(disk, path);
                 file.Append(content);
                 file.StartWriteBack();
@@ -33,21 +33,21 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
             // 2. Reopen and sync each file. Keeping them open could use up the file descriptors that the Raft log
             // needs. Linux 4.17 and later report a failed write-back to the first sync, even on a descriptor that was
             // opened later.
-            foreach (var path in _folderByPath.Keys)
+            foreach (var path in _directoryByPath.Keys)
             {
-                using var file = disk.OpenAppend(ReplacedFile.TemporaryOf(path));
+                using var file = disk.OpenAppend(ReplacedFile.GetTemporaryPath(path));
                 await file.SyncAsync();
             }
 
             // 3. Rename the files, with one sync for each directory.
-            foreach (var folder in _folderByPath.GroupBy(static it => it.Value, StringComparer.Ordinal))
+            foreach (var directory in _directoryByPath.GroupBy(static it => it.Value, StringComparer.Ordinal))
             {
-                foreach (var (path, _) in folder)
+                foreach (var (path, _) in directory)
                 {
                     Rename(path);
                 }
 
-                disk.SyncDirectory(folder.Key);
+                disk.SyncDirectory(directory.Key);
             }
         }
         catch (StorageException)
@@ -74,7 +74,7 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
     private void Rename(string path)
     {
         var before = disk.FileExists(path) ? Read(disk, path, lengthMax) : null;
-        disk.Rename(ReplacedFile.TemporaryOf(path), path);
+        disk.Rename(ReplacedFile.GetTemporaryPath(path), path);
         _renamed.Push((path, before));
     }
 
@@ -82,9 +82,9 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
     {
         try
         {
-            foreach (var path in _folderByPath.Keys)
+            foreach (var path in _directoryByPath.Keys)
             {
-                disk.Delete(ReplacedFile.TemporaryOf(path));
+                disk.Delete(ReplacedFile.GetTemporaryPath(path));
             }
         }
         catch (StorageException)
@@ -111,7 +111,7 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
         if (before is null)
         {
             disk.Delete(path);
-            disk.SyncDirectory(_folderByPath[path]);
+            disk.SyncDirectory(_directoryByPath[path]);
         }
         else
         {

@@ -22,7 +22,7 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
     /// <summary>Returns Consul's error text and a remedy if the server must not start; otherwise null.</summary>
     /// <param name="absenceMax">The longest time for which a server may be absent.</param>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public string? FaultOfAbsence(GoDuration absenceMax)
+    public string? ValidateAbsence(GoDuration absenceMax)
     {
         if (!disk.FileExists(FileName))
         {

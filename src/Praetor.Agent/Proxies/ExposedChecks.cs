@@ -95,7 +95,7 @@ internal static class ExposedChecks
     /// application terminates.
     /// </summary>
     public static Uri? TargetOf(CheckType type) =>
-        CheckKinds.Of(type) switch
+        CheckKinds.Get(type) switch
         {
             CheckKind.Http when Uri.TryCreate(type.Http, UriKind.Absolute, out var uri) && uri.Scheme == "http" => uri,
             CheckKind.Grpc
@@ -113,7 +113,7 @@ internal static class ExposedChecks
     /// write other services, so it must not control their health.
     /// </summary>
     private static IEnumerable<(string Id, ExposedCheck Check)> ChecksOf(LocalView view, NodeService sidecar) =>
-        from entry in view.ChecksOf(sidecar.Proxy.DestinationServiceID)
+        from entry in view.GetChecks(sidecar.Proxy.DestinationServiceID)
         where view.Service(entry.Check.ServiceID)?.Service.Service == sidecar.Proxy.DestinationServiceName
         let target = entry.Type is { } type ? TargetOf(type) : null
         where target is not null

@@ -9,7 +9,7 @@ namespace Praetor.Agent.Registration;
 internal static class CheckDefinitions
 {
     /// <summary>The definition of a standalone check, with its effective ID.</summary>
-    public static CheckType TypeOf(CheckDefinition definition) => definition.Type with { CheckID = IdOf(definition) };
+    public static CheckType ToCheckType(CheckDefinition definition) => definition.Type with { CheckID = IdOf(definition) };
 
     /// <summary>The ID of a standalone check, which defaults to its name.</summary>
     public static string IdOf(CheckDefinition definition) =>
@@ -21,7 +21,7 @@ internal static class CheckDefinitions
     /// <param name="definition">What was registered.</param>
     /// <param name="node">The agent's node.</param>
     /// <param name="service">The check's service; null for a node-level check.</param>
-    public static HealthCheck CheckOf(CheckDefinition definition, string node, NodeService? service) =>
+    public static HealthCheck ToCheck(CheckDefinition definition, string node, NodeService? service) =>
         new()
         {
             Node = node,
@@ -43,7 +43,7 @@ internal static class CheckDefinitions
     /// <param name="node">The agent's node.</param>
     /// <param name="service">The service.</param>
     /// <param name="number">The check's position in its service, from 1. It is 0 if the service has one check.</param>
-    public static HealthCheck CheckOf(CheckType type, string node, NodeService service, int number) =>
+    public static HealthCheck ToCheck(CheckType type, string node, NodeService service, int number) =>
         new()
         {
             Node = node,
@@ -57,7 +57,7 @@ internal static class CheckDefinitions
             ServiceID = service.ID,
             ServiceName = service.Service,
             ServiceTags = service.Tags,
-            Type = CheckKinds.NameOf(CheckKinds.Of(type)),
+            Type = CheckKinds.NameOf(CheckKinds.Get(type)),
             Interval = TextOrNothing(type.Interval),
             Timeout = TextOrNothing(type.Timeout),
         };

@@ -20,30 +20,30 @@ internal sealed class CheckRegistrations(
     private long _registrations;
 
     /// <summary>Why the agent cannot run a check, or is not allowed to; null if it can.</summary>
-    public RegistrationFault? FaultOf(CheckType type, EntrySource source)
+    public RegistrationFault? Validate(CheckType type, EntrySource source)
     {
         if (CheckKinds.RunsCommand(type) && source == EntrySource.Api && !settings.AllowRemoteScripts)
         {
-            return RegistrationFault.Refused(
+            return RegistrationFault.Rejected(
                 "Scripts are disabled on this agent from remote calls; to enable, configure 'enable_script_checks' to true"
             );
         }
 
         if (CheckKinds.RunsCommand(type) && source == EntrySource.File && !settings.AllowLocalScripts)
         {
-            return RegistrationFault.Refused(
+            return RegistrationFault.Rejected(
                 "Scripts are disabled on this agent; to enable, configure 'enable_script_checks' or 'enable_local_script_checks' to true"
             );
         }
 
         // A probe is missing only on a host without a service manager. Consul returns this text for such checks outside
         // of Windows.
-        return runner.Supports(CheckKinds.Of(type)) ? null : RegistrationFault.Refused("not implemented");
+        return runner.Supports(CheckKinds.Get(type)) ? null : RegistrationFault.Rejected("not implemented");
     }
 
     /// <summary>Why a standalone check cannot be added to the services and checks of a view; null if it can.</summary>
-    public RegistrationFault? FaultOf(CheckDefinition definition, EntrySource source, LocalView view) =>
-        FaultOf(CheckDefinitions.TypeOf(definition), source)
+    public RegistrationFault? Validate(CheckDefinition definition, EntrySource source, LocalView view) =>
+        Validate(CheckDefinitions.ToCheckType(definition), source)
         ?? (
             definition.ServiceID.Length > 0 && view.Service(definition.ServiceID) is null
                 ? RegistrationFault.NoServiceForCheck(definition.ServiceID)
@@ -58,7 +58,7 @@ internal sealed class CheckRegistrations(
     /// <param name="previous">
     /// The check that it replaces, whose status and output it keeps; null if there is none.
     /// </param>
-    public CheckEntry EntryOf(
+    public CheckEntry CreateEntry(
         HealthCheck check,
         CheckType? type,
         string token,
@@ -97,8 +97,8 @@ internal sealed class CheckRegistrations(
         LocalView? before
     )
     {
-        var type = CheckDefinitions.TypeOf(definition);
-        if (FaultOf(type, source) is { } fault)
+        var type = CheckDefinitions.ToCheckType(definition);
+        if (Validate(type, source) is { } fault)
         {
             // As in Consul, the old check is removed if the new definition cannot be run.
             if (local.View.Check(type.CheckID) is not null)
@@ -109,14 +109,14 @@ internal sealed class CheckRegistrations(
             return fault;
         }
 
-        if (FaultOf(definition, source, local.View) is { } missing)
+        if (Validate(definition, source, local.View) is { } missing)
         {
             return missing;
         }
 
         var service = local.View.Service(definition.ServiceID)?.Service;
-        var check = CheckDefinitions.CheckOf(definition, settings.NodeName, service);
-        if (source == EntrySource.Api && FaultOfSize(check, service) is { } excess)
+        var check = CheckDefinitions.ToCheck(definition, settings.NodeName, service);
+        if (source == EntrySource.Api && ValidateSize(check, service) is { } excess)
         {
             return RegistrationFault.Invalid(excess);
         }
@@ -126,11 +126,11 @@ internal sealed class CheckRegistrations(
             // As in Consul, standalone checks have a type only if a client registered them.
             check = check with
             {
-                Type = CheckKinds.NameOf(CheckKinds.Of(type)),
+                Type = CheckKinds.NameOf(CheckKinds.Get(type)),
             };
         }
 
-        await AddAsync(EntryOf(check, type, definition.Token, source, before?.Check(check.CheckID)));
+        await AddAsync(CreateEntry(check, type, definition.Token, source, before?.Check(check.CheckID)));
         return null;
     }
 
@@ -160,7 +160,7 @@ internal sealed class CheckRegistrations(
             Node = settings.NodeName,
             Status = HealthStatus.Critical,
         };
-        Start(EntryOf(WithPersistedState(check, type), type, token, EntrySource.Api, previous: null));
+        Start(CreateEntry(WithPersistedState(check, type), type, token, EntrySource.Api, previous: null));
     }
 
     private void Start(CheckEntry entry)
@@ -188,7 +188,7 @@ internal sealed class CheckRegistrations(
 
         if (!runner.TryReport(id, status, output))
         {
-            return RegistrationFault.Refused($"CheckID {GoQuote.Quote(id)} does not have associated TTL");
+            return RegistrationFault.Rejected($"CheckID {GoQuote.Quote(id)} does not have associated TTL");
         }
 
         if (files is not null && entry.Type is { } type)
@@ -210,7 +210,7 @@ internal sealed class CheckRegistrations(
     /// <summary>A TTL check with its persisted result, unless that has expired.</summary>
     public HealthCheck WithPersistedState(HealthCheck check, CheckType? type)
     {
-        if (files is null || type is null || CheckKinds.Of(type) != CheckKind.Ttl)
+        if (files is null || type is null || CheckKinds.Get(type) != CheckKind.Ttl)
         {
             return check;
         }
@@ -234,11 +234,11 @@ internal sealed class CheckRegistrations(
     }
 
     /// <summary>Rejects a check that the leader would reject for its size, so that the client gets the error.</summary>
-    private string? FaultOfSize(HealthCheck check, NodeService? service)
+    private string? ValidateSize(HealthCheck check, NodeService? service)
     {
-        var count = 1 + local.View.ChecksOf(check.ServiceID).Count(it => it.Check.CheckID != check.CheckID);
-        return CatalogSizes.FaultOfNames(check)
-            ?? CatalogSizes.FaultOfChecks(
+        var count = 1 + local.View.GetChecks(check.ServiceID).Count(it => it.Check.CheckID != check.CheckID);
+        return CatalogSizes.ValidateNames(check)
+            ?? CatalogSizes.ValidateChecks(
                 check.Node,
                 count * CatalogSizes.BytesPerCheck(check.Node, service),
                 check.ServiceID

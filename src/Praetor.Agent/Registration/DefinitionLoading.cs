@@ -61,7 +61,7 @@ internal sealed class DefinitionLoading(
         // 2. Validate the new definitions against the remaining entries.
         var rest = goneChecks.Aggregate(before, static (view, id) => view.WithoutCheck(id));
         rest = goneServices.Aggregate(rest, WithoutService);
-        if (FaultOf(defined, rest) is { } fault)
+        if (Validate(defined, rest) is { } fault)
         {
             return fault;
         }
@@ -84,48 +84,48 @@ internal sealed class DefinitionLoading(
     private static string[] IdsOf(ServiceDefinition service)
     {
         var id = service.ID.Length > 0 ? service.ID : service.Name;
-        return service.Connect?.SidecarService is null ? [id] : [id, Sidecars.IdOf(id)];
+        return service.Connect?.SidecarService is null ? [id] : [id, Sidecars.GetId(id)];
     }
 
     /// <summary>The view without a service and its sidecar.</summary>
     private static LocalView WithoutService(LocalView view, string id)
     {
         var rest = view.WithoutService(id);
-        var sidecar = Sidecars.IdOf(id);
+        var sidecar = Sidecars.GetId(id);
         return rest.Service(sidecar) is { Service.LocallyRegisteredAsSidecar: true }
             ? rest.WithoutService(sidecar)
             : rest;
     }
 
-    private RegistrationFault? FaultOf(FileDefinitions defined, LocalView view)
+    private RegistrationFault? Validate(FileDefinitions defined, LocalView view)
     {
         foreach (var service in defined.Services)
         {
             (var fault, view) = services.Preview(service, view);
             if (fault is not null)
             {
-                return Refused(service, fault);
+                return Rejected(service, fault);
             }
         }
 
         foreach (var check in defined.Checks)
         {
-            if (checks.FaultOf(check, EntrySource.File, view) is { } fault)
+            if (checks.Validate(check, EntrySource.File, view) is { } fault)
             {
-                return Refused(check, fault);
+                return Rejected(check, fault);
             }
         }
 
         return null;
     }
 
-    private static RegistrationFault Refused(ServiceDefinition service, RegistrationFault fault) =>
+    private static RegistrationFault Rejected(ServiceDefinition service, RegistrationFault fault) =>
         fault with
         {
             Text = $"Failed to register service '{service.Name}': {fault.Text}",
         };
 
-    private static RegistrationFault Refused(CheckDefinition check, RegistrationFault fault) =>
+    private static RegistrationFault Rejected(CheckDefinition check, RegistrationFault fault) =>
         fault with
         {
             Text = $"Failed to register check '{check.Type.Name}': {fault.Text}",
@@ -137,7 +137,7 @@ internal sealed class DefinitionLoading(
         {
             if (await services.AddAsync([new(service, EntrySource.File, ReplacesChecks: false)], before) is [{ } fault])
             {
-                return Refused(service, fault);
+                return Rejected(service, fault);
             }
         }
 
@@ -145,7 +145,7 @@ internal sealed class DefinitionLoading(
         {
             if (await checks.AddAsync(check, EntrySource.File, before) is { } fault)
             {
-                return Refused(check, fault);
+                return Rejected(check, fault);
             }
         }
 

@@ -60,7 +60,7 @@ public sealed class Registrar
         CancellationToken cancellationToken
     )
     {
-        if (ServiceRules.FaultOf(definition) is { } fault)
+        if (ServiceRules.Validate(definition) is { } fault)
         {
             return ValueTask.FromResult<RegistrationFault?>(fault);
         }
@@ -80,7 +80,7 @@ public sealed class Registrar
         CancellationToken cancellationToken
     )
     {
-        if (ServiceRules.FaultOf(definition) is { } fault)
+        if (ServiceRules.Validate(definition) is { } fault)
         {
             return ValueTask.FromResult<RegistrationFault?>(fault);
         }
@@ -239,7 +239,7 @@ public sealed class Registrar
         catch (StorageException broken)
         {
             // The client gets the error. The agent continues: a full disk must not stop health checks.
-            return RegistrationFault.Refused(broken.Message);
+            return RegistrationFault.Rejected(broken.Message);
         }
     }
 
@@ -261,7 +261,7 @@ public sealed class Registrar
         if (isEnabled && !isThere)
         {
             // A second reason does not replace the first, as in Consul.
-            await _checks.AddAsync(_checks.EntryOf(check, null, token, EntrySource.Api, previous: null));
+            await _checks.AddAsync(_checks.CreateEntry(check, null, token, EntrySource.Api, previous: null));
             Maintenance.Log(_logger, check, isEnabled);
         }
         else if (!isEnabled && isThere)

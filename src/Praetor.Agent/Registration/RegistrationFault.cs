@@ -24,7 +24,7 @@ public sealed record RegistrationFault(RegistrationFaultKind Kind, string Text)
 
     internal static RegistrationFault Invalid(string text) => new(RegistrationFaultKind.Invalid, text);
 
-    internal static RegistrationFault Refused(string text) => new(RegistrationFaultKind.Refused, text);
+    internal static RegistrationFault Rejected(string text) => new(RegistrationFaultKind.Rejected, text);
 }
 
 /// <summary>The kinds of registration errors, by HTTP status.</summary>
@@ -40,5 +40,5 @@ public enum RegistrationFaultKind
     NotFound,
 
     /// <summary>The agent is not allowed to do it, or cannot: 500.</summary>
-    Refused,
+    Rejected,
 }

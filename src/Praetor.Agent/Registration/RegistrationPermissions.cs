@@ -28,7 +28,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     /// </summary>
     public RegistrationFault? Register(ServiceDefinition definition)
     {
-        if (ServiceRules.FaultOf(definition) is { } invalid)
+        if (ServiceRules.Validate(definition) is { } invalid)
         {
             return invalid;
         }
@@ -36,27 +36,27 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
         var hasProbe =
             HasProbe(definition)
             || (definition.Connect?.SidecarService is { } sidecar && HasProbe(Completed(definition, sidecar)));
-        return Denied(DenialOf(definition) ?? (hasProbe ? DenialOfProbes() : null));
+        return Denied(Authorize(definition) ?? (hasProbe ? AuthorizeProbes() : null));
     }
 
     public RpcError? RegisterSidecar(ServiceDefinition owner, ServiceDefinition sidecar) =>
-        permissions.AllowsEverything ? null : DenialOf(Completed(owner, sidecar));
+        permissions.AllowsEverything ? null : Authorize(Completed(owner, sidecar));
 
     public RegistrationFault? Register(CheckDefinition definition)
     {
-        if (ServiceRules.FaultOf(definition) is { } invalid)
+        if (ServiceRules.Validate(definition) is { } invalid)
         {
             return invalid;
         }
 
-        if (FaultOfOwner(definition) is { } fault)
+        if (ValidateOwner(definition) is { } fault)
         {
             return fault;
         }
 
         return Denied(
-            DenialOfReplacingCheck(CheckDefinitions.IdOf(definition))
-                ?? (IsProbe(definition.Type) ? DenialOfProbes() : null)
+            AuthorizeReplacingCheck(CheckDefinitions.IdOf(definition))
+                ?? (IsProbe(definition.Type) ? AuthorizeProbes() : null)
         );
     }
 
@@ -74,11 +74,11 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     private static ServiceDefinition Completed(ServiceDefinition owner, ServiceDefinition sidecar) =>
         Sidecars.DefinitionOf(owner, sidecar, port: 1);
 
-    private static bool HasProbe(ServiceDefinition definition) => ServiceDefinitions.ChecksOf(definition).Any(IsProbe);
+    private static bool HasProbe(ServiceDefinition definition) => ServiceDefinitions.GetChecks(definition).Any(IsProbe);
 
-    private static bool IsProbe(CheckType type) => CheckKinds.Of(type) is not (CheckKind.Ttl or CheckKind.Alias);
+    private static bool IsProbe(CheckType type) => CheckKinds.Get(type) is not (CheckKind.Ttl or CheckKind.Alias);
 
-    private RpcError? DenialOfProbes()
+    private RpcError? AuthorizeProbes()
     {
         if (!ProbesNeedNodeWrite || permissions.RequireNodeWrite(node) is not { } denial)
         {
@@ -95,7 +95,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     }
 
     /// <summary>A check needs write permission on its service, or on the node if it has no service.</summary>
-    private RegistrationFault? FaultOfOwner(CheckDefinition definition)
+    private RegistrationFault? ValidateOwner(CheckDefinition definition)
     {
         if (definition.ServiceID.Length == 0)
         {
@@ -110,9 +110,9 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
         return ChangeService(definition.ServiceID);
     }
 
-    private RpcError? DenialOf(ServiceDefinition definition)
+    private RpcError? Authorize(ServiceDefinition definition)
     {
-        var service = ServiceDefinitions.ServiceOf(definition);
+        var service = ServiceDefinitions.ToService(definition);
         if (permissions.RequireWrite(service) is { } serviceDenial)
         {
             return serviceDenial;
@@ -123,16 +123,16 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             return codeDenial;
         }
 
-        if (DenialOfReplacingService(service.ID) is { } replacementDenial)
+        if (AuthorizeReplacingService(service.ID) is { } replacementDenial)
         {
             return replacementDenial;
         }
 
-        var types = ServiceDefinitions.ChecksOf(definition);
+        var types = ServiceDefinitions.GetChecks(definition);
         for (var i = 0; i < types.Count; i++)
         {
-            var check = CheckDefinitions.CheckOf(types[i], node, service, types.Count == 1 ? 0 : i + 1);
-            if (DenialOfReplacingCheck(check.CheckID) is { } checkDenial)
+            var check = CheckDefinitions.ToCheck(types[i], node, service, types.Count == 1 ? 0 : i + 1);
+            if (AuthorizeReplacingCheck(check.CheckID) is { } checkDenial)
             {
                 return checkDenial;
             }
@@ -146,7 +146,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     /// client could register and deregister a colliding ID, and the agent would remove the other entry with the agent
     /// token.
     /// </summary>
-    private RpcError? DenialOfReplacingService(string id)
+    private RpcError? AuthorizeReplacingService(string id)
     {
         var denial = NameCase.Same(id, CatalogComparison.ServerServiceId)
             ? permissions.RequireServiceWrite(CatalogComparison.ServerServiceId)
@@ -159,7 +159,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
         return denial;
     }
 
-    private RpcError? DenialOfReplacingCheck(string id)
+    private RpcError? AuthorizeReplacingCheck(string id)
     {
         var denial =
             NameCase.Same(id, CatalogComparison.SerfHealth) || NameCase.Same(id, Maintenance.NodeCheckId)

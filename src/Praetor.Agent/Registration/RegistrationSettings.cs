@@ -12,7 +12,7 @@ internal sealed record RegistrationSettings
     public required bool AllowLocalScripts { get; init; }
 
     /// <summary>
-    /// Whether configuration entries are merged into proxies and gateways (<c>enable_central_service_config</c>).
+    /// Whether config entries are merged into proxies and gateways (<c>enable_central_service_config</c>).
     /// </summary>
     public bool MergesCentralConfig { get; init; }
 

@@ -10,7 +10,7 @@ namespace Praetor.Agent.Registration;
 internal static class ServiceDefinitions
 {
     /// <summary>The service that a definition describes.</summary>
-    public static NodeService ServiceOf(ServiceDefinition definition) =>
+    public static NodeService ToService(ServiceDefinition definition) =>
         new()
         {
             Kind = definition.Kind,
@@ -20,7 +20,7 @@ internal static class ServiceDefinitions
             Address = definition.Address,
             TaggedAddresses = TaggedAddresses(definition),
             Meta = definition.Meta,
-            Port = PortOf(definition),
+            Port = GetPort(definition),
             Ports = definition.Ports is [] ? null : definition.Ports,
             SocketPath = definition.SocketPath,
             Weights = definition.Weights ?? new Weights { Passing = 1, Warning = 1 },
@@ -35,12 +35,12 @@ internal static class ServiceDefinitions
         };
 
     /// <summary>The definition's only port, or the default among its named ports.</summary>
-    public static int PortOf(ServiceDefinition definition) => NamedPorts.PortOf(definition.Port, definition.Ports);
+    public static int GetPort(ServiceDefinition definition) => NamedPorts.GetPort(definition.Port, definition.Ports);
 
     /// <summary>
     /// The definition's <c>Check</c> and then its <c>Checks</c>: the order in which Consul numbers them.
     /// </summary>
-    public static IReadOnlyList<CheckType> ChecksOf(ServiceDefinition definition) =>
+    public static IReadOnlyList<CheckType> GetChecks(ServiceDefinition definition) =>
         [
             .. definition.Check is { } only && !IsEmpty(only) ? [only] : Array.Empty<CheckType>(),
             .. definition.Checks ?? [],
@@ -55,7 +55,7 @@ internal static class ServiceDefinitions
         }
 
         var family = address.GetAddressBytes().Length == 4 ? "ipv4" : "ipv6";
-        var own = new ServiceAddress { Address = definition.Address, Port = PortOf(definition) };
+        var own = new ServiceAddress { Address = definition.Address, Port = GetPort(definition) };
         var tagged = new SortedList<string, ServiceAddress>(StringComparer.Ordinal)
         {
             ["lan_" + family] = own,

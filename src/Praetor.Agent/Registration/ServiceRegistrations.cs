@@ -63,8 +63,8 @@ internal sealed class ServiceRegistrations(
             return (fault, view);
         }
 
-        var with = view.With(EntryOf(definition, EntrySource.File, view, isSidecar: false));
-        return (null, sidecar is null ? with : with.With(EntryOf(sidecar, EntrySource.File, view, isSidecar: true)));
+        var with = view.With(CreateEntry(definition, EntrySource.File, view, isSidecar: false));
+        return (null, sidecar is null ? with : with.With(CreateEntry(sidecar, EntrySource.File, view, isSidecar: true)));
     }
 
     /// <summary>Adds a service that was read from disk.</summary>
@@ -74,7 +74,7 @@ internal sealed class ServiceRegistrations(
     /// <returns>Why the change was rejected; null if the weights are set.</returns>
     public async ValueTask<RegistrationFault?> SetWeightsAsync(string id, Weights? weights)
     {
-        if (weights?.FaultOfRange() is { } fault)
+        if (weights?.ValidateRange() is { } fault)
         {
             return RegistrationFault.Invalid($"Invalid Weights: {fault}");
         }
@@ -84,7 +84,7 @@ internal sealed class ServiceRegistrations(
             return RegistrationFault.UnknownService(id);
         }
 
-        // The file has the proxy as it was registered, without what configuration entries add.
+        // The file has the proxy as it was registered, without what config entries add.
         var proxy = entry.RegisteredProxy ?? entry.Service.Proxy;
         var persisted = entry with { Service = entry.Service with { Weights = weights, Proxy = proxy } };
         await (files?.SaveAsync([persisted], []) ?? ValueTask.CompletedTask);
@@ -93,8 +93,8 @@ internal sealed class ServiceRegistrations(
                 ? view.With(now with { Service = now.Service with { Weights = weights }, IsInSync = false })
                 : view
         );
-        return local.View.Service(Sidecars.IdOf(id)) is { Service.LocallyRegisteredAsSidecar: true }
-            ? await SetWeightsAsync(Sidecars.IdOf(id), weights)
+        return local.View.Service(Sidecars.GetId(id)) is { Service.LocallyRegisteredAsSidecar: true }
+            ? await SetWeightsAsync(Sidecars.GetId(id), weights)
             : null;
     }
 
@@ -108,9 +108,9 @@ internal sealed class ServiceRegistrations(
         }
 
         RemoveAlone(id);
-        if (local.View.Service(Sidecars.IdOf(id)) is { Service.LocallyRegisteredAsSidecar: true })
+        if (local.View.Service(Sidecars.GetId(id)) is { Service.LocallyRegisteredAsSidecar: true })
         {
-            RemoveAlone(Sidecars.IdOf(id));
+            RemoveAlone(Sidecars.GetId(id));
         }
 
         return null;
@@ -126,7 +126,7 @@ internal sealed class ServiceRegistrations(
         ServiceDefinition? sidecar = null;
         if (definition.Connect?.SidecarService is { } wanted)
         {
-            if (ServiceRules.FaultOfChecks(wanted, "Invalid check in sidecar_service: ") is { } invalid)
+            if (ServiceRules.ValidateChecks(wanted, "Invalid check in sidecar_service: ") is { } invalid)
             {
                 return (invalid, null);
             }
@@ -144,19 +144,19 @@ internal sealed class ServiceRegistrations(
             // from its configuration files.
             if (
                 source == EntrySource.Api
-                && ServiceKindRules.FaultsOf(ServiceDefinitions.ServiceOf(sidecar)) is { Count: > 0 } faults
+                && ServiceKindRules.FaultsOf(ServiceDefinitions.ToService(sidecar)) is { Count: > 0 } faults
             )
             {
                 return (RegistrationFault.Invalid($"Failed Validation: {MultiError.Format(faults)}"), null);
             }
 
-            if (FaultOfChecks(sidecar, source) is { } refused)
+            if (ValidateChecks(sidecar, source) is { } rejected)
             {
-                return (refused, null);
+                return (rejected, null);
             }
         }
 
-        return (FaultOfChecks(definition, source), sidecar);
+        return (ValidateChecks(definition, source), sidecar);
     }
 
     private List<ServicePlan> IndependentPlans(IReadOnlyList<ServiceRequest> requests, LocalView before)
@@ -193,7 +193,7 @@ internal sealed class ServiceRegistrations(
         ServiceDefinition[] definitions = sidecar is null ? [request.Definition] : [request.Definition, sidecar];
         foreach (var definition in definitions)
         {
-            var entry = EntryOf(definition, request.Source, before, isSidecar: ReferenceEquals(definition, sidecar));
+            var entry = CreateEntry(definition, request.Source, before, isSidecar: ReferenceEquals(definition, sidecar));
             plan.Services.Add(entry);
             plan.Checks.AddRange(CheckEntries(definition, entry.Service, request.Source, before));
         }
@@ -201,7 +201,7 @@ internal sealed class ServiceRegistrations(
         MeshNames.Warn(logger, plan.Services[^1].Service);
         if (request.ReplacesChecks)
         {
-            var present = plan.Services.SelectMany(it => view.ChecksOf(it.Service.ID));
+            var present = plan.Services.SelectMany(it => view.GetChecks(it.Service.ID));
             var named = plan.Checks.Select(static it => it.Check.CheckID);
             plan.RemovedCheckIds.AddRange(
                 present.Select(static it => it.Check.CheckID).Except(named, StringComparer.Ordinal)
@@ -211,14 +211,14 @@ internal sealed class ServiceRegistrations(
         return plan;
     }
 
-    private static ServiceEntry EntryOf(
+    private static ServiceEntry CreateEntry(
         ServiceDefinition definition,
         EntrySource source,
         LocalView before,
         bool isSidecar
     )
     {
-        var service = ServiceDefinitions.ServiceOf(definition) with { LocallyRegisteredAsSidecar = isSidecar };
+        var service = ServiceDefinitions.ToService(definition) with { LocallyRegisteredAsSidecar = isSidecar };
         return new ServiceEntry
         {
             Service = service,
@@ -241,7 +241,7 @@ internal sealed class ServiceRegistrations(
         catch (StorageException broken)
         {
             // Only this client has to try again: the other registrations are complete.
-            return RegistrationFault.Refused(broken.Message);
+            return RegistrationFault.Rejected(broken.Message);
         }
     }
 
@@ -268,13 +268,13 @@ internal sealed class ServiceRegistrations(
         LocalView before
     )
     {
-        var types = ServiceDefinitions.ChecksOf(definition);
+        var types = ServiceDefinitions.GetChecks(definition);
         var entries = new List<CheckEntry>(types.Count);
         for (var i = 0; i < types.Count; i++)
         {
-            var check = CheckDefinitions.CheckOf(types[i], settings.NodeName, service, types.Count == 1 ? 0 : i + 1);
+            var check = CheckDefinitions.ToCheck(types[i], settings.NodeName, service, types.Count == 1 ? 0 : i + 1);
             entries.Add(
-                checks.EntryOf(
+                checks.CreateEntry(
                     checks.WithPersistedState(check, types[i]),
                     types[i],
                     definition.Token,
@@ -291,7 +291,7 @@ internal sealed class ServiceRegistrations(
     {
         // Delete the service first, so that a crash cannot leave a service that passes because it has no checks.
         files?.DeleteService(id);
-        foreach (var check in local.View.ChecksOf(id))
+        foreach (var check in local.View.GetChecks(id))
         {
             files?.DeleteCheck(check.Check.CheckID);
             runner.Stop(check.Check.CheckID);
@@ -300,9 +300,9 @@ internal sealed class ServiceRegistrations(
         local.Change(view => view.WithoutService(id));
     }
 
-    private RegistrationFault? FaultOfChecks(ServiceDefinition definition, EntrySource source) =>
+    private RegistrationFault? ValidateChecks(ServiceDefinition definition, EntrySource source) =>
         ServiceDefinitions
-            .ChecksOf(definition)
-            .Select(type => checks.FaultOf(type, source))
+            .GetChecks(definition)
+            .Select(type => checks.Validate(type, source))
             .FirstOrDefault(static fault => fault is not null);
 }

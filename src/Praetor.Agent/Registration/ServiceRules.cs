@@ -10,7 +10,7 @@ namespace Praetor.Agent.Registration;
 internal static class ServiceRules
 {
     /// <summary>Why a service is not valid; null if it is.</summary>
-    public static RegistrationFault? FaultOf(ServiceDefinition definition)
+    public static RegistrationFault? Validate(ServiceDefinition definition)
     {
         if (definition.Name.Length == 0)
         {
@@ -22,17 +22,17 @@ internal static class ServiceRules
             return RegistrationFault.Invalid("Invalid service address");
         }
 
-        if (definition.Weights?.FaultOfRange() is { } weights)
+        if (definition.Weights?.ValidateRange() is { } weights)
         {
             return RegistrationFault.Invalid($"Invalid Weights: {weights}");
         }
 
-        if (MetadataRules.FaultOfService(definition.Kind, definition.Meta) is { } meta)
+        if (MetadataRules.ValidateService(definition.Kind, definition.Meta) is { } meta)
         {
             return RegistrationFault.Invalid($"Invalid Service Meta: {meta}");
         }
 
-        var service = ServiceDefinitions.ServiceOf(definition) with
+        var service = ServiceDefinitions.ToService(definition) with
         {
             Connect = definition.Connect ?? ServiceConnect.Empty,
         };
@@ -41,19 +41,19 @@ internal static class ServiceRules
             return RegistrationFault.Invalid($"Validation failed: {MultiError.Format(faults)}");
         }
 
-        return StoredValues.FaultOf(WireRecords.Encode(new RegisterRequest { Service = service })) is { } unstorable
+        return StoredValues.Validate(WireRecords.Encode(new RegisterRequest { Service = service })) is { } unstorable
             ? RegistrationFault.Invalid(unstorable)
-            : FaultOfChecks(definition, "Invalid check: ") ?? FaultOfSize(definition);
+            : ValidateChecks(definition, "Invalid check: ") ?? ValidateSize(definition);
     }
 
     /// <summary>Why the checks of a service are not valid; null if they are.</summary>
     /// <param name="definition">The service.</param>
     /// <param name="prefix">The beginning of the error text.</param>
-    public static RegistrationFault? FaultOfChecks(ServiceDefinition definition, string prefix)
+    public static RegistrationFault? ValidateChecks(ServiceDefinition definition, string prefix)
     {
-        foreach (var check in ServiceDefinitions.ChecksOf(definition))
+        foreach (var check in ServiceDefinitions.GetChecks(definition))
         {
-            if (CheckRules.FaultOf(check) is { } fault)
+            if (CheckRules.Validate(check) is { } fault)
             {
                 return RegistrationFault.Invalid(prefix + fault);
             }
@@ -68,7 +68,7 @@ internal static class ServiceRules
     }
 
     /// <summary>Why a standalone check is not valid; null if it is.</summary>
-    public static RegistrationFault? FaultOf(CheckDefinition definition)
+    public static RegistrationFault? Validate(CheckDefinition definition)
     {
         if (definition.Type.Name.Length == 0)
         {
@@ -80,7 +80,7 @@ internal static class ServiceRules
             return RegistrationFault.Invalid("Bad check status");
         }
 
-        if (CheckRules.FaultOf(CheckDefinitions.TypeOf(definition)) is { } fault)
+        if (CheckRules.Validate(CheckDefinitions.ToCheckType(definition)) is { } fault)
         {
             return RegistrationFault.Invalid($"Invalid check: {fault}");
         }
@@ -92,28 +92,28 @@ internal static class ServiceRules
     /// Rejects what the leader would reject for its size. Each check repeats the names, tags and token of its service,
     /// and a sidecar takes those of its owner.
     /// </summary>
-    private static RegistrationFault? FaultOfSize(ServiceDefinition definition)
+    private static RegistrationFault? ValidateSize(ServiceDefinition definition)
     {
         ServiceDefinition[] services = definition.Connect?.SidecarService is { } sidecar
             ? [definition, sidecar]
             : [definition];
-        var checks = services.Sum(static it => ServiceDefinitions.ChecksOf(it).Count);
+        var checks = services.Sum(static it => ServiceDefinitions.GetChecks(it).Count);
         var bytes = services.Sum(static it =>
-            CatalogSizes.BytesPerCheck("", ServiceDefinitions.ServiceOf(it)) + it.Token.Length
+            CatalogSizes.BytesPerCheck("", ServiceDefinitions.ToService(it)) + it.Token.Length
         );
         var fault =
-            CatalogSizes.FaultOfChecksInRequest(checks * bytes)
-            ?? services.Select(FaultOfRecord).FirstOrDefault(static it => it is not null);
+            CatalogSizes.ValidateChecksInRequest(checks * bytes)
+            ?? services.Select(ValidateRecord).FirstOrDefault(static it => it is not null);
         return fault is null ? null : RegistrationFault.Invalid(fault);
     }
 
-    private static string? FaultOfRecord(ServiceDefinition definition)
+    private static string? ValidateRecord(ServiceDefinition definition)
     {
-        var service = ServiceDefinitions.ServiceOf(definition);
-        return CatalogSizes.FaultOfNames(service)
-            ?? CatalogSizes.FaultOfServices(WireRecords.LengthOf(service))
-            ?? NameLength.FaultOf([
-                .. ServiceDefinitions.ChecksOf(definition).Select(static it => ("Check ID", it.CheckID)),
+        var service = ServiceDefinitions.ToService(definition);
+        return CatalogSizes.ValidateNames(service)
+            ?? CatalogSizes.ValidateServices(WireRecords.GetLength(service))
+            ?? NameLength.Validate([
+                .. ServiceDefinitions.GetChecks(definition).Select(static it => ("Check ID", it.CheckID)),
             ]);
     }
 }

@@ -15,12 +15,12 @@ internal static class Sidecars
     private static readonly GoDuration CheckInterval = GoDuration.FromSeconds(10);
 
     /// <summary>The ID of a service's sidecar.</summary>
-    public static string IdOf(string serviceId) => serviceId + IdSuffix;
+    public static string GetId(string serviceId) => serviceId + IdSuffix;
 
     /// <summary>The port of the existing sidecar, otherwise the first free one; null if the range is used up.</summary>
     public static int? PortOf(ServiceDefinition owner, LocalView view, RegistrationSettings settings)
     {
-        var id = IdOf(owner.ID.Length > 0 ? owner.ID : owner.Name);
+        var id = GetId(owner.ID.Length > 0 ? owner.ID : owner.Name);
         if (view.Service(id) is { Service.Port: > 0 } present)
         {
             return present.Service.Port;
@@ -46,11 +46,11 @@ internal static class Sidecars
     {
         var ownerId = owner.ID.Length > 0 ? owner.ID : owner.Name;
         var proxy = sidecar.Proxy ?? ConnectProxyConfig.Empty;
-        var ownPort = ServiceDefinitions.PortOf(sidecar);
+        var ownPort = ServiceDefinitions.GetPort(sidecar);
         var definition = sidecar with
         {
             Kind = ServiceKinds.ConnectProxy,
-            ID = IdOf(ownerId),
+            ID = GetId(ownerId),
             Name = sidecar.Name.Length > 0 ? sidecar.Name : owner.Name + IdSuffix,
             Port = ownPort > 0 || sidecar.SocketPath.Length > 0 ? ownPort : port,
             Tags = sidecar.Tags ?? owner.Tags,
@@ -70,10 +70,10 @@ internal static class Sidecars
                 LocalServicePort =
                     proxy.LocalServicePort > 0 || proxy.LocalServiceSocketPath.Length > 0
                         ? proxy.LocalServicePort
-                        : ServiceDefinitions.PortOf(owner),
+                        : ServiceDefinitions.GetPort(owner),
             },
         };
-        return ServiceDefinitions.ChecksOf(sidecar).Count > 0
+        return ServiceDefinitions.GetChecks(sidecar).Count > 0
             ? definition
             : definition with
             {

@@ -30,7 +30,7 @@ public sealed class FeatureCheck(IServerLink inner, Func<IEnumerable<SerfMember>
     private IEnumerable<VersionLimit> Limits() =>
         from member in members()
         where member.Status != MemberStatus.Left
-        let server = ServerMember.Of(member.Name, member.Address, member.Tags)
+        let server = ServerMember.From(member.Name, member.Address, member.Tags)
         where server is not null
-        select VersionLimit.Of(server);
+        select VersionLimit.From(server);
 }

@@ -87,7 +87,7 @@ public sealed partial class RemoteServerLink(
         var alive = (
             from member in lan.View.Members
             where member.Status is MemberStatus.Alive or MemberStatus.Leaving
-            let server = ServerMember.Of(member.Name, member.Address, member.Tags)
+            let server = ServerMember.From(member.Name, member.Address, member.Tags)
             where server is not null
             select server.Address
         ).ToHashSet();
@@ -189,7 +189,7 @@ public sealed partial class RemoteServerLink(
                 server,
                 method,
                 request,
-                FaultOfServer,
+                ValidateServer,
                 time,
                 cancellationToken
             );
@@ -215,7 +215,7 @@ public sealed partial class RemoteServerLink(
         var keepsText = fault?.Code == RpcErrorCode.ServerUnreachable || method.IsGrpc;
         return (keepsText ? error : error.ToForwarded(), fault);
 
-        string? FaultOfServer()
+        string? ValidateServer()
         {
             NoteSlow(server, request);
             return Servers.Contains(server) ? null : WatchedCalls.Lost(server);

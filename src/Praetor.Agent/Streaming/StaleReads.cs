@@ -90,7 +90,7 @@ public sealed class StaleReads(
         }
 
         var key = ViewKey.Of(read);
-        return TryReadView(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Of(reply))
+        return TryReadView(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Success(reply))
             : isCounted ? inner.CallAsync(method, request, cancellationToken)
             : CountAsync(key, inner.CallAsync(method, request, cancellationToken));
     }

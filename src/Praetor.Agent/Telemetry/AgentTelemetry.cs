@@ -45,7 +45,7 @@ public sealed class AgentTelemetry : IMeterFactory
         _names = new MetricNames(config, hostName);
         _registry = new MetricRegistry(
             keepsDistributions: config.HasReader,
-            metric => metric.IsOfProcess || _names.Of(metric).Any()
+            metric => metric.IsOfProcess || _names.Get(metric).Any()
         );
         _collector = new MetricCollector(_registry);
         _load = new LoadHistory(_registry, Interval);
@@ -155,7 +155,7 @@ public sealed class AgentTelemetry : IMeterFactory
     }
 
     /// <summary>The full names of a metric; empty if it is not reported.</summary>
-    internal IEnumerable<string> NamesOf(MetricFamily metric, bool withHost) => _names.Of(metric, withHost);
+    internal IEnumerable<string> NamesOf(MetricFamily metric, bool withHost) => _names.Get(metric, withHost);
 
     /// <summary>Waits until the current interval has ended; null if the agent stops before.</summary>
     public Task<MetricReport?> NextAsync(CancellationToken cancellationToken)

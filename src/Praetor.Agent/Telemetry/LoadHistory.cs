@@ -21,13 +21,13 @@ internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
             _samples.Dequeue();
         }
 
-        var commits = TotalOf("raft.commitTime");
+        var commits = GetTotal("raft.commitTime");
         _samples.Enqueue(
             machine with
             {
-                HttpRequests = TotalOf("api.http").Count / interval.TotalSeconds,
-                RpcRequests = TotalOf("rpc.request").Sum / interval.TotalSeconds,
-                DnsRequests = TotalOf("dns.domain_query").Count / interval.TotalSeconds,
+                HttpRequests = GetTotal("api.http").Count / interval.TotalSeconds,
+                RpcRequests = GetTotal("rpc.request").Sum / interval.TotalSeconds,
+                DnsRequests = GetTotal("dns.domain_query").Count / interval.TotalSeconds,
                 CommitMilliseconds = commits.Count > 0 ? commits.Mean : 0,
                 CommitMillisecondsMax = commits.Count > 0 ? commits.WithExtremes().Max : 0,
                 Watchers = (long)
@@ -40,7 +40,7 @@ internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
         );
     }
 
-    private Tally TotalOf(string name) =>
+    private Tally GetTotal(string name) =>
         SeriesOf(name).Aggregate(Tally.Empty, static (sum, series) => sum.Plus(series.Interval.Total));
 
     private IEnumerable<MetricSeries> SeriesOf(string name) =>

@@ -24,7 +24,7 @@ internal sealed class MetricCollector(MetricRegistry registry)
         // Most metrics of an idle agent have no value, and their names need not be built.
         foreach (var metric in registry.Families.Where(HasValues))
         {
-            foreach (var name in names.Of(metric))
+            foreach (var name in names.Get(metric))
             {
                 if (metric.Kind == MetricKind.Gauge)
                 {
@@ -95,7 +95,7 @@ internal sealed class MetricCollector(MetricRegistry registry)
             var series = metric
                 .Series.Where(one => metric.Kind == MetricKind.Gauge ? double.IsFinite(one.Level) : one.Count > 0)
                 .ToList();
-            foreach (var name in series.Count > 0 ? names.Of(metric, withHost: false) : [])
+            foreach (var name in series.Count > 0 ? names.Get(metric, withHost: false) : [])
             {
                 metrics.Add(name, metric, series);
             }

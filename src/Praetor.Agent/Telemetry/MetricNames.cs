@@ -42,7 +42,7 @@ internal sealed class MetricNames
     /// <summary>The full names of a metric that the filter allows.</summary>
     /// <param name="metric">The metric.</param>
     /// <param name="withHost">Whether gauge names keep the host name. The filter always sees the host name.</param>
-    public IEnumerable<string> Of(MetricFamily metric, bool withHost = true)
+    public IEnumerable<string> Get(MetricFamily metric, bool withHost = true)
     {
         var length = metric.Kind == MetricKind.Gauge ? _gaugePrefix.Length : _prefix.Length;
         return All(metric).Where(Allows).Select(name => withHost ? name : _prefix + name[length..]);

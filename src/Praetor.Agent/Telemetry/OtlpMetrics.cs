@@ -62,8 +62,8 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
     private Otlp.NumberDataPoint NumberOf(MetricSeries series, double value) =>
         new()
         {
-            StartTimeUnixNano = NanosecondsOf(started),
-            TimeUnixNano = NanosecondsOf(now),
+            StartTimeUnixNano = ToNanoseconds(started),
+            TimeUnixNano = ToNanoseconds(now),
             AsDouble = value,
             Attributes = { AttributesOf(series.Labels) },
         };
@@ -73,8 +73,8 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
         var values = series.Interval.RecentValues();
         var point = new Otlp.SummaryDataPoint
         {
-            StartTimeUnixNano = NanosecondsOf(started),
-            TimeUnixNano = NanosecondsOf(now),
+            StartTimeUnixNano = ToNanoseconds(started),
+            TimeUnixNano = ToNanoseconds(now),
             Count = (ulong)series.Count,
             Sum = series.Sum,
             Attributes = { AttributesOf(series.Labels) },
@@ -96,5 +96,5 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
             Value = new() { StringValue = pair.Value },
         });
 
-    private static ulong NanosecondsOf(DateTimeOffset time) => (ulong)(time - DateTimeOffset.UnixEpoch).Ticks * 100;
+    private static ulong ToNanoseconds(DateTimeOffset time) => (ulong)(time - DateTimeOffset.UnixEpoch).Ticks * 100;
 }

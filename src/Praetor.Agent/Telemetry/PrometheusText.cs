@@ -36,7 +36,7 @@ internal sealed class PrometheusText
         }
     }
 
-    /// <summary>Appends a gauge that has no instrument. The labels come from <see cref="LabelOf"/>.</summary>
+    /// <summary>Appends a gauge that has no instrument. The labels come from <see cref="FormatLabel"/>.</summary>
     public void AddGauge(string name, string help, IEnumerable<(string Labels, double Value)> series)
     {
         Declare(name, MetricKind.Gauge, help);
@@ -46,7 +46,7 @@ internal sealed class PrometheusText
         }
     }
 
-    public static string LabelOf(string name, string text) => $"{name}=\"{Escaped(text, quotes: true)}\"";
+    public static string FormatLabel(string name, string text) => $"{name}=\"{Escaped(text, quotes: true)}\"";
 
     public override string ToString() => _text.ToString();
 
@@ -74,7 +74,7 @@ internal sealed class PrometheusText
         var separator = '{';
         foreach (var (label, text) in series.Labels)
         {
-            _text.Append(separator).Append(LabelOf(NameOf(label), text));
+            _text.Append(separator).Append(FormatLabel(NameOf(label), text));
             separator = ',';
         }
 

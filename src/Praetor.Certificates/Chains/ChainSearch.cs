@@ -40,20 +40,20 @@ internal sealed class ChainSearch(
     /// <summary>Go's error text if there is no valid chain; null if there is one.</summary>
     /// <param name="own">The peer's leaf certificate.</param>
     /// <param name="host">The host that the certificate must match, or null for any.</param>
-    public string? FaultOf(ChainCertificate own, string? host)
+    public string? Validate(ChainCertificate own, string? host)
     {
-        if ((FaultOfItself(own) ?? (host is null ? null : HostNames.FaultOf(own, host))) is { } fault)
+        if ((ValidateCertificate(own) ?? (host is null ? null : HostNames.Validate(own, host))) is { } fault)
         {
             return fault;
         }
 
         _chain.Add(own);
-        var isTrusted = caCertificates.Any(own.IsSameAs) ? Holds(FaultOfChain()) : ReachesCA();
+        var isTrusted = caCertificates.Any(own.IsSameAs) ? Holds(ValidateChain()) : ReachesCA();
         return isTrusted ? null : _fault ?? "certificate signed by unknown authority";
     }
 
     /// <summary>A time as in Go's error texts.</summary>
-    public static string TextOf(DateTimeOffset time) =>
+    public static string FormatTime(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
     private bool ReachesCA() =>
@@ -68,21 +68,21 @@ internal sealed class ChainSearch(
             return false;
         }
 
-        if (!Holds(FaultOfItself(issuer) ?? FaultOfIssuer(issuer, isCA)))
+        if (!Holds(ValidateCertificate(issuer) ?? ValidateIssuer(issuer, isCA)))
         {
             return false;
         }
 
         _chain.Add(issuer);
-        var isValid = isCA ? Holds(FaultOfChain()) : ReachesCA();
+        var isValid = isCA ? Holds(ValidateChain()) : ReachesCA();
         _chain.RemoveAt(_chain.Count - 1);
         return isValid;
     }
 
     private bool IsSignedBy(ChainCertificate certificate, ChainCertificate issuer) =>
-        Holds(FaultOfSignatureCheck(certificate)) && certificate.Signature.IsMadeWith(issuer.Key);
+        Holds(ValidateSignatureCheck(certificate)) && certificate.Signature.IsMadeWith(issuer.Key);
 
-    private string? FaultOfSignatureCheck(ChainCertificate certificate)
+    private string? ValidateSignatureCheck(ChainCertificate certificate)
     {
         if (++_signatures > SignaturesMax)
         {
@@ -97,7 +97,7 @@ internal sealed class ChainSearch(
         return null;
     }
 
-    private string? FaultOfItself(ChainCertificate certificate)
+    private string? ValidateCertificate(ChainCertificate certificate)
     {
         const string Lapsed = "certificate has expired or is not yet valid: current time";
         if (certificate.HasUnknownCriticalExtension)
@@ -107,18 +107,18 @@ internal sealed class ChainSearch(
 
         if (now < certificate.NotBefore)
         {
-            return $"{Lapsed} {TextOf(now)} is before {TextOf(certificate.NotBefore)}";
+            return $"{Lapsed} {FormatTime(now)} is before {FormatTime(certificate.NotBefore)}";
         }
 
         if (now > certificate.NotAfter)
         {
-            return $"{Lapsed} {TextOf(now)} is after {TextOf(certificate.NotAfter)}";
+            return $"{Lapsed} {FormatTime(now)} is after {FormatTime(certificate.NotAfter)}";
         }
 
         return null;
     }
 
-    private string? FaultOfIssuer(ChainCertificate issuer, bool isCA) =>
+    private string? ValidateIssuer(ChainCertificate issuer, bool isCA) =>
         !issuer.MaySign(isCA) ? "certificate is not authorized to sign other certificates"
         : _chain.Count - 1 > issuer.PathLengthMax ? "too many intermediates for path length constraint"
         : null;
@@ -127,11 +127,11 @@ internal sealed class ChainSearch(
     /// As in the Go version of Consul 1.16, an issuer's constraints apply to the leaf certificate's names and to the
     /// issuer's own names.
     /// </summary>
-    private string? FaultOfChain()
+    private string? ValidateChain()
     {
         foreach (var issuer in _chain.Skip(1))
         {
-            if (issuer.NameConstraints?.FaultOf([.. _chain[0].Names, .. issuer.Names]) is { } fault)
+            if (issuer.NameConstraints?.Validate([.. _chain[0].Names, .. issuer.Names]) is { } fault)
             {
                 return $"a root or intermediate certificate is not authorized to sign for this name: {fault}";
             }

@@ -83,7 +83,7 @@ internal sealed partial record GeneralName(NameKind Kind, byte[] Value)
             NameKind.Address => Value.Length is 4 or 16,
             NameKind.Uri => !Text.Any(char.IsControl)
                 && HostAndPort().IsMatch(Authority)
-                && HostNames.LabelsOf(Authority) is not null,
+                && HostNames.ParseLabels(Authority) is not null,
             _ => true,
         };
 

@@ -13,9 +13,9 @@ internal static partial class HostNames
     /// <summary>Returns Go's error text if the certificate does not match the host, and otherwise null.</summary>
     /// <param name="certificate">The peer's own certificate.</param>
     /// <param name="host">A DNS name, or an IP address with or without brackets.</param>
-    public static string? FaultOf(ChainCertificate certificate, string host)
+    public static string? Validate(ChainCertificate certificate, string host)
     {
-        var address = AddressOf(host is ['[', .. var inner, ']'] ? inner : host);
+        var address = ParseAddress(host is ['[', .. var inner, ']'] ? inner : host);
         var kind = address is null ? NameKind.Dns : NameKind.Address;
         var names = certificate.Names.Where(name => name.Kind == kind).ToList();
         if (names.Any(name => address is null ? Matches(name.Text, host) : IsSame(new IPAddress(name.Value), address)))
@@ -44,7 +44,7 @@ internal static partial class HostNames
     /// <summary>
     /// The labels of a domain, without a leading dot; null if one is empty or has a character that is not printable.
     /// </summary>
-    public static string[]? LabelsOf(string domain)
+    public static string[]? ParseLabels(string domain)
     {
         string[] labels = domain.Length == 0 ? [] : (domain[0] == '.' ? domain[1..] : domain).Split('.');
         return labels.Any(static label => label.Length == 0 || label.AsSpan().ContainsAnyExceptInRange('!', '~'))
@@ -56,7 +56,7 @@ internal static partial class HostNames
     /// Parses an IP address strictly, and returns null for a host name. .NET's parser would also accept <c>127.1</c>
     /// and <c>0x7f000001</c>.
     /// </summary>
-    public static IPAddress? AddressOf(string text) =>
+    public static IPAddress? ParseAddress(string text) =>
         IPAddress.TryParse(text, out var address)
         && (text.Contains(':') ? !text.AsSpan().ContainsAny('%', '[') : address.ToString() == text)
             ? address

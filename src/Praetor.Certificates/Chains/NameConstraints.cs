@@ -45,12 +45,12 @@ internal sealed class NameConstraints
     }
 
     /// <summary>Returns why the constraints forbid one of the names, or null if they permit all.</summary>
-    public string? FaultOf(IReadOnlyList<GeneralName> names) =>
+    public string? Validate(IReadOnlyList<GeneralName> names) =>
         (long)names.Count * (_permitted.Count + _excluded.Count) > ComparisonsMax
             ? "too many names and constraints"
-            : names.Select(FaultOf).FirstOrDefault(static fault => fault is not null);
+            : names.Select(Validate).FirstOrDefault(static fault => fault is not null);
 
-    private string? FaultOf(GeneralName name)
+    private string? Validate(GeneralName name)
     {
         var permitted = _permitted.FindAll(subtree => subtree.Kind == name.Kind);
         var excluded = _excluded.FindAll(subtree => subtree.Kind == name.Kind);
@@ -82,11 +82,11 @@ internal sealed class NameConstraints
     private static string[]? DomainOf(GeneralName name) =>
         name.Kind switch
         {
-            NameKind.Email => name.Text.Split('@') is [[_, ..], var domain] ? HostNames.LabelsOf(domain) : null,
-            NameKind.Uri => name.Authority.Split(':')[0] is [not '[', ..] host && HostNames.AddressOf(host) is null
-                ? HostNames.LabelsOf(host)
+            NameKind.Email => name.Text.Split('@') is [[_, ..], var domain] ? HostNames.ParseLabels(domain) : null,
+            NameKind.Uri => name.Authority.Split(':')[0] is [not '[', ..] host && HostNames.ParseAddress(host) is null
+                ? HostNames.ParseLabels(host)
                 : null,
-            _ => HostNames.LabelsOf(name.Text),
+            _ => HostNames.ParseLabels(name.Text),
         };
 
     /// <summary>For example, <c>*.example.com</c> is valid for the excluded name <c>db.example.com</c>.</summary>
@@ -158,8 +158,8 @@ internal sealed class NameConstraints
             NameKind.Address => subtree.Value.Length is 8 or 32
                 && IsPrefixMask(subtree.Value[(subtree.Value.Length / 2)..]),
             NameKind.Email when subtree.Text.Contains('@') => DomainOf(subtree) is not null,
-            NameKind.Uri when HostNames.AddressOf(subtree.Text) is not null => false,
-            _ => subtree.Text == "." || HostNames.LabelsOf(subtree.Text) is not null,
+            NameKind.Uri when HostNames.ParseAddress(subtree.Text) is not null => false,
+            _ => subtree.Text == "." || HostNames.ParseLabels(subtree.Text) is not null,
         };
 
     private static bool IsPrefixMask(byte[] mask) =>

@@ -66,7 +66,7 @@ public sealed record TlsClient
         }
 
         var host = VerifiesHost ? stream.TargetHostName : null;
-        return Trust.FaultOf(certificate, chain, CertificatePurpose.Server, host) is not { } fault
+        return Trust.Validate(certificate, chain, CertificatePurpose.Server, host) is not { } fault
             ? true
             : throw new UntrustedPeerException(fault, certificate);
     }

@@ -12,7 +12,7 @@ public static partial class TlsFailure
     public const string NotTls = "tls: first record does not look like a TLS handshake";
 
     /// <summary>Returns the reason, in Go's words if possible. Null if the failure is not a TLS error.</summary>
-    public static string? ReasonOf(Exception failure)
+    public static string? FindReason(Exception failure)
     {
         var innermost = failure.GetBaseException();
         if (Alert().Match(innermost.Message) is { Success: true } alert && innermost is not UntrustedPeerException)

@@ -26,8 +26,8 @@ public sealed record TlsServer
     public Func<X509Certificate2, CertificateTrust?>? TrustFor { get; init; }
 
     /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
-    /// <param name="refused">Receives the reason before the handshake with an untrusted client fails.</param>
-    public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> refused) =>
+    /// <param name="rejected">Receives the reason before the handshake with an untrusted client fails.</param>
+    public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> rejected) =>
         new()
         {
             ServerCertificateContext = Certificate.Context,
@@ -37,17 +37,17 @@ public sealed record TlsServer
             CertificateChainPolicy = CertificateTrust.PolicyOf(ClientTrust),
             RemoteCertificateValidationCallback = (_, certificate, chain, _) =>
             {
-                if (FaultOf(certificate as X509Certificate2, chain) is not { } refusal)
+                if (Validate(certificate as X509Certificate2, chain) is not { } rejection)
                 {
                     return true;
                 }
 
-                refused(refusal);
+                rejected(rejection);
                 return false;
             },
         };
 
-    private UntrustedPeerException? FaultOf(X509Certificate2? certificate, X509Chain? chain)
+    private UntrustedPeerException? Validate(X509Certificate2? certificate, X509Chain? chain)
     {
         if (ClientTrust is null)
         {
@@ -64,14 +64,14 @@ public sealed record TlsServer
             return new("x509: certificate is of an unknown trust domain", certificate);
         }
 
-        if (trust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is not { } fault)
+        if (trust.Validate(certificate, chain, CertificatePurpose.Client, host: null) is not { } fault)
         {
             return null;
         }
 
         if (
             FurtherTrust?.Invoke() is { } further
-            && further.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is null
+            && further.Validate(certificate, chain, CertificatePurpose.Client, host: null) is null
         )
         {
             return null;

@@ -54,15 +54,15 @@ public static class MeshCertificates
     }
 
     /// <summary>The ID of a key: the whole SHA-256 of its SubjectPublicKeyInfo.</summary>
-    public static byte[] KeyIdOf(PublicKey key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo());
+    public static byte[] GetKeyId(PublicKey key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo());
 
     /// <summary>The certificate's Subject Key Identifier, or the computed key ID if it has none.</summary>
-    public static byte[] KeyIdOf(X509Certificate2 certificate) =>
+    public static byte[] GetKeyId(X509Certificate2 certificate) =>
         certificate
             .Extensions.OfType<X509SubjectKeyIdentifierExtension>()
             .FirstOrDefault()
             ?.SubjectKeyIdentifierBytes.ToArray()
-        ?? KeyIdOf(certificate.PublicKey);
+        ?? GetKeyId(certificate.PublicKey);
 
     /// <summary>The first certificate of a PEM text.</summary>
     /// <exception cref="CryptographicException">There is none, or it is malformed.</exception>

@@ -65,11 +65,11 @@ public sealed class CertificateTrust
     /// <summary>Whether the peer's certificate matches a host. This does not verify the chain.</summary>
     public static bool HasName(SslStream connection, string host) =>
         connection.RemoteCertificate is X509Certificate2 certificate
-        && HostNames.FaultOf(new ChainCertificate(certificate), host) is null;
+        && HostNames.Validate(new ChainCertificate(certificate), host) is null;
 
     /// <summary>A certificate's URI alternative names, without normalization. This does not verify the chain.</summary>
     /// <returns>None if the certificate is malformed.</returns>
-    public static IReadOnlyList<string> UrisOf(X509Certificate2 certificate) => NamesOf(certificate, NameKind.Uri);
+    public static IReadOnlyList<string> GetUris(X509Certificate2 certificate) => NamesOf(certificate, NameKind.Uri);
 
     /// <summary>
     /// The DNS names in the peer's certificate, or an empty list if it presented none. This does not verify the chain.
@@ -100,7 +100,7 @@ public sealed class CertificateTrust
     /// <param name="purpose">One of <see cref="CertificatePurpose"/>.</param>
     /// <param name="host">The DNS name or IP address that the certificate must be for; null for any.</param>
     /// <param name="now">The time at which the certificates must be valid.</param>
-    public string? FaultOf(
+    public string? Validate(
         X509Certificate2 own,
         IEnumerable<X509Certificate2> sent,
         Oid purpose,
@@ -116,7 +116,7 @@ public sealed class CertificateTrust
                 purpose,
                 now
             );
-            return ErrorOf(search.FaultOf(new ChainCertificate(own), host));
+            return ErrorOf(search.Validate(new ChainCertificate(own), host));
         }
         catch (CryptographicException malformed)
         {
@@ -146,16 +146,16 @@ public sealed class CertificateTrust
     /// <summary>
     /// Verifies the certificate and chain that a handshake with <see cref="PolicyOf"/> passes to its callback.
     /// </summary>
-    internal string? FaultOf(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
+    internal string? Validate(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
     {
         var now = TimeProvider.System.GetUtcNow();
         if (!UsesSystemRoots)
         {
-            return FaultOf(own, chain.ChainPolicy.ExtraStore, purpose, host, now);
+            return Validate(own, chain.ChainPolicy.ExtraStore, purpose, host, now);
         }
 
         return chain is { ChainStatus: [], ChainElements: [.., var root] }
-            ? new CertificateTrust(() => [new ChainCertificate(root.Certificate)]).FaultOf(
+            ? new CertificateTrust(() => [new ChainCertificate(root.Certificate)]).Validate(
                 own,
                 chain.ChainElements.Select(static element => element.Certificate),
                 purpose,

@@ -29,7 +29,7 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
     private static readonly TimeSpan WarningTimeMax = TimeSpan.FromDays(28);
 
     /// <summary>The time of validity as an interval of ISO 8601.</summary>
-    public string Period => $"{ChainSearch.TextOf(NotBefore)}/{ChainSearch.TextOf(NotAfter)}";
+    public string Period => $"{ChainSearch.FormatTime(NotBefore)}/{ChainSearch.FormatTime(NotAfter)}";
 
     /// <summary>
     /// Finds the first certificate to expire in the chain from this agent's certificate to a CA. Issuers are matched by

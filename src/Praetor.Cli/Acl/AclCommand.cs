@@ -20,7 +20,7 @@ internal abstract class AclCommand()
             "Error",
             async client =>
             {
-                RefuseIgnored(arguments);
+                RejectIgnored(arguments);
                 var output = await RunAsync(new AclCall(context, client.Acl, Reading), cancellationToken);
                 context.Output.Write(output.Length == 0 ? "" : output + "\n");
                 return ExitCode;
@@ -48,7 +48,7 @@ internal abstract class AclCommand()
     /// Rejects positional arguments. Flag parsing stops at the first one, so a later restriction such as
     /// <c>-expires-ttl</c> would be ignored.
     /// </summary>
-    private void RefuseIgnored(IReadOnlyList<string> arguments)
+    private void RejectIgnored(IReadOnlyList<string> arguments)
     {
         // A trailing "" or "-local true" is harmless, and scripts for Consul may contain them.
         var words = arguments.Where(static word => word.Length > 0).ToList();

@@ -12,7 +12,7 @@ namespace Praetor.Cli.Acl;
 /// </summary>
 internal static class AclJson
 {
-    public static JsonObject Of<T>(T value)
+    public static JsonObject From<T>(T value)
         where T : IJsonRecord<T>
     {
         // A record is never encoded as null.
@@ -42,7 +42,7 @@ internal static class AclJson
     public static JsonObject OfListed<T>(T value)
         where T : IJsonRecord<T>
     {
-        var json = Of(value);
+        var json = From(value);
         json.Remove("Rules");
         json.Remove("Config");
         return json;

@@ -39,6 +39,6 @@ internal sealed class BootstrapCommand : AclCommand
         var token = await call
             .Api.BootstrapAsync(secret.Trim(), cancellationToken)
             .OrFailAsync("Failed ACL bootstrapping");
-        return _format.Show(token, TokenText.Of);
+        return _format.Show(token, TokenText.Format);
     }
 }

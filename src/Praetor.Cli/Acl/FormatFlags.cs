@@ -26,7 +26,7 @@ internal sealed class FormatFlags(GoFlagSet flags, string? metaHelp = "Shows met
 
     /// <param name="pretty">Formats a value. Its second argument says whether to show metadata.</param>
     public string Show<T>(T value, Func<T, bool, string> pretty)
-        where T : IJsonRecord<T> => IsJson ? AclJson.Text(AclJson.Of(value)) : pretty(value, ShowsMeta);
+        where T : IJsonRecord<T> => IsJson ? AclJson.Text(AclJson.From(value)) : pretty(value, ShowsMeta);
 
     public string ShowAll<T>(IReadOnlyList<T> values, Func<T, bool, string> pretty, string separator = "")
         where T : IJsonRecord<T> =>

@@ -60,7 +60,7 @@ internal sealed class EventCommand : ApiCommand
             return Task.FromResult(FailWithHelp(context, "Too many command line arguments."));
         }
 
-        if (EventFilterFlags.FaultOf(_node.Value, _service.Value, _tag.Value) is { } fault)
+        if (EventFilterFlags.Validate(_node.Value, _service.Value, _tag.Value) is { } fault)
         {
             return Task.FromResult(Fail(context, fault));
         }

@@ -9,7 +9,7 @@ namespace Praetor.Cli.Agents;
 internal static class EventFilterFlags
 {
     /// <summary>Returns an error for invalid values, or null.</summary>
-    public static string? FaultOf(string node, string service, string tag)
+    public static string? Validate(string node, string service, string tag)
     {
         if (!GoPattern.TryRead(node, out _, out var error))
         {

@@ -57,10 +57,10 @@ internal sealed class JoinCommand : ApiCommand
                         await client.Agent.JoinAsync(address, _wan.Value, cancellationToken);
                         joined++;
                     }
-                    catch (ApiException refused)
+                    catch (ApiException failure)
                     {
                         // The other addresses are tried nevertheless.
-                        context.Error.WriteFailure($"Error joining address '{address}': {refused.Message}");
+                        context.Error.WriteFailure($"Error joining address '{address}': {failure.Message}");
                     }
                 }
 

@@ -49,7 +49,7 @@ internal sealed class MaintCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if (FaultOfFlags() is { } fault)
+        if (ValidateFlags() is { } fault)
         {
             return Task.FromResult(Fail(context, fault));
         }
@@ -71,7 +71,7 @@ internal sealed class MaintCommand : ApiCommand
         return SetServiceAsync(context, cancellationToken);
     }
 
-    private string? FaultOfFlags()
+    private string? ValidateFlags()
     {
         if (_enable.Value && _disable.Value)
         {

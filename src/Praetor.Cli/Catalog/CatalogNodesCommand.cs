@@ -49,7 +49,7 @@ internal sealed class CatalogNodesCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return RequestAsync(
             context,
             "Error listing nodes",

@@ -44,7 +44,7 @@ internal sealed class CatalogServicesCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return RequestAsync(
             context,
             "Error listing services",

@@ -36,7 +36,7 @@ internal sealed class HealthCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(1, arguments);
+        RejectMoreThan(1, arguments);
         return await RequestAsync(
             context,
             "Error reading the checks",

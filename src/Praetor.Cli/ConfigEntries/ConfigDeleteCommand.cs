@@ -3,7 +3,7 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.ConfigEntries;
 
-/// <summary>Deletes a configuration entry: <c>config delete</c>.</summary>
+/// <summary>Deletes a config entry: <c>config delete</c>.</summary>
 internal sealed class ConfigDeleteCommand : ApiCommand
 {
     private readonly GoFlag<string> _kind;
@@ -46,7 +46,7 @@ internal sealed class ConfigDeleteCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if (FaultOfFlags() is { } wrong)
+        if (ValidateFlags() is { } wrong)
         {
             return Fail(context, wrong);
         }
@@ -80,13 +80,13 @@ internal sealed class ConfigDeleteCommand : ApiCommand
         );
     }
 
-    private string? FaultOfFlags()
+    private string? ValidateFlags()
     {
         if (_filename.Value.Length > 0)
         {
             return _kind.Value.Length > 0 || _name.Value.Length > 0
                 ? "filename can't be used with kind or name"
-                : FaultOfIndex();
+                : ValidateIndex();
         }
 
         if (_kind.Value.Length == 0)
@@ -99,10 +99,10 @@ internal sealed class ConfigDeleteCommand : ApiCommand
             return "Must specify the -name parameter";
         }
 
-        return FaultOfIndex();
+        return ValidateIndex();
     }
 
-    private string? FaultOfIndex() =>
+    private string? ValidateIndex() =>
         _cas.Value && _modifyIndex.Value == 0 ? "Must specify a -modify-index greater than 0 with -cas"
         : !_cas.Value && _modifyIndex.Value > 0 ? "Cannot specify a -modify-index without -cas"
         : null;

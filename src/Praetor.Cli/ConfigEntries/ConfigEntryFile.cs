@@ -8,7 +8,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.Cli.ConfigEntries;
 
-/// <summary>A configuration entry that a file defines.</summary>
+/// <summary>A config entry that a file defines.</summary>
 /// <param name="Json">The request body for the agent.</param>
 /// <param name="Warning">A consequence of the entry that its author may not expect; null if there is none.</param>
 internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, string? Warning)
@@ -50,7 +50,7 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
             return (null, fault);
         }
 
-        var writable = ConfigEntryKinds.Of(kind);
+        var writable = ConfigEntryKinds.Get(kind);
         return ConfigEntryText.TryRead(writable, WithoutEmptyTenancy(tree), out var entry, out fault)
             ? (new ConfigEntryFile(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson), WarningOf(entry)), "")
             : (null, fault);

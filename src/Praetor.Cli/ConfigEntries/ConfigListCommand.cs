@@ -4,7 +4,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.ConfigEntries;
 
-/// <summary>Lists the names of the configuration entries of a kind: <c>config list</c>.</summary>
+/// <summary>Lists the names of the config entries of a kind: <c>config list</c>.</summary>
 internal sealed class ConfigListCommand : ApiCommand
 {
     private readonly GoFlag<string> _kind;

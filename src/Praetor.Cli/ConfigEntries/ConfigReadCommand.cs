@@ -5,7 +5,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.Cli.ConfigEntries;
 
-/// <summary>Shows a configuration entry as JSON: <c>config read</c>.</summary>
+/// <summary>Shows a config entry as JSON: <c>config read</c>.</summary>
 internal sealed class ConfigReadCommand : ApiCommand
 {
     private readonly GoFlag<string> _kind;

@@ -3,7 +3,7 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.ConfigEntries;
 
-/// <summary>Writes a configuration entry: <c>config write</c>.</summary>
+/// <summary>Writes a config entry: <c>config write</c>.</summary>
 internal sealed class ConfigWriteCommand : ApiCommand
 {
     private readonly GoFlag<bool> _cas;

@@ -31,7 +31,7 @@ internal sealed class CARotateCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return RequestAsync(
             context,
             "Error rotating the root certificate",

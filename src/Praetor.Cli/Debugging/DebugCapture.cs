@@ -7,13 +7,13 @@ namespace Praetor.Cli.Debugging;
 /// Captures an agent's debug data into a directory. Requests that the agent rejects are reported and skipped.
 /// </summary>
 /// <param name="client">The agent.</param>
-/// <param name="folder">The output directory, which must exist.</param>
+/// <param name="directory">The output directory, which must exist.</param>
 /// <param name="targets">What is recorded.</param>
 /// <param name="time">For the intervals.</param>
 /// <param name="report">Gets a line for each event.</param>
 internal sealed class DebugCapture(
     ApiClient client,
-    string folder,
+    string directory,
     IReadOnlyList<string> targets,
     TimeProvider time,
     Action<string> report
@@ -65,7 +65,7 @@ internal sealed class DebugCapture(
 
         var name = number.ToString(CultureInfo.InvariantCulture);
         report($"Beginning capture interval {time.GetUtcNow():yyyy-MM-dd HH:mm:ss} UTC ({name})");
-        Directory.CreateDirectory(Path.Combine(folder, name));
+        Directory.CreateDirectory(Path.Combine(directory, name));
         await RecordAsync("pprof", Path.Combine(name, "heap.prof"), "/debug/pprof/heap", cancellationToken);
         await RecordAsync("pprof", Path.Combine(name, "goroutine.prof"), "/debug/pprof/goroutine", cancellationToken);
     }
@@ -89,7 +89,7 @@ internal sealed class DebugCapture(
             return;
         }
 
-        var whole = Path.Combine(folder, file);
+        var whole = Path.Combine(directory, file);
         try
         {
             await using var stream = new FileStream(whole, FileMode.CreateNew);
@@ -100,9 +100,9 @@ internal sealed class DebugCapture(
             // Keep the partial file. If the agent has exited, its last lines may say why.
             report($"Captured in part: {file}: {broken.Message}");
         }
-        catch (ApiException refused)
+        catch (ApiException failure)
         {
-            report($"Not captured: {file}: {refused.Message}");
+            report($"Not captured: {file}: {failure.Message}");
             File.Delete(whole);
         }
         catch (OperationCanceledException)

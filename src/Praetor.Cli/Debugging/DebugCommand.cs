@@ -81,8 +81,8 @@ internal sealed class DebugCommand : ApiCommand
     {
         var targets = DebugTargets.Of(_capture.Value, out var unknown);
         var now = context.Clock.GetUtcNow().ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
-        var folder = _output.Value.Length > 0 ? _output.Value : $"consul-debug-{now}";
-        if (FaultOf(arguments, unknown, folder) is { } fault)
+        var directoryPath = _output.Value.Length > 0 ? _output.Value : $"consul-debug-{now}";
+        if (Validate(arguments, unknown, directoryPath) is { } fault)
         {
             return Fail(context, fault);
         }
@@ -90,11 +90,11 @@ internal sealed class DebugCommand : ApiCommand
         return await RequestAsync(
             context,
             "Capture validation failed: error querying target agent",
-            client => RecordAsync(context, client, folder, targets, cancellationToken)
+            client => RecordAsync(context, client, directoryPath, targets, cancellationToken)
         );
     }
 
-    private string? FaultOf(IReadOnlyList<string> arguments, string? unknownTarget, string directory)
+    private string? Validate(IReadOnlyList<string> arguments, string? unknownTarget, string directory)
     {
         if (arguments.Count > 0)
         {
@@ -132,7 +132,7 @@ internal sealed class DebugCommand : ApiCommand
     private async Task<int> RecordAsync(
         CommandContext context,
         ApiClient client,
-        string folder,
+        string directoryPath,
         IReadOnlyList<string> targets,
         CancellationToken cancellationToken
     )
@@ -145,10 +145,10 @@ internal sealed class DebugCommand : ApiCommand
             Report($"     Agent Version: '{version}'");
             Report($"          Interval: '{_interval.Value}'");
             Report($"          Duration: '{_duration.Value}'");
-            Report($"            Output: '{(_archive.Value ? ArchiveOf(folder) : folder)}'");
+            Report($"            Output: '{(_archive.Value ? ArchiveOf(directoryPath) : directoryPath)}'");
             Report($"           Capture: '{string.Join(", ", targets)}'");
-            Directory.CreateDirectory(folder);
-            var capture = new DebugCapture(client, folder, targets, context.Clock, Report);
+            Directory.CreateDirectory(directoryPath);
+            var capture = new DebugCapture(client, directoryPath, targets, context.Clock, Report);
             await capture.RecordClusterDetailsAsync(ended.Token);
             if (_since.Value.Length > 0)
             {
@@ -163,20 +163,20 @@ internal sealed class DebugCommand : ApiCommand
                 );
             }
 
-            WriteIndex(folder, version, targets);
+            WriteIndex(directoryPath, version, targets);
             if (!_archive.Value)
             {
-                Report($"Saved debug directory: {folder}");
+                Report($"Saved debug directory: {directoryPath}");
                 return ExitCodes.Success;
             }
 
-            await ArchiveAsync(folder, cancellationToken);
-            Report($"Saved debug archive: {ArchiveOf(folder)}");
+            await ArchiveAsync(directoryPath, cancellationToken);
+            Report($"Saved debug archive: {ArchiveOf(directoryPath)}");
             return ExitCodes.Success;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            return Fail(context, $"Error while writing {folder}: {failure.Message}");
+            return Fail(context, $"Error while writing {directoryPath}: {failure.Message}");
         }
 
         void Report(string line)
@@ -186,12 +186,12 @@ internal sealed class DebugCommand : ApiCommand
         }
     }
 
-    private static string ArchiveOf(string folder) => folder + ".tar.gz";
+    private static string ArchiveOf(string directoryPath) => directoryPath + ".tar.gz";
 
     /// <summary>Writes <c>index.json</c>, which describes the capture.</summary>
-    private void WriteIndex(string folder, string version, IReadOnlyList<string> targets)
+    private void WriteIndex(string directoryPath, string version, IReadOnlyList<string> targets)
     {
-        using var file = File.Create(Path.Combine(folder, "index.json"));
+        using var file = File.Create(Path.Combine(directoryPath, "index.json"));
         using var json = new Utf8JsonWriter(file, new JsonWriterOptions { Indented = true });
         json.WriteStartObject();
         json.WriteNumber("Version", 1);
@@ -208,14 +208,14 @@ internal sealed class DebugCommand : ApiCommand
         json.WriteEndObject();
     }
 
-    private static async Task ArchiveAsync(string folder, CancellationToken cancellationToken)
+    private static async Task ArchiveAsync(string directoryPath, CancellationToken cancellationToken)
     {
-        await using (var file = new FileStream(ArchiveOf(folder), FileMode.CreateNew))
+        await using (var file = new FileStream(ArchiveOf(directoryPath), FileMode.CreateNew))
         await using (var compressed = new GZipStream(file, CompressionLevel.Optimal))
         {
-            await TarFile.CreateFromDirectoryAsync(folder, compressed, includeBaseDirectory: true, cancellationToken);
+            await TarFile.CreateFromDirectoryAsync(directoryPath, compressed, includeBaseDirectory: true, cancellationToken);
         }
 
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(directoryPath, recursive: true);
     }
 }

@@ -60,7 +60,7 @@ internal sealed class StatusCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         if (_dismiss.Value.Length > 0)
         {
             return await RequestAsync(
@@ -205,7 +205,7 @@ internal sealed class StatusCommand : ApiCommand
         {
             null => "unknown",
             { IsZero: true } => "none (docs/howto/take-backups.md)",
-            { } taken => TimeText.Of(taken),
+            { } taken => TimeText.Format(taken),
         };
 
     private static string[] RowOf(AgentStatus agent) =>
@@ -225,6 +225,6 @@ internal sealed class StatusCommand : ApiCommand
             agent.Report is { DiskBytes: > 0 } report
                 ? Invariant($"{report.DiskBytesFree / (double)(1 << 30):F1} GiB")
                 : "-",
-            agent.Report?.Certificates is [_, ..] ends ? TimeText.Of(ends.Min(static it => it.NotAfter)) : "-",
+            agent.Report?.Certificates is [_, ..] ends ? TimeText.Format(ends.Min(static it => it.NotAfter)) : "-",
         ];
 }

@@ -77,7 +77,7 @@ internal sealed class ExecCommand : ApiCommand
             return FailWithHelp(context, "Must specify a command to execute");
         }
 
-        if (EventFilterFlags.FaultOf(_node.Value, _service.Value, _tag.Value) is { } fault)
+        if (EventFilterFlags.Validate(_node.Value, _service.Value, _tag.Value) is { } fault)
         {
             return Fail(context, fault);
         }

@@ -32,7 +32,7 @@ internal sealed class ExecSession : IAsyncDisposable
     /// <summary>The payload of the event.</summary>
     public RemoteExecRequest Request { get; }
 
-    private string Folder => $"{Request.Prefix}/{Request.Session}/";
+    private string DirectoryPath => $"{Request.Prefix}/{Request.Session}/";
 
     /// <exception cref="ApiException">The agent is unreachable, or rejects the request.</exception>
     public static async Task<ExecSession> CreateAsync(
@@ -101,13 +101,13 @@ internal sealed class ExecSession : IAsyncDisposable
 
             await RenewAsync(cancellationToken);
             var options = reading with { WaitIndex = index, WaitTime = left < WaitMax ? left : WaitMax };
-            var (keys, newIndex) = await _client.Kv.KeysAsync(ByteString.From(Folder), "", options, cancellationToken);
+            var (keys, newIndex) = await _client.Kv.KeysAsync(ByteString.From(DirectoryPath), "", options, cancellationToken);
             index = newIndex;
             foreach (var key in keys.Where(seen.Add))
             {
                 heardAt = _time.GetTimestamp();
                 var (entry, _) = await _client.Kv.GetAsync(ByteString.From(key), reading, cancellationToken);
-                results.Add(key[Folder.Length..], entry?.Value ?? []);
+                results.Add(key[DirectoryPath.Length..], entry?.Value ?? []);
             }
         }
     }
@@ -121,7 +121,7 @@ internal sealed class ExecSession : IAsyncDisposable
         try
         {
             await _client.Sessions.DestroyAsync(Request.Session, CancellationToken.None);
-            await _client.Kv.DeleteTreeAsync(ByteString.From(Folder), CancellationToken.None);
+            await _client.Kv.DeleteTreeAsync(ByteString.From(DirectoryPath), CancellationToken.None);
         }
         catch (ApiException)
         {

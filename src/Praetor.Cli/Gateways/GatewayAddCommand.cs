@@ -48,7 +48,7 @@ internal sealed class GatewayAddCommand : NewGatewayCommand
         Rollback rollback,
         CancellationToken cancellationToken
     ) =>
-        new ServiceSetup(client, HostSystem.Of(context), SetupKind.Gateway, gateway.Name).AddAsync(
+        new ServiceSetup(client, HostSystem.From(context), SetupKind.Gateway, gateway.Name).AddAsync(
             gateway,
             rollback,
             cancellationToken

@@ -34,7 +34,7 @@ internal sealed class GatewayRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                 "Error removing the gateway",
                 async client =>
                 {
-                    var setup = new ServiceSetup(client, HostSystem.Of(context), SetupKind.Gateway, name);
+                    var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Gateway, name);
                     var config = new GatewayConfig(client, name);
                     var hadInstance = await setup.RemoveAsync(context.Output.WriteLine, cancellationToken);
                     var hadConfig = await config.RemoveIfUnusedAsync(context.Output.WriteLine, cancellationToken);

@@ -26,7 +26,7 @@ internal sealed class GatewayTokenCommand : NewGatewayCommand
                 $ praetor gateway token terminating egress -port 8444 -service db -node gw-1
             """;
 
-    protected override string? FaultOf(NewGateway gateway) =>
+    protected override string? Validate(NewGateway gateway) =>
         _node.Value.Length == 0
             ? "Pass -node with the name of the node on which the gateway will run."
             : gateway.Fault();

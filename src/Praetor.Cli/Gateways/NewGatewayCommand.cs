@@ -54,7 +54,7 @@ internal abstract class NewGatewayCommand : ApiCommand
             Certificate = _certificate.Read(),
             WanAddress = WanAddress,
         };
-        if (FaultOf(gateway) is { } fault)
+        if (Validate(gateway) is { } fault)
         {
             return Fail(context, fault);
         }
@@ -74,7 +74,7 @@ internal abstract class NewGatewayCommand : ApiCommand
         }
     }
 
-    protected virtual string? FaultOf(NewGateway gateway) => gateway.Fault();
+    protected virtual string? Validate(NewGateway gateway) => gateway.Fault();
 
     /// <summary>Runs when the configuration exists, and returns the command's output.</summary>
     protected abstract Task<string> FinishAsync(

@@ -28,7 +28,7 @@ internal sealed record HostSystem
 
     public bool HasSystemd => Exists("/run/systemd/system");
 
-    public static HostSystem Of(CommandContext context) =>
+    public static HostSystem From(CommandContext context) =>
         new()
         {
             IsPrivileged = Environment.IsPrivilegedProcess,

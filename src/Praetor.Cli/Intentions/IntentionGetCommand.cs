@@ -75,7 +75,7 @@ internal sealed class IntentionGetCommand : ApiCommand
         var meta = intention
             .Meta?.OrderBy(static it => it.Key, StringComparer.Ordinal)
             .Select(static it => new[] { $"Meta[{it.Key}]:", it.Value });
-        var table = Columns.Of([
+        var table = Columns.Format([
             ["Source:", IntentionText.SourceOf(intention)],
             ["Destination:", IntentionText.DestinationOf(intention)],
             .. optional.Where(static row => row[1].Length > 0),

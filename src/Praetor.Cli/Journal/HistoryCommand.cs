@@ -43,7 +43,7 @@ internal sealed class HistoryCommand : EventListingCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return ListAsync(
             context,
             new()

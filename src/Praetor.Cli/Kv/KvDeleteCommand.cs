@@ -41,7 +41,7 @@ internal sealed class KvDeleteCommand : ApiCommand
     )
     {
         var key = KvText.WithoutSlash(arguments.Count == 0 ? "" : arguments[0]);
-        if (FaultOf(key, arguments.Count) is { } fault)
+        if (Validate(key, arguments.Count) is { } fault)
         {
             return Task.FromResult(Fail(context, fault));
         }
@@ -67,7 +67,7 @@ internal sealed class KvDeleteCommand : ApiCommand
     /// The error text for wrong arguments, or null. With several errors, the order of these checks decides, as in
     /// Consul.
     /// </summary>
-    private string? FaultOf(string key, int count)
+    private string? Validate(string key, int count)
     {
         if (count > 1)
         {

@@ -124,11 +124,11 @@ internal sealed class KvImportCommand : ApiCommand
                 {
                     await client
                         .Kv.PutAsync(Decode(entry), cancellationToken)
-                        .OrFailAsync($"Error! Failed writing data for key {KeyOf(entry)}");
+                        .OrFailAsync($"Error! Failed writing data for key {GetKey(entry)}");
                 }
 
                 _imported++;
-                output.WriteLine($"Imported: {KeyOf(entry)}");
+                output.WriteLine($"Imported: {GetKey(entry)}");
                 if (output.IsTerminal)
                 {
                     output.Flush();
@@ -139,8 +139,8 @@ internal sealed class KvImportCommand : ApiCommand
 
     private bool FitsTransaction(ExportedEntry[] batch) =>
         batch.Length == BatchLength
-        && batch.Sum(it => (long)KeyOf(it).Length + it.Value.Length) <= BatchBytesMax
-        && batch.All(it => Base64.IsValid(it.Value) && !it.Value.Any(char.IsWhiteSpace) && IsPlain(KeyOf(it)));
+        && batch.Sum(it => (long)GetKey(it).Length + it.Value.Length) <= BatchBytesMax
+        && batch.All(it => Base64.IsValid(it.Value) && !it.Value.Any(char.IsWhiteSpace) && IsPlain(GetKey(it)));
 
     /// <summary>
     /// Whether the key means the same in a URL path and in a transaction. A transaction could store keys that no URL
@@ -153,7 +153,7 @@ internal sealed class KvImportCommand : ApiCommand
         && !path.Contains("//", StringComparison.Ordinal)
         && !path.Split('/').Any(static segment => segment is "." or "..");
 
-    private ByteString KeyOf(ExportedEntry entry) =>
+    private ByteString GetKey(ExportedEntry entry) =>
         ByteString.Adopt([.. Encoding.UTF8.GetBytes(_prefix.Value), .. entry.Key.Span]);
 
     private DirEntry Decode(ExportedEntry entry)
@@ -162,7 +162,7 @@ internal sealed class KvImportCommand : ApiCommand
         {
             return new DirEntry
             {
-                Key = KeyOf(entry),
+                Key = GetKey(entry),
                 Flags = entry.Flags,
                 ExpiresAt = entry.ExpiresAt,
                 Value = GoBase64.Decode(Encoding.UTF8.GetBytes(entry.Value)),

@@ -165,9 +165,9 @@ internal sealed class LockCommand : ApiCommand
             var isClean = await taken.CleanUpAsync().WaitAsync(ReleaseMax, context.Clock, CancellationToken.None);
             Explain(context, isClean ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
         }
-        catch (Exception refused) when (refused is ApiException or TimeoutException)
+        catch (Exception rejected) when (rejected is ApiException or TimeoutException)
         {
-            return Fail(context, $"Lock release failed: {refused.Message}");
+            return Fail(context, $"Lock release failed: {rejected.Message}");
         }
 
         return !isEnded ? ExitCodes.Failure

@@ -28,7 +28,7 @@ internal sealed class LocksCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(1, arguments);
+        RejectMoreThan(1, arguments);
         return await RequestAsync(
             context,
             "Error listing locks",

@@ -59,7 +59,7 @@ internal sealed class LoginCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if (FaultOf(arguments) is { } fault)
+        if (Validate(arguments) is { } fault)
         {
             return Fail(context, fault);
         }
@@ -103,7 +103,7 @@ internal sealed class LoginCommand : ApiCommand
             : await LoginAsync(context, client => client.Login.LoginAsync(login, cancellationToken), cancellationToken);
     }
 
-    private string? FaultOf(IReadOnlyList<string> arguments)
+    private string? Validate(IReadOnlyList<string> arguments)
     {
         if (arguments.Count > 0)
         {

@@ -14,7 +14,7 @@ public sealed class Invitations(ApiClient client, string caCertificates)
     /// <summary>
     /// The default directory of <c>init</c> and <c>join</c>, which the packaged systemd service reads.
     /// </summary>
-    public const string ConfigFolder = "/etc/consul.d";
+    public const string ConfigDir = "/etc/consul.d";
 
     /// <summary>The path of the <c>ca_file</c>, relative to the configuration directory.</summary>
     public const string CAFile = "tls/servers-ca.pem";

@@ -12,7 +12,7 @@ internal sealed class MachineInviteCommand : ApiCommand
     private readonly GoFlag<bool> _forServers;
     private readonly GoFlag<long> _count;
     private readonly GoFlag<GoDuration> _lifetime;
-    private readonly GoFlag<string> _folder;
+    private readonly GoFlag<string> _directory;
 
     public MachineInviteCommand()
         : base(HttpFlagKinds.Client)
@@ -32,9 +32,9 @@ internal sealed class MachineInviteCommand : ApiCommand
             Invitations.DefaultLifetime,
             "How long the join token is valid. The minimum is 1m."
         );
-        _folder = Flags.AddString(
+        _directory = Flags.AddString(
             "config-dir",
-            Invitations.ConfigFolder,
+            Invitations.ConfigDir,
             $"The directory that contains the CA certificate {Invitations.CAFile}. A joining machine "
                 + "trusts only this CA."
         );
@@ -92,7 +92,7 @@ internal sealed class MachineInviteCommand : ApiCommand
 
     private string CACertificates()
     {
-        var path = Path.Combine(_folder.Value, Invitations.CAFile);
+        var path = Path.Combine(_directory.Value, Invitations.CAFile);
         try
         {
             return File.ReadAllText(path);

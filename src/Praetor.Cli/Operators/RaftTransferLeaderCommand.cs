@@ -39,10 +39,10 @@ internal sealed class RaftTransferLeaderCommand : ApiCommand
                 {
                     await TransferAsync(client, cancellationToken);
                 }
-                catch (ApiException refused)
+                catch (ApiException failure)
                 {
                     // Consul's message also has no colon before the cause.
-                    return Fail(context, $"{Failure}: Failed to transfer leadership {refused.Message}");
+                    return Fail(context, $"{Failure}: Failed to transfer leadership {failure.Message}");
                 }
 
                 context.Output.WriteLine("Success");

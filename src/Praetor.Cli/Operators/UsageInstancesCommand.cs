@@ -107,7 +107,7 @@ internal sealed class UsageInstancesCommand : ApiCommand
             (string[])[it.Key, Number(it.Value.Services), Number(it.Value.BillableServiceInstances)]
         );
         return byDatacenter
-            ? TabbedText.Of([
+            ? TabbedText.Format([
                 ["Datacenter", "Services", "Service instances"],
                 .. rows,
                 ["", "", ""],
@@ -117,14 +117,14 @@ internal sealed class UsageInstancesCommand : ApiCommand
                     Number(usage.Sum(static it => it.Value.BillableServiceInstances)),
                 ],
             ])
-            : TabbedText.Of([
+            : TabbedText.Format([
                 ["Services", "Service instances"],
                 .. rows.Select(static row => row[1..]),
             ]);
     }
 
     private static string Nodes(IReadOnlyDictionary<string, ServiceUsage> usage) =>
-        TabbedText.Of([
+        TabbedText.Format([
             // Consul's header has a third column, which is empty.
             ["Datacenter", "Count", "", ""],
             .. usage.Select(static it => (string[])[it.Key, Number(it.Value.Nodes)]),
@@ -140,7 +140,7 @@ internal sealed class UsageInstancesCommand : ApiCommand
             orderby it.Key, kind.Key
             select (string[])[it.Key, kind.Key, Number(kind.Value)];
         return byDatacenter
-            ? TabbedText.Of([
+            ? TabbedText.Format([
                 ["Datacenter", "Type", "Service instances"],
                 .. rows,
                 ["", "", ""],
@@ -150,7 +150,7 @@ internal sealed class UsageInstancesCommand : ApiCommand
                     Number(usage.Sum(static it => it.Value.ConnectServiceInstances?.Sum(kind => kind.Value) ?? 0)),
                 ],
             ])
-            : TabbedText.Of([
+            : TabbedText.Format([
                 ["Type", "Service instances"],
                 .. rows.Select(static row => row[1..]),
             ]);

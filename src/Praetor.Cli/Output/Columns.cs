@@ -12,7 +12,7 @@ public static class Columns
 
     /// <summary>The table, every row with a line end.</summary>
     /// <param name="rows">The header first; all have the same number of cells.</param>
-    public static string Of(IReadOnlyList<IReadOnlyList<string>> rows)
+    public static string Format(IReadOnlyList<IReadOnlyList<string>> rows)
     {
         var widths = new int[rows.Max(row => row.Count)];
         foreach (var row in rows)

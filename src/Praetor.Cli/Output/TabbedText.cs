@@ -12,7 +12,7 @@ internal static class TabbedText
 
     /// <summary>The table, every row with a line end.</summary>
     /// <param name="rows">The cells; the last one of a row is not padded.</param>
-    public static string Of(IReadOnlyList<IReadOnlyList<string>> rows)
+    public static string Format(IReadOnlyList<IReadOnlyList<string>> rows)
     {
         var text = new StringBuilder();
         for (var row = 0; row < rows.Count; row++)

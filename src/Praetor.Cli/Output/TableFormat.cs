@@ -30,7 +30,7 @@ public sealed class TableFormat
     {
         if (!IsJson)
         {
-            output.Write(Columns.Of(rows));
+            output.Write(Columns.Format(rows));
             return;
         }
 

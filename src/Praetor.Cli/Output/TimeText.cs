@@ -6,6 +6,6 @@ namespace Praetor.Cli.Output;
 internal static class TimeText
 {
     /// <summary>As Go prints a time in UTC.</summary>
-    public static string Of(GoTime time) =>
+    public static string Format(GoTime time) =>
         (time with { OffsetMinutes = GoTime.Utc }).ToString().Replace('T', ' ').TrimEnd('Z') + " +0000 UTC";
 }

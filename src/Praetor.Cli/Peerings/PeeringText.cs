@@ -9,7 +9,7 @@ namespace Praetor.Cli.Peerings;
 internal static class PeeringText
 {
     public static string TableOf(IEnumerable<PeeringDetails> peerings) =>
-        Columns.Of([
+        Columns.Format([
             ["Name", "State", "Imported Svcs", "Exported Svcs", "Meta"],
             .. peerings.Select(RowOf),
         ])[..^1];
@@ -23,21 +23,21 @@ internal static class PeeringText
             $"Name:         {peering.Name}",
             $"ID:           {peering.ID}",
             $"State:        {peering.State}",
-            status.FailingSince is null ? null : $"Failing Since: {TextOf(status.FailingSince)}",
+            status.FailingSince is null ? null : $"Failing Since: {FormatTime(status.FailingSince)}",
             status.Failure.Length == 0 ? null : $"Failure:      {Columns.Printable(status.Failure)}",
-            peering.DeletedAt is null ? null : $"DeletedAt:    {TextOf(peering.DeletedAt)}",
+            peering.DeletedAt is null ? null : $"DeletedAt:    {FormatTime(peering.DeletedAt)}",
             peering.Meta is { Count: > 0 } ? $"Meta:{Indented(PairsOf(peering))}" : null,
             "",
             $"Peer ID:               {peering.PeerID}",
             $"Peer Server Name:      {peering.PeerServerName}",
-            $"Peer CA Pems:          {CountOf(peering.PeerCAPems)}",
+            $"Peer CA Pems:          {FormatCount(peering.PeerCAPems)}",
             peering.PeerServerAddresses is { Count: > 0 } all ? $"Peer Server Addresses:{Indented(all)}" : "",
-            $"Imported Services: {CountOf(status.ImportedServices)}",
-            $"Exported Services: {CountOf(status.ExportedServices)}",
+            $"Imported Services: {FormatCount(status.ImportedServices)}",
+            $"Exported Services: {FormatCount(status.ExportedServices)}",
             "",
-            $"Last Heartbeat:    {TextOf(status.LastHeartbeat)}",
-            $"Last Send:         {TextOf(status.LastSend)}",
-            $"Last Receive:      {TextOf(status.LastReceive)}",
+            $"Last Heartbeat:    {FormatTime(status.LastHeartbeat)}",
+            $"Last Send:         {FormatTime(status.LastSend)}",
+            $"Last Receive:      {FormatTime(status.LastReceive)}",
             "",
             string.Create(CultureInfo.InvariantCulture, $"Create Index: {peering.CreateIndex}"),
             string.Create(CultureInfo.InvariantCulture, $"Modify Index: {peering.ModifyIndex}"),
@@ -50,8 +50,8 @@ internal static class PeeringText
         [
             it.Name,
             it.State,
-            CountOf(it.StreamStatus.ImportedServices),
-            CountOf(it.StreamStatus.ExportedServices),
+            FormatCount(it.StreamStatus.ImportedServices),
+            FormatCount(it.StreamStatus.ExportedServices),
             string.Join(',', PairsOf(it)),
         ];
 
@@ -61,8 +61,8 @@ internal static class PeeringText
     private static string Indented(IEnumerable<string> lines) =>
         string.Concat(lines.Select(static line => $"\n    {Columns.Printable(line)}"));
 
-    private static string CountOf(IReadOnlyList<string>? list) =>
+    private static string FormatCount(IReadOnlyList<string>? list) =>
         (list?.Count ?? 0).ToString(CultureInfo.InvariantCulture);
 
-    private static string TextOf(GoTime? time) => time is { } it ? TimeText.Of(it) : "<nil>";
+    private static string FormatTime(GoTime? time) => time is { } it ? TimeText.Format(it) : "<nil>";
 }

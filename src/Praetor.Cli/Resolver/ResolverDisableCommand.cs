@@ -22,11 +22,11 @@ internal sealed class ResolverDisableCommand : Command
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         try
         {
             context.Output.WriteLine(
-                await new HostResolver(HostSystem.Of(context)).DisableAsync()
+                await new HostResolver(HostSystem.From(context)).DisableAsync()
                     ? "This host's resolver no longer forwards queries to the agent."
                     : "Nothing was changed, because \"resolver enable\" has not configured this host."
             );

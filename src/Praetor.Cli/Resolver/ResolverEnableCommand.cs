@@ -38,7 +38,7 @@ internal sealed class ResolverEnableCommand : Command
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         var domain = _domain.Value.Trim('.');
         if (domain.Length == 0 || !domain.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '.'))
         {
@@ -52,7 +52,7 @@ internal sealed class ResolverEnableCommand : Command
 
         using var signal = new EndSignal(context, cancellationToken);
         context.Output.WriteLine(
-            await new HostResolver(HostSystem.Of(context)).EnableAsync(domain, agent, signal.Token)
+            await new HostResolver(HostSystem.From(context)).EnableAsync(domain, agent, signal.Token)
         );
         return ExitCodes.Success;
     }

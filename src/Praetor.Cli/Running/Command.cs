@@ -59,7 +59,7 @@ public abstract class Command : ICommand
             case FlagOutcome.Help:
                 context.Output.Write(context.Named(Help));
                 return ExitCodes.Success;
-            case FlagOutcome.Refused:
+            case FlagOutcome.Rejected:
                 context.Error.WriteFailure(Flags.Error);
                 context.Error.Write(context.Named(Help));
                 return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : ExitCodes.Failure;
@@ -76,7 +76,7 @@ public abstract class Command : ICommand
             return exit;
         }
 
-        RefuseMoreThan(count, [.. arguments.Take(count), .. Flags.Arguments]);
+        RejectMoreThan(count, [.. arguments.Take(count), .. Flags.Arguments]);
         return null;
     }
 
@@ -95,7 +95,7 @@ public abstract class Command : ICommand
     /// <exception cref="CommandException">
     /// There are more arguments; flags after the first argument count as arguments.
     /// </exception>
-    private protected static void RefuseMoreThan(int count, IReadOnlyList<string> arguments)
+    private protected static void RejectMoreThan(int count, IReadOnlyList<string> arguments)
     {
         if (arguments.Count > count)
         {

@@ -14,9 +14,9 @@ public static class FailedRequests
         {
             await request;
         }
-        catch (ApiException refused)
+        catch (ApiException rejected)
         {
-            throw new CommandException($"{failure}: {refused.Message}");
+            throw new CommandException($"{failure}: {rejected.Message}");
         }
     }
 

@@ -63,7 +63,7 @@ public sealed class CommandRunner(CommandTable table)
 
         if (table.Find(words) is not var (entry, count))
         {
-            return RefuseUnknown(context, words);
+            return RejectUnknown(context, words);
         }
 
         var command = entry.Make();
@@ -83,7 +83,7 @@ public sealed class CommandRunner(CommandTable table)
         return await command.RunAsync(context, words[count..], cancellationToken);
     }
 
-    private int RefuseUnknown(CommandContext context, List<string> words)
+    private int RejectUnknown(CommandContext context, List<string> words)
     {
         context.Error.Write(context.Named(Overview()));
         if (words is [var word, .. var topic])

@@ -14,7 +14,7 @@ internal static class WholeFile
     /// <exception cref="UnauthorizedAccessException">The directory's permissions do not allow the write.</exception>
     public static void Write(string path, string text, UnixFileMode mode, Action<SafeFileHandle> sync)
     {
-        RefuseSpecialFile(new FileInfo(path));
+        RejectSpecialFile(new FileInfo(path));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         var temporary = new FileInfo($"{path}.{Path.GetRandomFileName()}");
         temporary.Directory?.Create();
@@ -44,7 +44,7 @@ internal static class WholeFile
     /// Rejects pipes and devices. .NET does not report a file's type, but these files have length 0, and their length
     /// cannot be set.
     /// </summary>
-    private static void RefuseSpecialFile(FileInfo target)
+    private static void RejectSpecialFile(FileInfo target)
     {
         if (target is not { Exists: true, LinkTarget: null, Length: 0 })
         {

@@ -109,7 +109,7 @@ internal sealed record NewService : INewInstance
             return "-address cannot be used with -mesh. The mesh reaches an external service through a terminating gateway.";
         }
 
-        return FaultOfUpstreams();
+        return ValidateUpstreams();
     }
 
     public AclToken TokenFor(string node) =>
@@ -170,7 +170,7 @@ internal sealed record NewService : INewInstance
             ? url
             : null;
 
-    private string? FaultOfUpstreams()
+    private string? ValidateUpstreams()
     {
         if (Upstreams.Count > 0 && !IsInMesh)
         {

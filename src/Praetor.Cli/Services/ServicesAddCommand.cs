@@ -83,7 +83,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             "Error adding the service",
             async client =>
             {
-                var setup = new ServiceSetup(client, HostSystem.Of(context), SetupKind.Service, service.Id);
+                var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, service.Id);
                 context.Output.WriteLine(await setup.AddAsync(service, signal.Token));
                 return ExitCodes.Success;
             }

@@ -79,9 +79,9 @@ internal sealed class ServicesDeregisterCommand : ApiCommand
             {
                 await client.Agent.DeregisterServiceAsync(id, cancellationToken);
             }
-            catch (ApiException refused)
+            catch (ApiException failure)
             {
-                return Fail(context, $"Error deregistering service \"{definition.Name}\": {refused.Message}");
+                return Fail(context, $"Error deregistering service \"{definition.Name}\": {failure.Message}");
             }
 
             context.Output.WriteLine($"Deregistered service: {id}");

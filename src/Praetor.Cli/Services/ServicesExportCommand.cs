@@ -38,7 +38,7 @@ internal sealed class ServicesExportCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if (FaultOfFlags() is { } fault)
+        if (ValidateFlags() is { } fault)
         {
             return Task.FromResult(Fail(context, fault));
         }
@@ -50,7 +50,7 @@ internal sealed class ServicesExportCommand : ApiCommand
         );
     }
 
-    private string? FaultOfFlags()
+    private string? ValidateFlags()
     {
         if (_name.Value.Length == 0)
         {

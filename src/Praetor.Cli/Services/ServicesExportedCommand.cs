@@ -56,7 +56,7 @@ internal sealed class ServicesExportedCommand : ApiCommand
                             (string[])[it.Service, string.Join(", ", it.Consumers.Peers ?? [])]
                         );
                         context.Output.Write(
-                            Columns.Of([
+                            Columns.Format([
                                 ["Service", "Consumer Peers"],
                                 .. rows,
                             ])

@@ -108,9 +108,9 @@ internal sealed class ServicesRegisterCommand : ApiCommand
             {
                 await client.Agent.RegisterServiceAsync(definition.Json, cancellationToken);
             }
-            catch (ApiException refused)
+            catch (ApiException failure)
             {
-                return Fail(context, $"Error registering service \"{definition.Name}\": {refused.Message}");
+                return Fail(context, $"Error registering service \"{definition.Name}\": {failure.Message}");
             }
 
             context.Output.WriteLine($"Registered service: {definition.Name}");

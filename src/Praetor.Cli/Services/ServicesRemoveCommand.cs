@@ -32,7 +32,7 @@ internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                 "Error removing the service",
                 async client =>
                 {
-                    var setup = new ServiceSetup(client, HostSystem.Of(context), SetupKind.Service, id);
+                    var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, id);
                     return await setup.RemoveAsync(context.Output.WriteLine, cancellationToken)
                         ? ExitCodes.Success
                         : Fail(context, $"There is no service {id} on this node.");

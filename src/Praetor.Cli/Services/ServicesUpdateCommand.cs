@@ -74,7 +74,7 @@ internal sealed class ServicesUpdateCommand : ApiCommand
             "Error updating the service",
             async client =>
             {
-                var setup = new ServiceSetup(client, HostSystem.Of(context), SetupKind.Service, id);
+                var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, id);
                 context.Output.WriteLine(await setup.UpdateAsync(change, cancellationToken));
                 return ExitCodes.Success;
             }

@@ -27,8 +27,8 @@ internal sealed class ServicesUpgradeProxiesCommand : Command
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
-        var upgrade = new ProxyUpgrade(HostSystem.Of(context), Environment.ProcessPath ?? "");
+        RejectMoreThan(0, arguments);
+        var upgrade = new ProxyUpgrade(HostSystem.From(context), Environment.ProcessPath ?? "");
         await upgrade.RunAsync(context.Output.WriteLine, cancellationToken);
         return ExitCodes.Success;
     }

@@ -28,7 +28,7 @@ internal sealed class SessionListCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return await RequestAsync(
             context,
             "Error listing sessions",

@@ -111,7 +111,7 @@ internal sealed class SettingsBackupsCommand : ApiCommand
     {
         await client.Settings.SetBackupsAsync(plan, cancellationToken);
         context.Output.WriteLine(
-            SettingsText.Of(
+            SettingsText.Format(
                 await client
                     .Settings.BackupsAsync(cancellationToken)
                     .OrFailAsync("The plan is stored, but could not be read back")

@@ -68,7 +68,7 @@ internal sealed class SettingsExternalChecksCommand : ApiCommand
             var rows = checks.Select(static it => new[] { it.Node, it.External ? "yes" : "no", it.CheckID, it.Target });
             context.Output.WriteLine("");
             context.Output.WriteLine(
-                Columns.Of([
+                Columns.Format([
                     ["Node", "External", "Check", "Target"],
                     .. rows,
                 ])

@@ -54,7 +54,7 @@ internal sealed class SettingsJournalCommand : ApiCommand
             async client =>
             {
                 await client.Settings.SetJournalAsync(prefixes, cancellationToken);
-                context.Output.WriteLine(SettingsText.Of(await client.Settings.JournalAsync(cancellationToken)));
+                context.Output.WriteLine(SettingsText.Format(await client.Settings.JournalAsync(cancellationToken)));
                 return ExitCodes.Success;
             }
         );

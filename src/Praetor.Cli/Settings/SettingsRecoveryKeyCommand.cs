@@ -24,7 +24,7 @@ internal sealed class SettingsRecoveryKeyCommand() : ApiCommand(HttpFlagKinds.Cl
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return RequestAsync(
             context,
             "Error creating the recovery key",

@@ -25,7 +25,7 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
         CancellationToken cancellationToken
     )
     {
-        RefuseMoreThan(0, arguments);
+        RejectMoreThan(0, arguments);
         return RequestAsync(
             context,
             "Error reading the settings",
@@ -35,8 +35,8 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
                 // report that.
                 var backups = await client.Settings.BackupsAsync(cancellationToken);
                 context.Output.WriteLine($"DNS:     {await DnsAsync(client, cancellationToken)}");
-                context.Output.WriteLine(SettingsText.Of(backups));
-                context.Output.WriteLine(SettingsText.Of(await client.Settings.JournalAsync(cancellationToken)));
+                context.Output.WriteLine(SettingsText.Format(backups));
+                context.Output.WriteLine(SettingsText.Format(await client.Settings.JournalAsync(cancellationToken)));
                 context.Output.WriteLine(
                     backups.RecoveryPublicKey.Length > 0
                         ? $"Recovery key: set, with the public key {backups.RecoveryPublicKey}"

@@ -8,7 +8,7 @@ namespace Praetor.Cli.Settings;
 /// <summary>Describes each setting in one line, both after a change and in <c>settings show</c>.</summary>
 internal static class SettingsText
 {
-    public static string Of(BackupSettings backups)
+    public static string Format(BackupSettings backups)
     {
         var plan = backups.Plan;
         var kept = plan.Retain == 0 ? "all" : $"the last {plan.Retain}";
@@ -20,7 +20,7 @@ internal static class SettingsText
         return backups.Paused ? $"{line}. Backups are paused until you run `praetor settings backups -resume`" : line;
     }
 
-    public static string Of(JournalPrefixes prefixes)
+    public static string Format(JournalPrefixes prefixes)
     {
         if (prefixes.Keep is null or [])
         {

@@ -146,7 +146,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
             var entry = (await client.Kv.GetAsync(GoodBackup.Key, new ReadOptions(), ended)).Value;
             return GoodBackup.FromJson(entry?.Value ?? default);
         }
-        catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Forbidden)
+        catch (ApiException rejection) when (rejection.Status == HttpStatusCode.Forbidden)
         {
             return GoodBackup.FromJson(_defaultLock?.KeptValue) is { IsPending: false } last ? last : null;
         }
@@ -158,9 +158,9 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         {
             await request;
         }
-        catch (ApiException refused)
+        catch (ApiException rejected)
         {
-            throw new IOException(refused.Message, refused);
+            throw new IOException(rejected.Message, rejected);
         }
     }
 

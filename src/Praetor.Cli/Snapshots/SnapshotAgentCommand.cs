@@ -98,7 +98,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         _s3.Access with
         {
             // Use an absolute path, because other hosts read it from the KV entry about the last backup.
-            Folder =
+            DirectoryPath =
                 _localPath.Value.Length > 0 || _bucket.Value.Length == 0
                     ? Path.GetFullPath(Path.Combine(".", _localPath.Value))
                     : "",
@@ -120,7 +120,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         }
 
         var plan = new BackupPlan(Place, _interval.Value.ToTimeSpan(), int.CreateSaturating(_retain.Value));
-        if (FaultOf(arguments, plan) is { } fault)
+        if (Validate(arguments, plan) is { } fault)
         {
             return Fail(context, $"Error starting the snapshot agent: {fault}");
         }
@@ -183,7 +183,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         }
     }
 
-    private string? FaultOf(IReadOnlyList<string> arguments, BackupPlan plan)
+    private string? Validate(IReadOnlyList<string> arguments, BackupPlan plan)
     {
         if (arguments.Count > 0)
         {

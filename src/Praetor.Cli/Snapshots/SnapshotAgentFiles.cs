@@ -97,7 +97,7 @@ internal sealed class SnapshotAgentFiles
             from file in files
             from block in file.Root.Entries
             where block.Key.Equals("snapshot_agent", StringComparison.OrdinalIgnoreCase)
-            from leaf in LeavesOf("", block.Value)
+            from leaf in GetLeaves("", block.Value)
             select (file.Path, leaf.Key, leaf.Value)
         ).ToList();
         if (_paths.Count > 0 && settings.Count == 0)
@@ -128,15 +128,15 @@ internal sealed class SnapshotAgentFiles
     }
 
     /// <summary>The values with their paths. It skips empty values, because generated files list every key.</summary>
-    private static IEnumerable<(string Key, ValueNode Value)> LeavesOf(string path, ValueNode node) =>
+    private static IEnumerable<(string Key, ValueNode Value)> GetLeaves(string path, ValueNode node) =>
         node switch
         {
             ObjectNode block => block.Entries.SelectMany(it =>
-                LeavesOf(path.Length == 0 ? it.Key : $"{path}.{it.Key}", it.Value)
+                GetLeaves(path.Length == 0 ? it.Key : $"{path}.{it.Key}", it.Value)
             ),
-            ListNode { Items: [ObjectNode only] } => LeavesOf(path, only),
+            ListNode { Items: [ObjectNode only] } => GetLeaves(path, only),
             ListNode { IsBlocks: true } blocks when path.Length == 0 => blocks.Items.SelectMany(it =>
-                LeavesOf(path, it)
+                GetLeaves(path, it)
             ),
             NullNode or TextNode { Text: "" } or ListNode { Items: [] } => [],
             _ => [(path, node)],

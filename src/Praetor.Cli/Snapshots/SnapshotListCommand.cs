@@ -49,11 +49,11 @@ internal sealed class SnapshotListCommand : Command
                 : await context.BackupStoreOf(place).ListAsync(cancellationToken);
             var rows =
                 from file in files.OrderBy(static it => it.Name, StringComparer.Ordinal)
-                let taken = BackupName.TimeOf(file.Name)
+                let taken = BackupName.ParseTime(file.Name)
                 where taken is not null
                 select new[]
                 {
-                    place.AddressOf(file.Name),
+                    place.GetAddress(file.Name),
                     $"{taken:yyyy-MM-dd'T'HH:mm:ss'Z'}",
                     file.Size.ToString(CultureInfo.InvariantCulture),
                 };

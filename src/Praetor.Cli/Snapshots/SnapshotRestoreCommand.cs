@@ -74,7 +74,7 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
         }
         catch (IOException failure)
         {
-            var advice = BackupName.TimeOf(name) is null ? "; `snapshot list` shows the addresses of backups" : "";
+            var advice = BackupName.ParseTime(name) is null ? "; `snapshot list` shows the addresses of backups" : "";
             return Fail(context, $"Error opening snapshot file: {address}: {failure.Message.TrimEnd('.')}{advice}");
         }
     }

@@ -7,5 +7,5 @@ internal static class CertificateDays
     private const long Max = 365_000;
 
     /// <summary>What is wrong with a number of days; null if nothing is.</summary>
-    public static string? FaultOf(long days) => days is < 0 or > Max ? $"-days must be between 0 and {Max}" : null;
+    public static string? Validate(long days) => days is < 0 or > Max ? $"-days must be between 0 and {Max}" : null;
 }

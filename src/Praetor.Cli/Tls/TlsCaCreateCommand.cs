@@ -62,7 +62,7 @@ internal sealed class TlsCaCreateCommand : Command
             return Fail(context, $"{existing} already exists.");
         }
 
-        if (CertificateDays.FaultOf(_days.Value) is { } fault)
+        if (CertificateDays.Validate(_days.Value) is { } fault)
         {
             return Fail(context, fault);
         }

@@ -91,7 +91,7 @@ internal sealed class TlsCertCreateCommand : Command
             return Fail(context, "-node requires -server");
         }
 
-        if (CertificateDays.FaultOf(_days.Value) is { } fault)
+        if (CertificateDays.Validate(_days.Value) is { } fault)
         {
             return Fail(context, fault);
         }

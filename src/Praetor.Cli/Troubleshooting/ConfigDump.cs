@@ -8,7 +8,7 @@ internal sealed class ConfigDump(JsonElement dump)
     private const string TransparentListener = "outbound_listener:";
 
     /// <summary>Envoy's errors for the listeners that it has rejected.</summary>
-    public IEnumerable<string> Refusals => dump.TextsAt("configs.dynamic_listeners.error_state.details");
+    public IEnumerable<string> Rejections => dump.TextsAt("configs.dynamic_listeners.error_state.details");
 
     /// <summary>One for each outbound listener, and for each filter chain of the transparent one.</summary>
     public IEnumerable<DumpedUpstream> Upstreams =>

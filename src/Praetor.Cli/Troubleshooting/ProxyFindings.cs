@@ -74,10 +74,10 @@ internal static class ProxyFindings
     /// <param name="wanted">The upstream's ID, or one of its IP addresses.</param>
     public static IEnumerable<Finding> OfUpstream(ConfigDump dump, JsonElement clusters, string wanted)
     {
-        foreach (var refusal in dump.Refusals)
+        foreach (var rejection in dump.Rejections)
         {
             yield return new(
-                $"Envoy has rejected a listener: {refusal}",
+                $"Envoy has rejected a listener: {rejection}",
                 "Check the proxy's configuration and its escape hatches"
             );
         }

@@ -29,11 +29,11 @@ internal sealed class AddressBuild(
         var client = Words(read.Get(AddressKeys.Client));
         if (client.Length == 0)
         {
-            RefuseEmpty(AddressKeys.Client);
+            RejectEmpty(AddressKeys.Client);
         }
         else if (client.Any(IsSocket))
         {
-            Refuse("client_addr cannot be a unix socket", AddressKeys.Client);
+            Reject("client_addr cannot be a unix socket", AddressKeys.Client);
         }
 
         var advertise = Advertised(bind);
@@ -71,15 +71,15 @@ internal sealed class AddressBuild(
         switch (words)
         {
             case []:
-                RefuseEmpty(key);
+                RejectEmpty(key);
                 return null;
             case [var word] when IsSocket(word):
-                Refuse($"{key.Path} cannot be a unix socket", key);
+                Reject($"{key.Path} cannot be a unix socket", key);
                 return null;
             case [var word]:
                 return Parse(key, word);
             default:
-                Refuse($"{key.Path} cannot contain multiple addresses", key);
+                Reject($"{key.Path} cannot contain multiple addresses", key);
                 return null;
         }
     }
@@ -123,7 +123,7 @@ internal sealed class AddressBuild(
             return IPAddress.Loopback;
         }
 
-        Refuse(
+        Reject(
             found.Count == 0
                 ? $"Error detecting {wanted} address: No {wanted} address found"
                 : $"Multiple {wanted} addresses found. Please configure one with 'bind' and/or 'advertise'.",
@@ -172,7 +172,7 @@ internal sealed class AddressBuild(
             }
             else
             {
-                Refuse($"{key.Path}: invalid CIDR address: {text}", key);
+                Reject($"{key.Path}: invalid CIDR address: {text}", key);
             }
         }
 
@@ -204,7 +204,7 @@ internal sealed class AddressBuild(
             tagged[name] = address.ToString();
             if (address.IsIPv4() != name.EndsWith('4'))
             {
-                Refuse($"{key.Path} must be an {name[^4..]} address", key);
+                Reject($"{key.Path} must be an {name[^4..]} address", key);
             }
         }
 
@@ -218,7 +218,7 @@ internal sealed class AddressBuild(
             return address;
         }
 
-        Refuse($"{key.Path}: invalid ip address: {word}", key);
+        Reject($"{key.Path}: invalid ip address: {word}", key);
         return null;
     }
 
@@ -226,17 +226,17 @@ internal sealed class AddressBuild(
     /// Reports a key without an address, with Consul's message. If a template yielded nothing, the error names the
     /// template, because the key is set in the file.
     /// </summary>
-    private void RefuseEmpty(ConfigKey<string> key)
+    private void RejectEmpty(ConfigKey<string> key)
     {
         var template = read.BeforeExpansion(key);
         var reason = template.Contains("{{", StringComparison.Ordinal)
             ? $": {template} finds no address on this host"
             : "";
-        Refuse($"{key.Path} cannot be empty{reason}", key);
+        Reject($"{key.Path} cannot be empty{reason}", key);
     }
 
     /// <summary>Reports a problem once, although some keys are read for several addresses.</summary>
-    private void Refuse(string text, ConfigKey key)
+    private void Reject(string text, ConfigKey key)
     {
         var problem = new ConfigProblem(text, key.Path);
         if (!problems.Contains(problem))

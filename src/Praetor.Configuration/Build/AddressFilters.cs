@@ -56,7 +56,7 @@ internal static class AddressFilters
     private static GoList Filter(
         object? input,
         Func<IReadOnlyList<InterfaceAddress>, IEnumerable<InterfaceAddress>> filter
-    ) => AddressValues.Of(filter(AddressValues.Read(input)));
+    ) => AddressValues.From(filter(AddressValues.Read(input)));
 
     /// <summary>The list from a position on; a negative one counts from the end.</summary>
     private static IEnumerable<InterfaceAddress> From(IReadOnlyList<InterfaceAddress> all, nint offset) =>

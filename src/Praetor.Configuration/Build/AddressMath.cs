@@ -38,11 +38,11 @@ internal static class AddressMath
 
     /// <summary>The first address of a network.</summary>
     public static IPAddress NetworkOf(IPAddress address, int prefixLength) =>
-        Of(Number(address) & ~HostMask(address, prefixLength), address);
+        ToAddress(Number(address) & ~HostMask(address, prefixLength), address);
 
     /// <summary>The last address of a network, which is the broadcast address in IPv4.</summary>
     public static IPAddress LastOf(IPAddress address, int prefixLength) =>
-        Of(Number(address) | HostMask(address, prefixLength), address);
+        ToAddress(Number(address) | HostMask(address, prefixLength), address);
 
     /// <summary>
     /// Adds an offset to the address. The result may leave the network, and wraps around at the end of the address
@@ -51,7 +51,7 @@ internal static class AddressMath
     private static InterfaceAddress Shift(InterfaceAddress one, long offset) =>
         one with
         {
-            Address = Of((Number(one.Address) + (UInt128)(Int128)offset) & HostMask(one.Address, 0), one.Address),
+            Address = ToAddress((Number(one.Address) + (UInt128)(Int128)offset) & HostMask(one.Address, 0), one.Address),
         };
 
     /// <summary>
@@ -61,7 +61,7 @@ internal static class AddressMath
     {
         var hosts = HostMask(one.Address, one.PrefixLength);
         var network = Number(one.Address) & ~hosts;
-        return one with { Address = Of(network | ((UInt128)(Int128)offset & hosts), one.Address) };
+        return one with { Address = ToAddress(network | ((UInt128)(Int128)offset & hosts), one.Address) };
     }
 
     private static InterfaceAddress Mask(InterfaceAddress one, int prefixLength) =>
@@ -87,7 +87,7 @@ internal static class AddressMath
             : BinaryPrimitives.ReadUInt128BigEndian(address.GetAddressBytes());
 
     /// <summary>Converts a number to an address in the same family as <c>like</c>.</summary>
-    private static IPAddress Of(UInt128 number, IPAddress like)
+    private static IPAddress ToAddress(UInt128 number, IPAddress like)
     {
         var bytes = new byte[16];
         BinaryPrimitives.WriteUInt128BigEndian(bytes, number);

@@ -12,10 +12,10 @@ internal static class AddressSources
     /// <summary>Adds the functions, and returns the set.</summary>
     public static FunctionSet AddTo(FunctionSet functions, IReadOnlyList<InterfaceAddress> all) =>
         functions
-            .Add("GetAllInterfaces", () => AddressValues.Of(all))
-            .Add("GetDefaultInterfaces", () => AddressValues.Of(all.Where(static one => one.HasDefaultRoute)))
-            .Add("GetPrivateInterfaces", () => AddressValues.Of(Preferred(all.Where(IsPrivate))))
-            .Add("GetPublicInterfaces", () => AddressValues.Of(Preferred(all.Where(IsPublic))))
+            .Add("GetAllInterfaces", () => AddressValues.From(all))
+            .Add("GetDefaultInterfaces", () => AddressValues.From(all.Where(static one => one.HasDefaultRoute)))
+            .Add("GetPrivateInterfaces", () => AddressValues.From(Preferred(all.Where(IsPrivate))))
+            .Add("GetPublicInterfaces", () => AddressValues.From(Preferred(all.Where(IsPublic))))
             .Add("GetPrivateIP", () => AddressValues.Joined(Preferred(all.Where(IsPrivate)).Take(1)))
             .Add("GetPublicIP", () => AddressValues.Joined(Preferred(all.Where(IsPublic)).Take(1)))
             .Add("GetPrivateIPs", () => AddressValues.Joined(BySize(all.Where(IsPrivate))))

@@ -34,7 +34,7 @@ public sealed class AddressTemplates(IHostNetwork network)
         {
             var all = network.Addresses();
             var functions = AddressFilters.AddTo(AddressSources.AddTo(new FunctionSet(), all));
-            expanded = Template.Parse(text, functions, Options).Execute(AddressValues.Of(all), Cancellation);
+            expanded = Template.Parse(text, functions, Options).Execute(AddressValues.From(all), Cancellation);
             return true;
         }
         catch (TemplateException wrong)

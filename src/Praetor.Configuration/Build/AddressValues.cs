@@ -22,13 +22,13 @@ internal static class AddressValues
     };
 
     private static readonly GoType ListType = GoType
-        .ListOf(OneType)
+        .CreateList(OneType)
         .Named(
             "sockaddr.IfAddrs",
             new FunctionSet().Add(new TemplateFunction("String", [], static (_, all) => Joined(Read(all[0]))))
         );
 
-    public static GoList Of(IEnumerable<InterfaceAddress> addresses) =>
+    public static GoList From(IEnumerable<InterfaceAddress> addresses) =>
         new(ListType, [.. addresses.Select(static one => new GoNamed(OneType, one))]);
 
     /// <summary>Unwraps a list of addresses or a single address.</summary>

@@ -23,10 +23,10 @@ internal static class AutoConfigChecks
                     ? "auto_encrypt.allow_tls can only be used on a server."
                     : null
             ),
-            (Encrypts, config.AutoEncrypt.Tls ? FaultOfEncrypting(config) : null),
-            (Configures, config.AutoConfig.Enabled ? FaultOfConfiguring(config) : null),
-            (Authorizes, config.AutoConfig.Authorizes ? FaultOfAuthorizing(config) : null),
-            (Admits, config.Machines.CAKeyFile.Length > 0 ? FaultOfAdmitting(config) : null),
+            (Encrypts, config.AutoEncrypt.Tls ? ValidateEncrypting(config) : null),
+            (Configures, config.AutoConfig.Enabled ? ValidateConfiguring(config) : null),
+            (Authorizes, config.AutoConfig.Authorizes ? ValidateAuthorizing(config) : null),
+            (Admits, config.Machines.CAKeyFile.Length > 0 ? ValidateAdmitting(config) : null),
         ];
         return from it in faults where it.Fault is not null select new ConfigProblem(it.Fault, it.Key);
     }
@@ -37,7 +37,7 @@ internal static class AutoConfigChecks
         where !IPAddress.TryParse(text, out _)
         select $"Cannot parse ip \"{text}\" from auto_encrypt.ip_san or auto_config.ip_sans";
 
-    private static string? FaultOfEncrypting(AgentConfig config) =>
+    private static string? ValidateEncrypting(AgentConfig config) =>
         config switch
         {
             { Node.Server: true } => $"{Encrypts} can only be used on a client.",
@@ -48,7 +48,7 @@ internal static class AutoConfigChecks
             _ => null,
         };
 
-    private static string? FaultOfConfiguring(AgentConfig config) =>
+    private static string? ValidateConfiguring(AgentConfig config) =>
         config switch
         {
             { Node.Server: true } => $"{Configures} cannot be set to true for server agents",
@@ -58,7 +58,7 @@ internal static class AutoConfigChecks
             _ => null,
         };
 
-    private static string? FaultOfAdmitting(AgentConfig config) =>
+    private static string? ValidateAdmitting(AgentConfig config) =>
         config switch
         {
             not { Node.Server: true, AutoEncrypt.AllowTls: true, Acl.Settings.Enabled: true } =>
@@ -72,7 +72,7 @@ internal static class AutoConfigChecks
             _ => null,
         };
 
-    private static string? FaultOfAuthorizing(AgentConfig config) =>
+    private static string? ValidateAuthorizing(AgentConfig config) =>
         config switch
         {
             { Acl.Settings: { Enabled: true, EnableTokenReplication: false } }

@@ -26,7 +26,7 @@ internal static class BackupBuild
 
         var place = credentials with
         {
-            Folder = read.Get(BackupKeys.LocalPath),
+            DirectoryPath = read.Get(BackupKeys.LocalPath),
             Bucket = read.Get(BackupKeys.Bucket),
             KeyPrefix = read.Get(BackupKeys.KeyPrefix),
             Region = read.Get(BackupKeys.Region),

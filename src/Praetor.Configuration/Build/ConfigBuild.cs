@@ -35,7 +35,7 @@ internal static class ConfigBuild
         if (problems.Count == 0)
         {
             problems.AddRange(ConfigChecks.All(config));
-            problems.AddRange(DefinitionBuild.Refusals(config));
+            problems.AddRange(DefinitionBuild.Rejections(config));
             problems.AddRange(later);
         }
 
@@ -124,7 +124,7 @@ internal static class ConfigBuild
         var (firstKey, firstSource) = ("", "");
         foreach (var key in AgentKeys.Schema.Keys.Where(key => key.Standing != KeyStanding.Internal))
         {
-            if (raw.Find(key) is { } value && key.FaultOf(value.Value) is { } error)
+            if (raw.Find(key) is { } value && key.Validate(value.Value) is { } error)
             {
                 (firstKey, firstSource) = wrong.Count == 0 ? (key.Path, value.Source) : (firstKey, firstSource);
                 wrong.Add($"{key.Path}: {error}");

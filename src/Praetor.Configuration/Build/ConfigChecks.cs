@@ -83,7 +83,7 @@ internal static partial class ConfigChecks
             yield return new($"specified NodeID is invalid: uuid string is wrong: {node.Id}", "node_id");
         }
 
-        if (MetadataRules.FaultOf(node.Meta) is { } error)
+        if (MetadataRules.Validate(node.Meta) is { } error)
         {
             yield return new($"node_meta invalid: {error}", "node_meta");
         }
@@ -147,7 +147,7 @@ internal static partial class ConfigChecks
 
     private static IEnumerable<ConfigProblem> Security(AgentConfig config)
     {
-        if (config.Encryption.Key.Length > 0 && GossipKey.FaultOf(config.Encryption.Key) is { } error)
+        if (config.Encryption.Key.Length > 0 && GossipKey.Validate(config.Encryption.Key) is { } error)
         {
             yield return new($"encrypt has invalid key: {error}", "encrypt");
         }

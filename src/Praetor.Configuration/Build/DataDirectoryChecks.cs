@@ -7,7 +7,7 @@ namespace Praetor.Configuration.Build;
 internal static class DataDirectoryChecks
 {
     /// <summary>Where Consul before 0.6 kept its log, in a format that no later version reads.</summary>
-    private const string OldLogFolder = "mdb";
+    private const string OldLogDirectory = "mdb";
 
     public static IEnumerable<ConfigProblem> All(string path, IConfigFiles files)
     {
@@ -16,7 +16,7 @@ internal static class DataDirectoryChecks
             yield return new($"data_dir {GoQuote.Quote(path)} is not a directory", "data_dir");
         }
 
-        var oldLog = Path.Combine(path, OldLogFolder);
+        var oldLog = Path.Combine(path, OldLogDirectory);
         if (files.Examine(oldLog, out _) != ConfigPathKind.Unreadable)
         {
             yield return new(

@@ -8,7 +8,7 @@ internal static class GossipKey
     private const string Alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
     /// <summary>Go's error text for an invalid key, or null.</summary>
-    public static string? FaultOf(string text)
+    public static string? Validate(string text)
     {
         // Go skips line breaks, but counts them in error positions.
         var at = text.AsSpan().IndexOfAnyExcept(Alphabet + "\r\n");

@@ -18,7 +18,7 @@ internal static class BootstrapEntries
             {
                 problems.Add(new($"{place}: {fault}", "config_entries.bootstrap"));
             }
-            else if (Read(ConfigEntryKinds.Of(kind), texts[at], out fault) is { } entry)
+            else if (Read(ConfigEntryKinds.Get(kind), texts[at], out fault) is { } entry)
             {
                 entries.Add(entry);
             }
@@ -39,7 +39,7 @@ internal static class BootstrapEntries
         }
 
         var normalized = kind.Normalize(entry);
-        fault = kind.FaultOf(normalized);
+        fault = kind.Validate(normalized);
         return fault is null ? normalized : null;
     }
 }

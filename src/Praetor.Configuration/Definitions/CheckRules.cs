@@ -6,7 +6,7 @@ namespace Praetor.Configuration.Definitions;
 public static class CheckRules
 {
     /// <summary>What is wrong with the check, or null.</summary>
-    public static string? FaultOf(CheckType check)
+    public static string? Validate(CheckType check)
     {
         var alias = check.AliasNode.Length > 0 || check.AliasService.Length > 0;
         var probe =

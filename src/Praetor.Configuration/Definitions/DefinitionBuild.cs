@@ -32,7 +32,7 @@ internal static class DefinitionBuild
             }
 
             if (
-                MetadataRules.FaultOfService(
+                MetadataRules.ValidateService(
                     service.Get(ServiceDefinitionKeys.Kind),
                     service.Get(ServiceDefinitionKeys.Meta)
                 ) is
@@ -42,21 +42,21 @@ internal static class DefinitionBuild
                 yield return $"invalid meta for service {name}: {wrongMeta}";
             }
 
-            if (ServiceConversion.ToDefinition(service).Weights?.FaultOfRange() is { } wrongWeights)
+            if (ServiceConversion.ToDefinition(service).Weights?.ValidateRange() is { } wrongWeights)
             {
                 yield return $"Invalid weight definition for service {name}: {wrongWeights}";
             }
 
             var port = service.Get(ServiceDefinitionKeys.Port);
             var ports = ServiceConversion.PortsOf(service);
-            if (NamedPorts.FaultOf(port, ports) is { } wrongPorts)
+            if (NamedPorts.Validate(port, ports) is { } wrongPorts)
             {
                 yield return $"invalid ports for service {name}: {wrongPorts}";
             }
 
             if (
                 service.Get(ServiceDefinitionKeys.SocketPath).Length > 0
-                && (NamedPorts.PortOf(port, ports) != 0 || service.Get(ServiceDefinitionKeys.Address).Length > 0)
+                && (NamedPorts.GetPort(port, ports) != 0 || service.Get(ServiceDefinitionKeys.Address).Length > 0)
             )
             {
                 yield return $"service {name} cannot have both socket path {service.Get(ServiceDefinitionKeys.SocketPath)} and address/port";
@@ -65,7 +65,7 @@ internal static class DefinitionBuild
     }
 
     /// <summary>Validates the service and check definitions of a built configuration.</summary>
-    public static IEnumerable<ConfigProblem> Refusals(AgentConfig config)
+    public static IEnumerable<ConfigProblem> Rejections(AgentConfig config)
     {
         foreach (var check in config.RawChecks.Select(CheckConversion.ToType))
         {
@@ -74,7 +74,7 @@ internal static class DefinitionBuild
             {
                 yield return new("a check needs an id or a name", "checks");
             }
-            else if (CheckRules.FaultOf(check) is { } error)
+            else if (CheckRules.Validate(check) is { } error)
             {
                 yield return new($"check \"{name}\": {error}", "checks");
             }
@@ -82,7 +82,7 @@ internal static class DefinitionBuild
 
         foreach (var service in config.Services)
         {
-            foreach (var error in Refusals(service))
+            foreach (var error in Rejections(service))
             {
                 yield return new(error, "services");
             }
@@ -103,7 +103,7 @@ internal static class DefinitionBuild
             .ChecksOf(service)
             .Concat(ServiceConversion.ChecksOf(service.Get(ServiceDefinitionKeys.Sidecar)));
 
-    private static IEnumerable<string> Refusals(ServiceDefinition service)
+    private static IEnumerable<string> Rejections(ServiceDefinition service)
     {
         if (service.Name.Length == 0)
         {
@@ -112,7 +112,7 @@ internal static class DefinitionBuild
 
         foreach (var check in service.Checks ?? [])
         {
-            if (CheckRules.FaultOf(check) is { } error)
+            if (CheckRules.Validate(check) is { } error)
             {
                 yield return $"Failed to validate checks for service \"{service.Name}\": {error}";
             }
@@ -137,7 +137,7 @@ internal static class DefinitionBuild
         var id = check.Get(CheckDefinitionKeys.Id);
         foreach (var key in CheckDefinitionKeys.Schema.Keys)
         {
-            if (check.Find(key) is { } value && key.FaultOf(value.Value) is { } error)
+            if (check.Find(key) is { } value && key.Validate(value.Value) is { } error)
             {
                 yield return string.Create(CultureInfo.InvariantCulture, $"check[{id}].{key.Path}: {error}");
             }

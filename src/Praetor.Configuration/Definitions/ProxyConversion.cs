@@ -77,9 +77,9 @@ internal static class ProxyConversion
         {
             Name = node.Find("name") is TextNode name ? name.Text : "",
             Required = node.Find("required") is TruthNode { Value: true },
-            Arguments = UntypedValue.Of(node.Find("arguments")) as IReadOnlyDictionary<string, object?>,
+            Arguments = UntypedValue.From(node.Find("arguments")) as IReadOnlyDictionary<string, object?>,
         };
 
     private static IReadOnlyDictionary<string, object?>? Opaque(RawConfig raw, ConfigKey<ObjectNode> key) =>
-        raw.Has(key) ? (IReadOnlyDictionary<string, object?>?)UntypedValue.Of(raw.Get(key)) : null;
+        raw.Has(key) ? (IReadOnlyDictionary<string, object?>?)UntypedValue.From(raw.Get(key)) : null;
 }

@@ -27,7 +27,7 @@ internal static class WatchConversion
             {
                 problems.Add(new($"{name}: {parameters.Fault}", "watches"));
             }
-            else if (FaultOfHandler(definition) is { } obstacle)
+            else if (ValidateHandler(definition) is { } obstacle)
             {
                 warnings.Add($"{name} has no effect: {obstacle}");
             }
@@ -41,7 +41,7 @@ internal static class WatchConversion
     }
 
     /// <summary>Returns why a watch can never call its handler although Consul accepts it, or null.</summary>
-    private static string? FaultOfHandler(WatchDefinition watch) =>
+    private static string? ValidateHandler(WatchDefinition watch) =>
         watch switch
         {
             { Webhook: null } => null,
@@ -63,13 +63,13 @@ internal static class WatchConversion
         var webhook = Webhook(parameters, hasCommand: args.Count + line.Count > 0);
         if (args.Count > 0 && line.Count > 0)
         {
-            parameters.Refuse("Only one of args and handler are allowed");
+            parameters.Reject("Only one of args and handler are allowed");
         }
 
         var query = WatchQuery.Read(parameters);
         if (query is { Type: "agent_service", ServiceId: "" })
         {
-            parameters.Refuse("Must specify a single service_id to watch");
+            parameters.Reject("Must specify a single service_id to watch");
         }
 
         return query is null || parameters.Fault is not null
@@ -95,23 +95,23 @@ internal static class WatchConversion
             case "" or "script":
                 if (!hasCommand)
                 {
-                    parameters.Refuse("Must define a watch handler");
+                    parameters.Reject("Must define a watch handler");
                 }
 
                 return null;
             case "http" when settings is null:
-                parameters.Refuse("Handler type 'http' requires 'http_handler_config' to be set");
+                parameters.Reject("Handler type 'http' requires 'http_handler_config' to be set");
                 return null;
             case "http":
                 var webhook = Webhook(settings);
                 if (settings.Fault is { } fault)
                 {
-                    parameters.Refuse($"Failed to parse 'http_handler_config': {fault}");
+                    parameters.Reject($"Failed to parse 'http_handler_config': {fault}");
                 }
 
                 return webhook;
             case var unknown:
-                parameters.Refuse($"Handler type '{unknown}' not recognized");
+                parameters.Reject($"Handler type '{unknown}' not recognized");
                 return null;
         }
     }
@@ -121,14 +121,14 @@ internal static class WatchConversion
         var (path, method, timeout) = (settings.Text("path"), settings.Text("method"), settings.Text("timeout"));
         if (path.Length == 0 || !Uri.TryCreate(path, UriKind.RelativeOrAbsolute, out var url))
         {
-            settings.Refuse(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is not a valid URL: {path}");
+            settings.Reject(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is not a valid URL: {path}");
             return null;
         }
 
         var webhook = new WatchWebhook { Url = url };
         if (timeout.Length > 0 && !GoDuration.TryParse(timeout, out _, out var error))
         {
-            settings.Refuse(error);
+            settings.Reject(error);
         }
 
         return webhook with

@@ -68,7 +68,7 @@ internal sealed class TlsStanza
                     false,
                     $"Rejected, as in Consul. This setting is valid only in {DefaultsPath} and {RpcPath}."
                 )
-                .Refused(),
+                .Rejected(),
         };
         UseAutoCertificate = keys.Bool(
             $"{path}.use_auto_cert",

@@ -57,7 +57,7 @@ internal sealed class MapKind : ValueKind<IReadOnlyDictionary<string, string>>
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors)
     {
-        if (ValueKinds.ObjectOf(node, path, errors) is not { } value)
+        if (ValueKinds.ReadObject(node, path, errors) is not { } value)
         {
             return null;
         }
@@ -82,7 +82,7 @@ internal sealed class ListsKind : ValueKind<IReadOnlyDictionary<string, IReadOnl
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors)
     {
-        if (ValueKinds.ObjectOf(node, path, errors) is not { } value)
+        if (ValueKinds.ReadObject(node, path, errors) is not { } value)
         {
             return null;
         }
@@ -111,7 +111,7 @@ internal sealed class OpaqueKind : ValueKind<ObjectNode>
     public override bool Same(ObjectNode one, ObjectNode other) => GoValue.Show(one) == GoValue.Show(other);
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>
-        ValueKinds.ObjectOf(node, path, errors);
+        ValueKinds.ReadObject(node, path, errors);
 }
 
 /// <summary>A list of objects with undeclared keys. Lists from several sources are concatenated.</summary>

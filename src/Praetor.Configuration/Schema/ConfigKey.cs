@@ -68,7 +68,7 @@ internal abstract class ConfigKey
     public abstract object Merge(object earlier, object later);
 
     /// <summary>Parses a raw value, and returns the error or null.</summary>
-    public abstract string? FaultOf(object raw);
+    public abstract string? Validate(object raw);
 
     /// <summary>
     /// Whether two raw values are equivalent. Null means an unset key, which has the default for the mode.
@@ -153,7 +153,7 @@ internal sealed class ConfigKey<T> : ConfigKey
     }
 
     /// <summary>Marks a key that is declared only so that validation can reject it with Consul's message.</summary>
-    public ConfigKey<T> Refused()
+    public ConfigKey<T> Rejected()
     {
         Effect = KeyEffect.None;
         return this;
@@ -187,7 +187,7 @@ internal sealed class ConfigKey<T> : ConfigKey
 
     public override object Merge(object earlier, object later) => _kind.Merge(earlier, later);
 
-    public override string? FaultOf(object raw)
+    public override string? Validate(object raw)
     {
         _kind.Parse(raw, out var error);
         return error;

@@ -71,7 +71,7 @@ internal sealed class ConfigSchema
             }
             else if (
                 entry.Value is not (NullNode or ListNode { Items: [] })
-                && ValueKinds.ObjectOf(entry.Value, prefix + member.Name, errors) is { } below
+                && ValueKinds.ReadObject(entry.Value, prefix + member.Name, errors) is { } below
             )
             {
                 Decode(below, member.Section, prefix + member.Name + ".", source, errors, raw);

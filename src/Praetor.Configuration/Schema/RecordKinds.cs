@@ -14,7 +14,7 @@ internal sealed class RecordKind(Func<ConfigSchema> element) : ValueKind<RawConf
     protected override bool TakesLists => true;
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>
-        node is ListNode { Items: [] } || ValueKinds.ObjectOf(node, path, errors) is not { } value
+        node is ListNode { Items: [] } || ValueKinds.ReadObject(node, path, errors) is not { } value
             ? null
             : element().Decode(value, path + ".", "", errors);
 }
@@ -71,7 +71,7 @@ internal sealed class RecordMapKind(Func<ConfigSchema> element) : ValueKind<IRea
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors)
     {
-        if (ValueKinds.ObjectOf(node, path, errors) is not { } map)
+        if (ValueKinds.ReadObject(node, path, errors) is not { } map)
         {
             return null;
         }
@@ -80,7 +80,7 @@ internal sealed class RecordMapKind(Func<ConfigSchema> element) : ValueKind<IRea
         foreach (var entry in map.Entries)
         {
             var place = $"{path}[{entry.Key}]";
-            if (ValueKinds.ObjectOf(entry.Value, place, errors) is { } value)
+            if (ValueKinds.ReadObject(entry.Value, place, errors) is { } value)
             {
                 records[entry.Key] = element().Decode(value, place + ".", "", errors);
             }

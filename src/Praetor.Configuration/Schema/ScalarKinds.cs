@@ -13,7 +13,7 @@ internal sealed class BoolKind : ValueKind<bool>
         var fault = GoNumber.ParseBool(text, out var value);
         return fault == GoNumberFault.None
             ? value
-            : ValueKinds.Refused(GoNumber.Describe("ParseBool", text, fault), errors);
+            : ValueKinds.Rejected(GoNumber.Describe("ParseBool", text, fault), errors);
     }
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>
@@ -29,7 +29,7 @@ internal sealed class IntegerKind : ValueKind<int>
         var fault = GoNumber.ParseDecimal(text, out var value);
         return fault == GoNumberFault.None && value is >= int.MinValue and <= int.MaxValue
             ? (int)value
-            : ValueKinds.Refused(
+            : ValueKinds.Rejected(
                 GoNumber.Describe("Atoi", text, fault == GoNumberFault.None ? GoNumberFault.Range : fault),
                 errors
             );
@@ -48,7 +48,7 @@ internal sealed class LongKind : ValueKind<long>
     public override object? DecodeFlag(string text, DecodeErrors errors)
     {
         var fault = GoNumber.ParseDecimal(text, out var value);
-        return fault == GoNumberFault.None ? value : ValueKinds.Refused(GoNumber.Describe("Atoi", text, fault), errors);
+        return fault == GoNumberFault.None ? value : ValueKinds.Rejected(GoNumber.Describe("Atoi", text, fault), errors);
     }
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>

@@ -22,7 +22,7 @@ internal static class ValueKinds
     public static readonly ValueKind<IReadOnlyList<ObjectNode>> OpaqueList = new OpaqueListKind();
 
     /// <summary>The object itself, or the blocks of one name merged into one.</summary>
-    public static ObjectNode? ObjectOf(ValueNode node, string path, DecodeErrors errors)
+    public static ObjectNode? ReadObject(ValueNode node, string path, DecodeErrors errors)
     {
         switch (node)
         {
@@ -49,7 +49,7 @@ internal static class ValueKinds
         {
             if (
                 list.Items[at] is not NullNode
-                && ObjectOf(list.Items[at], $"{path}[{at.ToString(CultureInfo.InvariantCulture)}]", errors) is { } item
+                && ReadObject(list.Items[at], $"{path}[{at.ToString(CultureInfo.InvariantCulture)}]", errors) is { } item
             )
             {
                 objects.Add(item);
@@ -90,7 +90,7 @@ internal static class ValueKinds
     }
 
     /// <summary>Records the error and returns null.</summary>
-    public static object? Refused(string error, DecodeErrors errors)
+    public static object? Rejected(string error, DecodeErrors errors)
     {
         errors.Add(error);
         return null;

@@ -103,7 +103,7 @@ public sealed class AgentFlags
             var value = key.DecodeFlag(text, errors);
             if (value is null)
             {
-                Invariant.Check(errors.WrongValues.Count == 1, "a flag that is refused says why");
+                Invariant.Check(errors.WrongValues.Count == 1, "a flag that is rejected says why");
                 return errors.WrongValues[0];
             }
 

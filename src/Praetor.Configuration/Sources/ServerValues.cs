@@ -33,17 +33,17 @@ internal static class ServerValues
         [
             (NodeKeys.Datacenter, values.Datacenter),
             (NodeKeys.PrimaryDatacenter, values.PrimaryDatacenter),
-            (AclKeys.Enabled, TextOf(acl?.Enabled)),
+            (AclKeys.Enabled, ToText(acl?.Enabled)),
             (AclKeys.PolicyTtl, acl?.PolicyTTL),
             (AclKeys.RoleTtl, acl?.RoleTTL),
             (AclKeys.TokenTtl, acl?.TokenTTL),
             (AclKeys.DownPolicy, acl?.DownPolicy),
             (AclKeys.DefaultPolicy, acl?.DefaultPolicy),
-            (AclKeys.EnableKeyListPolicy, TextOf(acl?.EnableKeyListPolicy)),
+            (AclKeys.EnableKeyListPolicy, ToText(acl?.EnableKeyListPolicy)),
             (AclKeys.Agent, acl?.Tokens?.Agent),
             (EncryptionKeys.Key, encryption?.Key),
-            (EncryptionKeys.VerifyIncoming, TextOf(encryption?.VerifyIncoming)),
-            (EncryptionKeys.VerifyOutgoing, TextOf(encryption?.VerifyOutgoing)),
+            (EncryptionKeys.VerifyIncoming, ToText(encryption?.VerifyIncoming)),
+            (EncryptionKeys.VerifyOutgoing, ToText(encryption?.VerifyOutgoing)),
             .. (values.Gossip?.RetryJoinLAN ?? []).Select(static it => ((ConfigKey)JoinKeys.RetryJoin, (string?)it)),
         ];
     }
@@ -69,7 +69,7 @@ internal static class ServerValues
         ];
     }
 
-    private static string? TextOf(bool? truth) =>
+    private static string? ToText(bool? truth) =>
         truth switch
         {
             null => null,

@@ -27,9 +27,9 @@ internal sealed class SourceReader(
                 return [];
             case ConfigPathKind.File:
                 return ReadAll([path]);
-            case ConfigPathKind.Folder when files.List(path, out error) is { } inside:
+            case ConfigPathKind.DirectoryPath when files.List(path, out error) is { } inside:
                 return ReadAll([.. inside.Order(StringComparer.Ordinal).Where(IsConfiguration)]);
-            case ConfigPathKind.Folder:
+            case ConfigPathKind.DirectoryPath:
                 problems.Add(new($"config: Readdir failed on {path}. {error}", ""));
                 return [];
             default:

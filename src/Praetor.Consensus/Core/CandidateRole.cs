@@ -12,7 +12,7 @@ internal sealed class CandidateRole : RoleState
     private readonly int _attempt;
     private readonly SortedSet<ServerId> _granted = new(ServerId.Ordinal);
     private readonly SortedSet<ServerId> _withoutLog = new(ServerId.Ordinal);
-    private readonly SortedSet<ServerId> _refused = new(ServerId.Ordinal);
+    private readonly SortedSet<ServerId> _rejected = new(ServerId.Ordinal);
     private ulong _ownVoteSequence;
     private TimeSpan _giveUpAt;
 
@@ -84,7 +84,7 @@ internal sealed class CandidateRole : RoleState
 
                 break;
             case RaftMessage.VoteReply reply when reply.IsPreVote == _isPreVote && !reply.IsGranted:
-                Refused(reply.From);
+                Rejected(reply.From);
                 break;
             case RaftMessage.AppendEntries or RaftMessage.Heartbeat:
                 // Another server has won the election of this term.
@@ -108,10 +108,10 @@ internal sealed class CandidateRole : RoleState
     /// Schedules an early retry, with backoff, if the remaining voters cannot form a majority. A split vote then costs
     /// milliseconds instead of an election timeout.
     /// </summary>
-    private void Refused(ServerId voter)
+    private void Rejected(ServerId voter)
     {
-        _refused.Add(voter);
-        if (CommitRule.IsMajority(_core.Configuration, id => !_refused.Contains(id) && id != _core.EndedLeader))
+        _rejected.Add(voter);
+        if (CommitRule.IsMajority(_core.Configuration, id => !_rejected.Contains(id) && id != _core.EndedLeader))
         {
             return;
         }

@@ -169,7 +169,7 @@ internal sealed class FollowerRole : RoleState
     /// <summary>
     /// Builds the rejection of entries that do not match this log, or that come from a former leader.
     /// </summary>
-    public static RaftMessage.AppendReply Refusal(RaftCore core, RaftMessage.AppendEntries append) =>
+    public static RaftMessage.AppendReply Rejection(RaftCore core, RaftMessage.AppendEntries append) =>
         new(core.Self, append.From, core.Term)
         {
             IsSuccess = false,
@@ -193,7 +193,7 @@ internal sealed class FollowerRole : RoleState
         var log = _core.Log;
         if (ContradictsSnapshot(append))
         {
-            RefuseContradiction(append, LogIndex.Min(append.Last, log.Previous));
+            RejectContradiction(append, LogIndex.Min(append.Last, log.Previous));
             return;
         }
 
@@ -201,11 +201,11 @@ internal sealed class FollowerRole : RoleState
         {
             if (append.Previous <= _core.Commit)
             {
-                RefuseContradiction(append, append.Previous);
+                RejectContradiction(append, append.Previous);
             }
             else
             {
-                _core.Send(Refusal(_core, append));
+                _core.Send(Rejection(_core, append));
             }
 
             return;
@@ -221,7 +221,7 @@ internal sealed class FollowerRole : RoleState
             // This can be true only for the first new entry, because the terms of later entries never decrease.
             if (entry.Index <= _core.Commit || entry.Term < log.TermAt(entry.Index.Previous))
             {
-                RefuseContradiction(append, entry.Index);
+                RejectContradiction(append, entry.Index);
                 return;
             }
 
@@ -286,11 +286,11 @@ internal sealed class FollowerRole : RoleState
         return (covered == 0 ? append.PreviousTerm : append.Entries[covered - 1].Term) > log.PreviousTerm;
     }
 
-    private void RefuseContradiction(RaftMessage.AppendEntries append, LogIndex index)
+    private void RejectContradiction(RaftMessage.AppendEntries append, LogIndex index)
     {
         if (_core.MayHoldLostRestore)
         {
-            _core.Effects.Refusals.Add(
+            _core.Effects.Rejections.Add(
                 (
                     append.From,
                     $"its entry {index} contradicts this server's snapshot, which ends with entry {_core.Commit}. "
@@ -301,12 +301,12 @@ internal sealed class FollowerRole : RoleState
                         + "see \"A restore was interrupted\" in docs/howto/recover-a-cluster.md"
                 )
             );
-            _core.Send(Refusal(_core, append) with { ContradictedTerm = _core.Log.PreviousTerm });
+            _core.Send(Rejection(_core, append) with { ContradictedTerm = _core.Log.PreviousTerm });
             return;
         }
 
         ContradictedIndex = index;
-        MessageCheck.Refuse(
+        MessageCheck.Reject(
             _core,
             append,
             $"its entry {index} contradicts what is committed here up to {_core.Commit}. If it is the leader, the cluster has two histories "

@@ -21,7 +21,7 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
     /// <param name="group">The latest configuration of this server.</param>
     /// <param name="own">This server's term.</param>
     /// <param name="leader">The leader that this server knows, which may be itself.</param>
-    public string? FaultOf(ServerConfiguration group, Term own, ServerId? leader)
+    public string? Validate(ServerConfiguration group, Term own, ServerId? leader)
     {
         if (IsTooFarAhead(Term, own))
         {

@@ -129,7 +129,7 @@ internal sealed class LeaderRole : RoleState
                 _lease.RecordResponse();
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply when reply.Index > _core.Log.Last:
-                MessageCheck.Refuse(
+                MessageCheck.Reject(
                     _core,
                     reply,
                     $"it acknowledges entry {reply.Index}, but the leader's log ends with entry {_core.Log.Last}"
@@ -150,7 +150,7 @@ internal sealed class LeaderRole : RoleState
                 break;
             case RaftMessage.AppendReply reply:
                 follower.RecordResponse(_core.Now);
-                follower.Refused(reply.Index, reply.LastLog, _core.Log.Last);
+                follower.Rejected(reply.Index, reply.LastLog, _core.Log.Last);
                 break;
             default:
                 break; // Late votes.
@@ -282,7 +282,7 @@ internal sealed class LeaderRole : RoleState
 
         if (request.Change.ApplyTo(_core.Configuration) is not { } after)
         {
-            _core.End(request, RequestEnd.Refused);
+            _core.End(request, RequestEnd.Rejected);
             return;
         }
 

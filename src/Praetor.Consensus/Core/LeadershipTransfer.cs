@@ -23,7 +23,7 @@ internal sealed class LeadershipTransfer(RaftCore core)
             || !core.Configuration.IsVoter(target.Value)
         )
         {
-            core.End(request, IsUnderWay ? RequestEnd.Busy : RequestEnd.Refused);
+            core.End(request, IsUnderWay ? RequestEnd.Busy : RequestEnd.Rejected);
             return;
         }
 

@@ -7,12 +7,12 @@ namespace Praetor.Consensus.Core;
 internal static class MessageCheck
 {
     /// <returns>Whether the message was rejected, and must not be processed.</returns>
-    public static bool TryRefuse(RaftCore core, RaftMessage message)
+    public static bool TryReject(RaftCore core, RaftMessage message)
     {
         var reason = message switch
         {
             _ when message.Term < core.Term => null, // The reply names our term.
-            RaftMessage.AppendEntries or RaftMessage.Heartbeat => FaultOfLeader(core, message.From, message.Term),
+            RaftMessage.AppendEntries or RaftMessage.Heartbeat => ValidateLeader(core, message.From, message.Term),
             // Old versions of HashiCorp Raft do not identify the sender of this request.
             RaftMessage.TimeoutNow when message.From.Value.Length > 0 && IsUnknown(core, message.From) =>
                 "it asks this server to start an election, but is not in the Raft configuration",
@@ -22,7 +22,7 @@ internal static class MessageCheck
         };
         if (reason is not null)
         {
-            Refuse(core, message, reason);
+            Reject(core, message, reason);
         }
 
         return reason is not null;
@@ -31,10 +31,10 @@ internal static class MessageCheck
     /// <summary>
     /// Why the sender of a snapshot, of entries or of a heartbeat cannot be the leader; null if it may be.
     /// </summary>
-    public static string? FaultOfLeader(RaftCore core, ServerId from, Term term) =>
+    public static string? ValidateLeader(RaftCore core, ServerId from, Term term) =>
         from == core.Self
             ? "it has the ID of this server"
-            : new LeaderClaim(from, term).FaultOf(core.Configuration, core.Term, core.Role.Leader);
+            : new LeaderClaim(from, term).Validate(core.Configuration, core.Term, core.Role.Leader);
 
     /// <summary>Whether the sender is missing from the configuration, while the known leader is in it.</summary>
     public static bool IsUnknown(RaftCore core, ServerId from) =>
@@ -46,13 +46,13 @@ internal static class MessageCheck
     /// <summary>
     /// Reports an invalid message. A request also gets a rejection, because its sender expects a reply.
     /// </summary>
-    public static void Refuse(RaftCore core, RaftMessage message, string reason)
+    public static void Reject(RaftCore core, RaftMessage message, string reason)
     {
-        core.Effects.Refusals.Add((message.From, reason));
+        core.Effects.Rejections.Add((message.From, reason));
         switch (message)
         {
             case RaftMessage.AppendEntries append:
-                core.Send(FollowerRole.Refusal(core, append));
+                core.Send(FollowerRole.Rejection(core, append));
                 break;
             case RaftMessage.Heartbeat heartbeat:
                 core.Send(FollowerRole.ReplyTo(core, heartbeat, isSuccess: false));

@@ -143,7 +143,7 @@ internal sealed class Progress
     /// <param name="previous">The previous index of the rejected request.</param>
     /// <param name="lastLog">The follower's hint.</param>
     /// <param name="leaderLast">The leader's last entry.</param>
-    public void Refused(LogIndex previous, LogIndex lastLog, LogIndex leaderLast)
+    public void Rejected(LogIndex previous, LogIndex lastLog, LogIndex leaderLast)
     {
         if (lastLog < Match && previous >= Match)
         {

@@ -314,7 +314,7 @@ internal sealed class RaftCore
     {
         if (Log.Last > default(LogIndex) || request.Configuration.VoterCount == 0)
         {
-            End(request, RequestEnd.Refused);
+            End(request, RequestEnd.Rejected);
             return;
         }
 
@@ -337,7 +337,7 @@ internal sealed class RaftCore
             return; // Meant for a server that had this address before.
         }
 
-        if (MessageCheck.TryRefuse(this, message))
+        if (MessageCheck.TryReject(this, message))
         {
             return;
         }
@@ -357,7 +357,7 @@ internal sealed class RaftCore
                 return;
             case RaftMessage.AppendEntries append when append.Term < Term:
                 // The reply's term makes a stale leader step down, for example after a partition.
-                Send(FollowerRole.Refusal(this, append));
+                Send(FollowerRole.Rejection(this, append));
                 return;
             case RaftMessage.Heartbeat heartbeat when heartbeat.Term < Term:
                 Send(FollowerRole.ReplyTo(this, heartbeat, isSuccess: false));
@@ -390,9 +390,9 @@ internal sealed class RaftCore
             {
                 Send(message);
             }
-            else if (message.ToRefusal(Term) is { } refusal)
+            else if (message.ToRejection(Term) is { } rejection)
             {
-                Send(refusal);
+                Send(rejection);
             }
         }
 

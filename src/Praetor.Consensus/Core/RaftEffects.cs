@@ -58,7 +58,7 @@ internal sealed class RaftEffects
     public List<(RestoreRequest Request, SnapshotMark Mark)> RestoredSnapshots { get; } = [];
 
     /// <summary>The senders of invalid messages, with the reason for each rejection.</summary>
-    public List<(ServerId From, string Reason)> Refusals { get; } = [];
+    public List<(ServerId From, string Reason)> Rejections { get; } = [];
 
     /// <summary>
     /// A follower that did not count towards the quorum when the leader stepped down. See
@@ -80,7 +80,7 @@ internal sealed class RaftEffects
         SnapshotSends.Clear();
         IsSnapshotDue = false;
         RestoredSnapshots.Clear();
-        Refusals.Clear();
+        Rejections.Clear();
         BlockingFollower = null;
     }
 }
@@ -99,7 +99,7 @@ internal enum RequestEnd
     TooLarge,
 
     /// <summary>The request was rejected. For example, it would remove an unknown server or the last voter.</summary>
-    Refused,
+    Rejected,
 }
 
 /// <summary>Asks the driver to read one batch of old entries for a follower.</summary>

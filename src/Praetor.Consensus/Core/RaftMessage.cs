@@ -18,7 +18,7 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
     /// Returns the rejection that replaces a reply if the term changed while the reply waited for the disk. Null for a
     /// request.
     /// </summary>
-    public virtual RaftMessage? ToRefusal(Term term) => null;
+    public virtual RaftMessage? ToRejection(Term term) => null;
 
     /// <summary>
     /// Tells a follower that the leader is alive. It says nothing about the log, so its reply does not wait for the
@@ -83,7 +83,7 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         /// </summary>
         public Term ContradictedTerm { get; init; }
 
-        public override RaftMessage ToRefusal(Term term) => this with { Term = term, IsSuccess = false };
+        public override RaftMessage ToRejection(Term term) => this with { Term = term, IsSuccess = false };
     }
 
     /// <summary>Requests a vote or a pre-vote.</summary>
@@ -119,7 +119,7 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         /// </summary>
         public bool HasNoLeader { get; init; }
 
-        public override RaftMessage ToRefusal(Term term) => this with { Term = term, IsGranted = false };
+        public override RaftMessage ToRejection(Term term) => this with { Term = term, IsGranted = false };
     }
 
     /// <summary>The leader asks a follower to campaign at once.</summary>

@@ -100,14 +100,14 @@ internal static class SnapshotTransfer
         if (received.Term < core.Term)
         {
             // From an older leader. It may be a restore that the present leader does not have.
-            core.Send(reply.ToRefusal(core.Term));
+            core.Send(reply.ToRejection(core.Term));
             return;
         }
 
-        if (MessageCheck.FaultOfLeader(core, received.From, received.Term) is { } reason)
+        if (MessageCheck.ValidateLeader(core, received.From, received.Term) is { } reason)
         {
-            core.Effects.Refusals.Add((received.From, reason));
-            core.Send(reply.ToRefusal(core.Term));
+            core.Effects.Rejections.Add((received.From, reason));
+            core.Send(reply.ToRejection(core.Term));
             return;
         }
 

@@ -73,7 +73,7 @@ internal sealed class StateRestoration(RaftCore core)
         (_request, _mark) = (null, null);
         if (ready.Snapshot is null)
         {
-            core.End(request, RequestEnd.Refused);
+            core.End(request, RequestEnd.Rejected);
             return false;
         }
 

@@ -161,7 +161,7 @@ internal sealed partial class ApplyLoop
         Invariant.Check(_at.Index == committed.UpTo, "A batch is applied to its end.");
         Invariant.Check(
             awaited == committed.Awaited.Length,
-            "The caller that proposed an entry is answered after the batch that holds it."
+            "The caller that proposed an entry gets its result after the batch that holds it."
         );
         _machine.BatchApplied(_at.Index);
         Volatile.Write(ref _applied, _at.Index.Value);

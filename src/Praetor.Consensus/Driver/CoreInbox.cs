@@ -64,7 +64,7 @@ internal sealed class CoreInbox(LogMemory memory)
     {
         Invariant.Check(
             _internal.Writer.TryWrite(input),
-            "There is room for every answer that the core has asked for."
+            "There is room for every response that the core has asked for."
         );
         Wake();
     }

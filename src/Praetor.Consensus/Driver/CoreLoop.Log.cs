@@ -46,7 +46,7 @@ internal sealed partial class CoreLoop
         Level = LogLevel.Warning,
         Message = "Rejected a Raft message from server {From}: {Reason}. Further rejections are logged at most every 10 s"
     )]
-    private static partial void LogRefused(ILogger logger, ServerId from, string reason);
+    private static partial void LogRejected(ILogger logger, ServerId from, string reason);
 
     [LoggerMessage(
         EventId = 2030,

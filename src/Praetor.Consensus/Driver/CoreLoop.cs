@@ -24,7 +24,7 @@ internal sealed partial class CoreLoop
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(25);
 
     // Invalid messages come in large numbers, so only one is logged per interval.
-    private static readonly TimeSpan RefusalLogPause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RejectionLogPause = TimeSpan.FromSeconds(10);
 
     private readonly RaftCore _core;
     private readonly CoreInbox _inbox;
@@ -56,7 +56,7 @@ internal sealed partial class CoreLoop
     private bool _isDiskStalled;
     private bool _isRoleReported;
     private bool _isWithoutPeersReported;
-    private TimeSpan? _refusalLoggedAt;
+    private TimeSpan? _rejectionLoggedAt;
 
     public CoreLoop(
         RaftCore core,
@@ -352,7 +352,7 @@ internal sealed partial class CoreLoop
         }
 
         ReportRole(before, view);
-        ReportRefusals();
+        ReportRejections();
         if (_effects.BlockingFollower is { } follower)
         {
             LogBlockedByRestore(_logger, follower);
@@ -431,12 +431,12 @@ internal sealed partial class CoreLoop
         }
     }
 
-    private void ReportRefusals()
+    private void ReportRejections()
     {
-        if (_effects.Refusals is [var (from, reason), ..] && !(_core.Now - _refusalLoggedAt < RefusalLogPause))
+        if (_effects.Rejections is [var (from, reason), ..] && !(_core.Now - _rejectionLoggedAt < RejectionLogPause))
         {
-            _refusalLoggedAt = _core.Now;
-            LogRefused(_logger, from, reason);
+            _rejectionLoggedAt = _core.Now;
+            LogRejected(_logger, from, reason);
         }
     }
 

@@ -24,7 +24,7 @@ public enum GroupStatus
     /// The request is invalid: the configuration would not change, no voter would be left, the target of a transfer is
     /// not another voter, or the server to bootstrap already has a log.
     /// </summary>
-    Refused,
+    Rejected,
 
     /// <summary>The node is stopping.</summary>
     Stopped,

@@ -30,10 +30,10 @@ public sealed partial class RaftNode
     [LoggerMessage(
         EventId = 2007,
         Level = LogLevel.Warning,
-        Message = "This server, {Id}, is not in the Raft configuration stored in {Folder}: {Servers}. "
+        Message = "This server, {Id}, is not in the Raft configuration stored in {Directory}: {Servers}. "
             + "It will participate again after the leader adds it"
     )]
-    private static partial void LogNotInGroup(ILogger logger, ServerId id, string folder, string servers);
+    private static partial void LogNotInGroup(ILogger logger, ServerId id, string directory, string servers);
 
     [LoggerMessage(
         EventId = 2016,

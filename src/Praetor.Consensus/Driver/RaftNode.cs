@@ -106,12 +106,12 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         cancellationToken.ThrowIfCancellationRequested();
         var logger = seams.Loggers.CreateLogger<RaftNode>();
         _disk = await OpenDiskAsync(logger);
-        if (PeersFile.Read(seams.Disk, options.Folder) is { } group)
+        if (PeersFile.Read(seams.Disk, options.DirectoryPath) is { } group)
         {
             _disk = await RecoverGroupAsync(_disk, group, logger, cancellationToken);
         }
 
-        PeersFile.WriteInfo(seams.Disk, options.Folder);
+        PeersFile.WriteInfo(seams.Disk, options.DirectoryPath);
         var recovered = _disk.Recovered;
         CheckOwnId(logger, recovered.Configurations.Latest);
         RestoreNewestSnapshot(_disk);
@@ -312,18 +312,18 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             return;
         }
 
-        var folder = $"{seams.Disk.Description}/{options.Folder}";
+        var directory = $"{seams.Disk.Description}/{options.DirectoryPath}";
         if (group.Servers is [var only] && only.Address == options.LocalAddress)
         {
             throw new StorageException(
-                $"{folder} contains the data of server {only.Id} at {only.Address}, "
+                $"{directory} contains the data of server {only.Id} at {only.Address}, "
                     + $"but the ID of this server is {options.LocalId}. A server must keep its ID. "
                     + $"Start this server with -node-id {only.Id}"
             );
         }
 
         var servers = string.Join(", ", group.Servers.Select(server => $"{server.Id} at {server.Address}"));
-        LogNotInGroup(logger, options.LocalId, folder, servers);
+        LogNotInGroup(logger, options.LocalId, directory, servers);
     }
 
     private RaftTransport NewTransport(MessageCodec codec, SnapshotStore snapshots, ILogger logger)
@@ -352,7 +352,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             seams.Disk,
             new RaftDiskOptions
             {
-                Folder = options.Folder,
+                DirectoryPath = options.DirectoryPath,
                 SegmentBytes = options.SegmentBytes,
                 SnapshotsRetained = options.SnapshotsRetained,
                 Salt = (uint)seams.Random.NextInt64(1, 1L + uint.MaxValue),
@@ -377,7 +377,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             await GroupRecovery.RunAsync(disk, seams.Machine, group, seams.Time.GetUtcNow(), cancellationToken);
         }
 
-        PeersFile.Delete(seams.Disk, options.Folder);
+        PeersFile.Delete(seams.Disk, options.DirectoryPath);
         LogGroupRecovered(logger);
         return await OpenDiskAsync(logger);
     }

@@ -15,7 +15,7 @@ public sealed record RaftOptions
     public ServerConfiguration? BootstrapConfiguration { get; init; }
 
     /// <summary>The Raft directory, relative to the disk's root.</summary>
-    public string Folder { get; init; } = "raft";
+    public string DirectoryPath { get; init; } = "raft";
 
     /// <summary>How often a leader sends a heartbeat to each follower.</summary>
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromMilliseconds(100);

@@ -54,7 +54,7 @@ internal sealed class RequestReceiver(
             return;
         }
 
-        if (new LeaderClaim(head.From, term).FaultOf(now.Configuration, now.Term, now.Leader?.Id) is { } reason)
+        if (new LeaderClaim(head.From, term).Validate(now.Configuration, now.Term, now.Leader?.Id) is { } reason)
         {
             throw new IOException($"The snapshot from server {head.From} was rejected: {reason}");
         }

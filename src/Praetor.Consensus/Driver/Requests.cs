@@ -130,7 +130,7 @@ internal sealed class PendingGroupRequest
                 RequestEnd.NotLeader => GroupStatus.NotLeader,
                 RequestEnd.LeadershipLost => GroupStatus.LeadershipLost,
                 RequestEnd.Busy => GroupStatus.Busy,
-                RequestEnd.Refused => GroupStatus.Refused,
+                RequestEnd.Rejected => GroupStatus.Rejected,
                 _ => throw new Foundation.InvariantException($"A change of the group does not end by {end}."),
             }
         );

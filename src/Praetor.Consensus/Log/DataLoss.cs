@@ -61,9 +61,9 @@ internal sealed record DataLoss(string What, CutTail? Cut)
     public static bool IsAcceptable(ServerConfiguration group) => group.Servers.Count == 1;
 
     /// <summary>Builds the startup error, with instructions for recovery.</summary>
-    public StorageException ToException(IDisk disk, string folder, ServerConfiguration group)
+    public StorageException ToException(IDisk disk, string directory, ServerConfiguration group)
     {
-        var path = $"{disk.Description}/{folder}";
+        var path = $"{disk.Description}/{directory}";
         var others =
             group.Servers.Count == 0
                 ? "This server no longer knows whether the cluster has other servers. If there are other servers"

@@ -20,11 +20,11 @@ namespace Praetor.Consensus.Log;
 /// the rename is not synced. A power failure may therefore bring back the previous index, which is safe.
 /// </para>
 /// </remarks>
-internal sealed class DurableIndexFile(IDisk disk, string folder)
+internal sealed class DurableIndexFile(IDisk disk, string directory)
 {
     private const int FileBytes = 20;
 
-    private readonly string _path = $"{folder}/durable";
+    private readonly string _path = $"{directory}/durable";
 
     // Guards the fields below, and ensures that the index in the file never exceeds _reached.
     private readonly Lock _gate = new();
@@ -50,7 +50,7 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
         if (
             read.Length != FileBytes
             || !read.StartsWith("PRAETDUR"u8)
-            || BinaryPrimitives.ReadUInt32LittleEndian(read[16..]) != Checksum.Of(read[..16])
+            || BinaryPrimitives.ReadUInt32LittleEndian(read[16..]) != Checksum.Compute(read[..16])
         )
         {
             return null;
@@ -89,7 +89,7 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
             _saved = default;
         }
 
-        disk.SyncDirectory(folder);
+        disk.SyncDirectory(directory);
         _isBehind.Writer.TryWrite(true);
     }
 
@@ -112,7 +112,7 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
         var bytes = new byte[FileBytes];
         "PRAETDUR"u8.CopyTo(bytes);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(8), index.Value);
-        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(16), Checksum.Of(bytes.AsSpan(0, 16)));
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(16), Checksum.Compute(bytes.AsSpan(0, 16)));
         var temporary = await ReplacedFile.PrepareAsync(disk, _path, bytes);
         lock (_gate)
         {

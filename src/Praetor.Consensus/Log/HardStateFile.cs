@@ -15,14 +15,14 @@ internal static class HardStateFile
     private const int HeadBytes = 20;
 
     /// <summary>Whether there is a file, damaged or not. No crash can damage it.</summary>
-    public static bool Exists(IDisk disk, string folder) => disk.FileExists($"{folder}/{Name}");
+    public static bool Exists(IDisk disk, string directory) => disk.FileExists($"{directory}/{Name}");
 
     /// <returns>Null if there is no such file, or a damaged one.</returns>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public static HardState? Read(IDisk disk, string folder)
+    public static HardState? Read(IDisk disk, string directory)
     {
-        var path = $"{folder}/{Name}";
-        if (!Exists(disk, folder))
+        var path = $"{directory}/{Name}";
+        if (!Exists(disk, directory))
         {
             return null;
         }
@@ -40,7 +40,7 @@ internal static class HardStateFile
         if (
             length < -1
             || read.Length != end + 4
-            || BinaryPrimitives.ReadUInt32LittleEndian(read[end..]) != Checksum.Of(read[..end])
+            || BinaryPrimitives.ReadUInt32LittleEndian(read[end..]) != Checksum.Compute(read[..end])
         )
         {
             return null;
@@ -53,7 +53,7 @@ internal static class HardStateFile
     }
 
     /// <summary>Completes when the pair is durable.</summary>
-    public static async ValueTask WriteAsync(IDisk disk, string folder, HardState state)
+    public static async ValueTask WriteAsync(IDisk disk, string directory, HardState state)
     {
         var vote = state.Vote is { } id ? Encoding.UTF8.GetBytes(id.Value) : null;
         var bytes = new byte[HeadBytes + (vote?.Length ?? 0) + 4];
@@ -63,9 +63,9 @@ internal static class HardStateFile
         vote?.CopyTo(bytes, HeadBytes);
         BinaryPrimitives.WriteUInt32LittleEndian(
             bytes.AsSpan(bytes.Length - 4),
-            Checksum.Of(bytes.AsSpan(0, bytes.Length - 4))
+            Checksum.Compute(bytes.AsSpan(0, bytes.Length - 4))
         );
 
-        await ReplacedFile.WriteAsync(disk, $"{folder}/{Name}", bytes);
+        await ReplacedFile.WriteAsync(disk, $"{directory}/{Name}", bytes);
     }
 }

@@ -101,7 +101,7 @@ internal static class LogRecord
 /// <param name="Offset">In bytes from the start of the segment.</param>
 internal readonly record struct RecordPlace(uint Salt, int Offset)
 {
-    public uint ChecksumOf(ReadOnlySpan<byte> bytes) => Checksum.Of(bytes) ^ Mask;
+    public uint ChecksumOf(ReadOnlySpan<byte> bytes) => Checksum.Compute(bytes) ^ Mask;
 
     private uint Mask
     {
@@ -115,7 +115,7 @@ internal readonly record struct RecordPlace(uint Salt, int Offset)
             Span<byte> place = stackalloc byte[8];
             BinaryPrimitives.WriteUInt32LittleEndian(place, Salt);
             BinaryPrimitives.WriteInt32LittleEndian(place[4..], Offset);
-            return Checksum.Of(place);
+            return Checksum.Compute(place);
         }
     }
 }
@@ -123,7 +123,7 @@ internal readonly record struct RecordPlace(uint Salt, int Offset)
 /// <summary>CRC-32C (Castagnoli), which has hardware support.</summary>
 internal static class Checksum
 {
-    public static uint Of(ReadOnlySpan<byte> bytes)
+    public static uint Compute(ReadOnlySpan<byte> bytes)
     {
         var crc = uint.MaxValue;
         for (; bytes.Length >= sizeof(ulong); bytes = bytes[sizeof(ulong)..])

@@ -42,8 +42,8 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         }
     }
 
-    public static string PathFor(string folder, LogIndex firstIndex) =>
-        $"{folder}/{firstIndex.Value.ToString("D20", CultureInfo.InvariantCulture)}{Extension}";
+    public static string PathFor(string directory, LogIndex firstIndex) =>
+        $"{directory}/{firstIndex.Value.ToString("D20", CultureInfo.InvariantCulture)}{Extension}";
 
     /// <summary>Parses the first index from a file name. Returns null if the file is not a segment.</summary>
     public static LogIndex? FirstIndexOf(string name) =>
@@ -103,7 +103,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
     }
 
     /// <summary>The offset of an entry, or null if the entry is missing or damaged.</summary>
-    public int? OffsetOf(LogIndex index)
+    public int? FindOffset(LogIndex index)
     {
         lock (_gate)
         {
@@ -128,5 +128,5 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
 
     /// <summary>Covers the header except for the checksum itself. A salt of zero is left out.</summary>
     private static uint ChecksumOf(ReadOnlySpan<byte> head) =>
-        SaltOf(head) == 0 ? Checksum.Of(head[..24]) : Checksum.Of([.. head[..24], .. head[28..HeadBytes]]);
+        SaltOf(head) == 0 ? Checksum.Compute(head[..24]) : Checksum.Compute([.. head[..24], .. head[28..HeadBytes]]);
 }

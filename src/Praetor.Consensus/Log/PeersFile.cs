@@ -43,9 +43,9 @@ internal static class PeersFile
 
     /// <summary>The configuration that the operator wants; null if there is no such file.</summary>
     /// <exception cref="StorageException">The file is unreadable or invalid.</exception>
-    public static ServerConfiguration? Read(IDisk disk, string folder)
+    public static ServerConfiguration? Read(IDisk disk, string directory)
     {
-        var path = $"{folder}/{Name}";
+        var path = $"{directory}/{Name}";
         if (!disk.FileExists(path))
         {
             return null;
@@ -81,18 +81,18 @@ internal static class PeersFile
         }
     }
 
-    public static void Delete(IDisk disk, string folder)
+    public static void Delete(IDisk disk, string directory)
     {
-        disk.Delete($"{folder}/{Name}");
-        disk.SyncDirectory(folder);
+        disk.Delete($"{directory}/{Name}");
+        disk.SyncDirectory(directory);
     }
 
     /// <summary>
     /// Writes peers.info if it is missing. A failed write is ignored, because a full disk must not prevent a start.
     /// </summary>
-    public static void WriteInfo(IDisk disk, string folder)
+    public static void WriteInfo(IDisk disk, string directory)
     {
-        var path = $"{folder}/{InfoName}";
+        var path = $"{directory}/{InfoName}";
         if (disk.FileExists(path))
         {
             return;

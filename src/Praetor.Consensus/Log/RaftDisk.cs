@@ -53,12 +53,12 @@ internal sealed class RaftDisk : IDisposable
     /// </exception>
     public static async ValueTask<RaftDisk> OpenAsync(IDisk disk, RaftDiskOptions options)
     {
-        var folder = options.Folder;
-        RefuseConsulStore(disk, folder);
-        disk.CreateDirectory(SegmentedLog.FolderOf(folder));
-        disk.SyncDirectory(folder);
+        var directory = options.DirectoryPath;
+        RejectConsulStore(disk, directory);
+        disk.CreateDirectory(SegmentedLog.GetDirectory(directory));
+        disk.SyncDirectory(directory);
         disk.SyncDirectory("");
-        var held = disk.Lock($"{folder}/lock");
+        var held = disk.Lock($"{directory}/lock");
         try
         {
             return await new RaftRecovery(disk, options).OpenAsync(held);
@@ -76,13 +76,13 @@ internal sealed class RaftDisk : IDisposable
         _lock.Dispose();
     }
 
-    private static void RefuseConsulStore(IDisk disk, string folder)
+    private static void RejectConsulStore(IDisk disk, string directory)
     {
         // An agent takes over before it gets here, and leaves a directory named raft.db, which is not a log.
-        if (disk.FileExists($"{folder}/raft.db") || disk.List(folder).Contains("wal"))
+        if (disk.FileExists($"{directory}/raft.db") || disk.List(directory).Contains("wal"))
         {
             throw new StorageException(
-                $"{disk.Description}/{folder} has the Raft log of a Consul server, which Praetor does not read. "
+                $"{disk.Description}/{directory} has the Raft log of a Consul server, which Praetor does not read. "
                     + "See docs/howto/move-from-consul.md"
             );
         }

@@ -4,7 +4,7 @@ namespace Praetor.Consensus.Log;
 internal sealed record RaftDiskOptions
 {
     /// <summary>The Raft directory, relative to the disk's root.</summary>
-    public required string Folder { get; init; }
+    public required string DirectoryPath { get; init; }
 
     /// <summary>A new segment is begun when the last has reached this size.</summary>
     public required int SegmentBytes { get; init; }

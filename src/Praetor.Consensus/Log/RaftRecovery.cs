@@ -7,11 +7,11 @@ namespace Praetor.Consensus.Log;
 /// <summary>Performs the steps that <see cref="RaftDisk.OpenAsync"/> lists. Used once.</summary>
 internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
 {
-    private readonly string _folder = options.Folder;
-    private readonly string _logFolder = SegmentedLog.FolderOf(options.Folder);
-    private readonly string _acceptance = $"{options.Folder}/{DataLoss.AcceptanceFile}";
-    private readonly SnapshotStore _snapshots = new(disk, options.Folder, options.SnapshotsRetained);
-    private readonly DurableIndexFile _mark = new(disk, options.Folder);
+    private readonly string _directory = options.DirectoryPath;
+    private readonly string _logDirectory = SegmentedLog.GetDirectory(options.DirectoryPath);
+    private readonly string _acceptance = $"{options.DirectoryPath}/{DataLoss.AcceptanceFile}";
+    private readonly SnapshotStore _snapshots = new(disk, options.DirectoryPath, options.SnapshotsRetained);
+    private readonly DurableIndexFile _mark = new(disk, options.DirectoryPath);
 
     /// <param name="held">The directory's lock. Disposing the result releases it.</param>
     public async ValueTask<RaftDisk> OpenAsync(IDisposable held)
@@ -20,8 +20,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         _snapshots.Prepare();
         var newest = _snapshots.FindNewest(skipped);
         var snapshot = newest?.ToMark() ?? SnapshotMark.None;
-        var state = HardStateFile.Read(disk, _folder);
-        var segments = SegmentRecovery.Read(disk, _logFolder);
+        var state = HardStateFile.Read(disk, _directory);
+        var segments = SegmentRecovery.Read(disk, _logDirectory);
         var durable = _mark.Read() ?? default;
         if (IsBehindLostRestore(segments, snapshot))
         {
@@ -58,7 +58,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         if (options.BootstrapConfiguration is { } bootstrap && tail.Last == default)
         {
             state = await BootstrapAsync(segments, bootstrap, state);
-            segments = SegmentRecovery.Read(disk, _logFolder);
+            segments = SegmentRecovery.Read(disk, _logDirectory);
 
             // Cuts the space that this write has reserved: the log below appends at the end of the file.
             await MakeDurableAsync(segments);
@@ -70,7 +70,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         if (state is null)
         {
             state = new HardState(tail.LastTerm, null);
-            await HardStateFile.WriteAsync(disk, _folder, state);
+            await HardStateFile.WriteAsync(disk, _directory, state);
         }
 
         var log = new SegmentedLog(disk, options, _mark, segments, tail.LastTerm);
@@ -118,10 +118,10 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
 
         // The first start begins an empty segment before it writes anything else, and a log is never without one after
         // that.
-        var hasTermOrSnapshot = HardStateFile.Exists(disk, _folder) || snapshot.Index > default(LogIndex);
+        var hasTermOrSnapshot = HardStateFile.Exists(disk, _directory) || snapshot.Index > default(LogIndex);
         if (segments.Segments.Count == 0 && hasTermOrSnapshot)
         {
-            var why = damage ?? $"{disk.Description}/{_logFolder} has no segment";
+            var why = damage ?? $"{disk.Description}/{_logDirectory} has no segment";
             return new DataLoss($"the log is missing: {why}", null);
         }
 
@@ -133,7 +133,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
 
     /// <summary>The configuration from peers.json, or else the newest readable configuration.</summary>
     private ServerConfiguration GroupOf(RecoveredSegments segments, SnapshotMark snapshot) =>
-        PeersFile.Read(disk, _folder)
+        PeersFile.Read(disk, _directory)
         ?? (
             segments.NewestConfiguration is { } entry && entry.Index > snapshot.ConfigurationIndex
                 ? ConfigurationCodec.Decode(entry.Data.Span)
@@ -144,7 +144,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     {
         if (!DataLoss.IsAcceptable(group) || !disk.FileExists(_acceptance))
         {
-            throw loss.ToException(disk, _folder, group);
+            throw loss.ToException(disk, _directory, group);
         }
 
         // Reset the durable index before truncating. After a crash, the next start must find either the same loss or a
@@ -152,10 +152,10 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         _mark.FallBackTo(default);
         if (loss.Cut is { } cut)
         {
-            await SegmentRecovery.CutAsync(disk, _logFolder, cut);
+            await SegmentRecovery.CutAsync(disk, _logDirectory, cut);
         }
 
-        return SegmentRecovery.Read(disk, _logFolder);
+        return SegmentRecovery.Read(disk, _logDirectory);
     }
 
     /// <remarks>
@@ -164,10 +164,10 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     /// </remarks>
     private async ValueTask MakeDurableAsync(RecoveredSegments segments)
     {
-        disk.SyncDirectory(_logFolder);
+        disk.SyncDirectory(_logDirectory);
         if (segments.Torn is { } torn)
         {
-            await SegmentRecovery.CutAsync(disk, _logFolder, torn);
+            await SegmentRecovery.CutAsync(disk, _logDirectory, torn);
         }
 
         if (segments.Segments is [.., var last])
@@ -198,7 +198,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         write.Operations.Add(new LogOperation.Reset(snapshot.Index, snapshot.Term));
         using var log = new SegmentedLog(disk, options, _mark, segments, snapshot.Term);
         await log.WriteAsync([write]);
-        return SegmentRecovery.Read(disk, _logFolder) with { Torn = segments.Torn };
+        return SegmentRecovery.Read(disk, _logDirectory) with { Torn = segments.Torn };
     }
 
     private async ValueTask<HardState> BootstrapAsync(
@@ -224,11 +224,11 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     private void Finish(LogIndex last)
     {
         _mark.Reached(last);
-        disk.SyncDirectory(_folder);
+        disk.SyncDirectory(_directory);
         if (disk.FileExists(_acceptance))
         {
             disk.Delete(_acceptance);
-            disk.SyncDirectory(_folder);
+            disk.SyncDirectory(_directory);
         }
     }
 }

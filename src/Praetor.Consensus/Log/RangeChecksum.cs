@@ -38,7 +38,7 @@ internal static class RangeChecksum
 
         checksum = BitOperations.Crc32C(checksum, entry.Term.Value);
         checksum = BitOperations.Crc32C(checksum, (byte)entry.Type);
-        checksum = BitOperations.Crc32C(checksum, Checksum.Of(entry.Extensions.Span));
-        return BitOperations.Crc32C(checksum, Checksum.Of(entry.Data.Span));
+        checksum = BitOperations.Crc32C(checksum, Checksum.Compute(entry.Extensions.Span));
+        return BitOperations.Crc32C(checksum, Checksum.Compute(entry.Data.Span));
     }
 }

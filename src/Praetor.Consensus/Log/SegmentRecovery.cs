@@ -71,13 +71,13 @@ internal sealed record RecoveredSegments
 internal static class SegmentRecovery
 {
     /// <exception cref="StorageException">The disk fails.</exception>
-    public static RecoveredSegments Read(IDisk disk, string folder)
+    public static RecoveredSegments Read(IDisk disk, string directory)
     {
         var found = new RecoveredSegments();
-        var firsts = disk.List(folder).Select(LogSegment.FirstIndexOf).OfType<LogIndex>().ToList();
+        var firsts = disk.List(directory).Select(LogSegment.FirstIndexOf).OfType<LogIndex>().ToList();
         for (var at = 0; at < firsts.Count; at++)
         {
-            var path = LogSegment.PathFor(folder, firsts[at]);
+            var path = LogSegment.PathFor(directory, firsts[at]);
             using var file = disk.OpenRead(path);
             var bytes = new byte[file.Length];
             Array.Resize(ref bytes, file.ReadAt(0, bytes));
@@ -88,11 +88,11 @@ internal static class SegmentRecovery
     }
 
     /// <summary>Truncates the log durably. It starts with the newest file, so that a crash leaves no gap.</summary>
-    public static async ValueTask CutAsync(IDisk disk, string folder, CutTail cut)
+    public static async ValueTask CutAsync(IDisk disk, string directory, CutTail cut)
     {
-        foreach (var name in disk.List(folder).Where(name => LogSegment.FirstIndexOf(name) is not null).Reverse())
+        foreach (var name in disk.List(directory).Where(name => LogSegment.FirstIndexOf(name) is not null).Reverse())
         {
-            var path = $"{folder}/{name}";
+            var path = $"{directory}/{name}";
             if (string.CompareOrdinal(path, cut.Path) < 0)
             {
                 break;
@@ -107,7 +107,7 @@ internal static class SegmentRecovery
             else
             {
                 disk.Delete(path);
-                disk.SyncDirectory(folder);
+                disk.SyncDirectory(directory);
             }
         }
     }

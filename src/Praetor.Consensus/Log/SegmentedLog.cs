@@ -20,7 +20,7 @@ internal sealed class SegmentedLog : IDisposable
     private const int SmallWriteMax = 64 << 10;
 
     private readonly IDisk _disk;
-    private readonly string _folder;
+    private readonly string _directory;
     private readonly int _segmentBytes;
     private readonly DurableIndexFile _mark;
     private readonly uint _salt;
@@ -51,7 +51,7 @@ internal sealed class SegmentedLog : IDisposable
         Term lastTerm
     )
     {
-        (_disk, _folder, _segmentBytes, _salt) = (disk, options.Folder, options.SegmentBytes, options.Salt);
+        (_disk, _directory, _segmentBytes, _salt) = (disk, options.DirectoryPath, options.SegmentBytes, options.Salt);
         (_mark, _lastTerm) = (mark, lastTerm);
         _segments = [.. recovered.Segments];
         OpenLast();
@@ -66,10 +66,10 @@ internal sealed class SegmentedLog : IDisposable
     /// </summary>
     public Func<StorageException, ValueTask>? DiskFull { get; set; }
 
-    private string SegmentFolder => FolderOf(_folder);
+    private string SegmentDirectory => GetDirectory(_directory);
 
     /// <summary>The subdirectory of the Raft directory that contains the segments.</summary>
-    public static string FolderOf(string folder) => $"{folder}/log";
+    public static string GetDirectory(string directory) => $"{directory}/log";
 
     /// <summary>
     /// Performs writes in order, and completes when all are durable. Consecutive appends share a sync.
@@ -89,7 +89,7 @@ internal sealed class SegmentedLog : IDisposable
         {
             // Write the term and vote first. A vote must be on disk before it is sent, and no stored entry may have a
             // higher term than the stored term.
-            await WaitForSpaceAsync(() => HardStateFile.WriteAsync(_disk, _folder, state));
+            await WaitForSpaceAsync(() => HardStateFile.WriteAsync(_disk, _directory, state));
         }
 
         foreach (var write in writes)
@@ -182,7 +182,7 @@ internal sealed class SegmentedLog : IDisposable
     private async ValueTask BeginAsync(LogIndex first)
     {
         Invariant.Check(_buffered.Count == 0, "A segment is begun with nothing left for the one before.");
-        var segment = new LogSegment(LogSegment.PathFor(SegmentFolder, first), first, _lastTerm, _salt);
+        var segment = new LogSegment(LogSegment.PathFor(SegmentDirectory, first), first, _lastTerm, _salt);
         await WaitForSpaceAsync(() =>
         {
             _active = _disk.OpenAppend(segment.Path);
@@ -207,7 +207,7 @@ internal sealed class SegmentedLog : IDisposable
         await active.SyncAsync();
         if (!_isNameDurable)
         {
-            _disk.SyncDirectory(SegmentFolder);
+            _disk.SyncDirectory(SegmentDirectory);
             _isNameDurable = true;
         }
 
@@ -288,7 +288,7 @@ internal sealed class SegmentedLog : IDisposable
             DeleteLast();
         }
 
-        if (_segments.Length > 0 && _segments[^1] is var last && last.OffsetOf(index) is { } offset)
+        if (_segments.Length > 0 && _segments[^1] is var last && last.FindOffset(index) is { } offset)
         {
             OpenLast();
             last.TruncateFrom(index);
@@ -317,7 +317,7 @@ internal sealed class SegmentedLog : IDisposable
 
         if (gone > 0)
         {
-            _disk.SyncDirectory(SegmentFolder);
+            _disk.SyncDirectory(SegmentDirectory);
         }
     }
 
@@ -346,7 +346,7 @@ internal sealed class SegmentedLog : IDisposable
 
         await BeginAsync(snapshot.Next);
         await _active!.SyncAsync(); // Not null: begun above.
-        _disk.SyncDirectory(SegmentFolder);
+        _disk.SyncDirectory(SegmentDirectory);
         (_synced, _isNameDurable) = (_active.Length, true);
         CompactTo(snapshot);
     }
@@ -357,7 +357,7 @@ internal sealed class SegmentedLog : IDisposable
     /// </summary>
     private async ValueTask ReplaceOnlySegmentAsync(LogSegment old, LogIndex first)
     {
-        var segment = new LogSegment(LogSegment.PathFor(SegmentFolder, first), first, _lastTerm, _salt);
+        var segment = new LogSegment(LogSegment.PathFor(SegmentDirectory, first), first, _lastTerm, _salt);
         _active?.Dispose();
         _active = null;
         await WaitForSpaceAsync(() => ReplacedFile.WriteAsync(_disk, segment.Path, segment.Head()));
@@ -365,7 +365,7 @@ internal sealed class SegmentedLog : IDisposable
         if (old.Path != segment.Path)
         {
             _disk.Delete(old.Path);
-            _disk.SyncDirectory(SegmentFolder);
+            _disk.SyncDirectory(SegmentDirectory);
         }
 
         OpenLast();
@@ -378,7 +378,7 @@ internal sealed class SegmentedLog : IDisposable
         var last = _segments[^1];
         _segments = _segments[..^1];
         _disk.Delete(last.Path);
-        _disk.SyncDirectory(SegmentFolder);
+        _disk.SyncDirectory(SegmentDirectory);
     }
 
     private void OpenLast()
@@ -392,14 +392,14 @@ internal sealed class SegmentedLog : IDisposable
 
     private int ReadSegment(LogSegment segment, LogIndex from, LogIndex lastMax, long bytesMax, List<LogEntry> entries)
     {
-        if (segment.OffsetOf(from) is not { } start)
+        if (segment.FindOffset(from) is not { } start)
         {
             return 0;
         }
 
         var last = LogIndex.Min(lastMax, segment.LastIndex);
         using var file = _disk.OpenRead(segment.Path);
-        var end = segment.OffsetOf(last.Next) ?? (int)file.Length;
+        var end = segment.FindOffset(last.Next) ?? (int)file.Length;
         var limit = Math.Min(end, start + Math.Max(bytesMax, EndOf(segment, from, end) - start));
         var bytes = new byte[limit - start];
         var available = bytes.AsSpan(0, file.ReadAt(start, bytes));
@@ -429,5 +429,5 @@ internal sealed class SegmentedLog : IDisposable
         return used;
     }
 
-    private static int EndOf(LogSegment segment, LogIndex index, int end) => segment.OffsetOf(index.Next) ?? end;
+    private static int EndOf(LogSegment segment, LogIndex index, int end) => segment.FindOffset(index.Next) ?? end;
 }

@@ -8,10 +8,10 @@ namespace Praetor.Consensus.Snapshots;
 /// Stores snapshots in Consul's layout. Each has a directory named term-index-milliseconds, with meta.json and
 /// state.bin. The directory's name ends in .tmp until both files are durable, and it is then renamed atomically.
 /// </summary>
-internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
+internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retained)
 {
     private const string Unfinished = ".tmp";
-    private readonly string _folder = $"{raftFolder}/snapshots";
+    private readonly string _directory = $"{raftDirectory}/snapshots";
 
     // Guards the deletion of old snapshots: this server's own and a leader's may be complete at the same time.
     private readonly Lock _pruning = new();
@@ -24,13 +24,13 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     /// <summary>Creates the directory and deletes unfinished snapshots. Called once at startup.</summary>
     public void Prepare()
     {
-        disk.CreateDirectory(_folder);
-        foreach (var name in disk.List(_folder).Where(name => name.EndsWith(Unfinished, StringComparison.Ordinal)))
+        disk.CreateDirectory(_directory);
+        foreach (var name in disk.List(_directory).Where(name => name.EndsWith(Unfinished, StringComparison.Ordinal)))
         {
-            disk.DeleteDirectory($"{_folder}/{name}");
+            disk.DeleteDirectory($"{_directory}/{name}");
         }
 
-        disk.SyncDirectory(_folder);
+        disk.SyncDirectory(_directory);
     }
 
     /// <summary>
@@ -41,13 +41,13 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     /// <exception cref="StorageException">The disk fails.</exception>
     public SnapshotMeta? FindNewest(List<string> skipped)
     {
-        foreach (var name in disk.List(_folder).Where(name => !disk.FileExists(MetaPath(name))))
+        foreach (var name in disk.List(_directory).Where(name => !disk.FileExists(MetaPath(name))))
         {
-            skipped.Add($"{disk.Description}/{_folder}/{name} is not a snapshot");
+            skipped.Add($"{disk.Description}/{_directory}/{name} is not a snapshot");
         }
 
         foreach (
-            var name in disk.List(_folder).Where(name => disk.FileExists(MetaPath(name)) && TryReadMeta(name) is null)
+            var name in disk.List(_directory).Where(name => disk.FileExists(MetaPath(name)) && TryReadMeta(name) is null)
         )
         {
             _damaged.Add(name);
@@ -72,7 +72,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     /// <exception cref="StorageException">The disk fails.</exception>
     public IReadOnlyList<SnapshotMeta> List() =>
         [
-            .. disk.List(_folder)
+            .. disk.List(_directory)
                 .Where(name => !name.EndsWith(Unfinished, StringComparison.Ordinal) && !_damaged.Contains(name))
                 .Select(TryReadMeta)
                 .OfType<SnapshotMeta>()
@@ -89,7 +89,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
         var id = SnapshotMeta.NewId(mark, now);
 
         // The counter distinguishes uploads that start in the same millisecond, which have the same ID at first.
-        var temporary = $"{_folder}/{id}-{Interlocked.Increment(ref _begun)}{Unfinished}";
+        var temporary = $"{_directory}/{id}-{Interlocked.Increment(ref _begun)}{Unfinished}";
         disk.CreateDirectory(temporary);
         return new SnapshotWriter(disk, this, temporary, id, mark);
     }
@@ -97,8 +97,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     /// <summary>Atomically renames a durable snapshot to its final name.</summary>
     public void Publish(string temporary, string id)
     {
-        disk.Rename(temporary, $"{_folder}/{id}");
-        disk.SyncDirectory(_folder);
+        disk.Rename(temporary, $"{_directory}/{id}");
+        disk.SyncDirectory(_directory);
     }
 
     /// <summary>Opens a snapshot's state to read.</summary>
@@ -108,10 +108,10 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     private void Delete(SnapshotMeta snapshot)
     {
         // Rename first, so that a crash cannot leave a partial snapshot that looks complete (regression: seed 2810).
-        var unfinished = $"{_folder}/{snapshot.Id}{Unfinished}";
+        var unfinished = $"{_directory}/{snapshot.Id}{Unfinished}";
         disk.DeleteDirectory(unfinished);
-        disk.Rename($"{_folder}/{snapshot.Id}", unfinished);
-        disk.SyncDirectory(_folder);
+        disk.Rename($"{_directory}/{snapshot.Id}", unfinished);
+        disk.SyncDirectory(_directory);
         disk.DeleteDirectory(unfinished);
     }
 
@@ -131,7 +131,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     {
         foreach (var damaged in _damaged)
         {
-            disk.DeleteDirectory($"{_folder}/{damaged}");
+            disk.DeleteDirectory($"{_directory}/{damaged}");
         }
 
         var all = List();
@@ -149,9 +149,9 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
         }
     }
 
-    private string MetaPath(string name) => $"{_folder}/{name}/meta.json";
+    private string MetaPath(string name) => $"{_directory}/{name}/meta.json";
 
-    private string StatePath(SnapshotMeta meta) => $"{_folder}/{meta.Id}/state.bin";
+    private string StatePath(SnapshotMeta meta) => $"{_directory}/{meta.Id}/state.bin";
 
     /// <returns>Null where there is no snapshot of that name, or its meta.json is damaged.</returns>
     private SnapshotMeta? TryReadMeta(string name)

@@ -199,7 +199,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             }
             else if (error.Length > 0)
             {
-                LogRefused(options.Logger, options.Peer, options.Address, error);
+                LogRejected(options.Logger, options.Peer, options.Address, error);
             }
         }
     }
@@ -224,7 +224,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         Level = LogLevel.Warning,
         Message = "Server {Peer} at {Address} rejected a Raft message: {Error}"
     )]
-    private static partial void LogRefused(ILogger logger, ServerId peer, string address, string error);
+    private static partial void LogRejected(ILogger logger, ServerId peer, string address, string error);
 }
 
 internal sealed record OutgoingOptions

@@ -82,10 +82,10 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     {
         if (found.Node is { } node)
         {
-            yield return zone.RecordsOf(node).Addresses.For(type);
+            yield return zone.GetRecords(node).Addresses.For(type);
         }
 
-        foreach (var records in zone.RecordsOf(found.Instances ?? []).Instances)
+        foreach (var records in zone.GetRecords(found.Instances ?? []).Instances)
         {
             yield return type == RecordType.Srv ? records.SrvAddress : records.AddressFor(type);
         }
@@ -150,7 +150,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
 
     private List<Record> Plan(Question question, byte[] host, RecordType type, in Found found)
     {
-        var plan = new AnswerPlan();
+        var plan = new ResponsePlan();
         plan.Begin();
         new CatalogAnswers(zones.Settings, new Random(seed)).Add(plan, question, host, type, found, _addressesMax);
         var records = new List<Record>();

@@ -16,7 +16,7 @@ internal sealed class CatalogAnswers(DnsSettings settings, Random random)
     /// <param name="found">The lookup result.</param>
     /// <param name="answersMax">The record limit. One further record may be added to signal truncation.</param>
     public void Add(
-        AnswerPlan plan,
+        ResponsePlan plan,
         Question question,
         ReadOnlySpan<byte> name,
         RecordType type,
@@ -47,7 +47,7 @@ internal sealed class CatalogAnswers(DnsSettings settings, Random random)
         }
     }
 
-    private void AddAddress(AnswerPlan plan, RecordType type, CatalogAddress address)
+    private void AddAddress(ResponsePlan plan, RecordType type, CatalogAddress address)
     {
         var record = new Record(address.Type, settings.NodeTtl, null, address.Data);
         if (type == address.Type || type == RecordType.Any)

@@ -74,7 +74,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     ) =>
         (await CallAsync(HealthMethods.ServiceNodes, request, cancellationToken)).TryGet(out var reply, out var error)
             ? FoundOf(InstanceFilter.ByHealth(reply.Nodes, request.HealthFilterType))
-            : new Found(CodeOf(error));
+            : new Found(ToCode(error));
 
     private static Found FoundOf(IReadOnlyList<CheckServiceNode>? instances) =>
         new(instances is { Count: > 0 } ? ResponseCode.NoError : ResponseCode.NameError, instances);
@@ -100,7 +100,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
                     ? (uint)Math.Clamp(ttl.ToTimeSpan().TotalSeconds, 0, int.MaxValue)
                     : zones.TtlOf(reply.Service)
             )
-            : new Found(CodeOf(error));
+            : new Found(ToCode(error));
     }
 
     private async ValueTask<Found> FindNodeAsync(NodeSpecificRequest request, CancellationToken cancellationToken) =>
@@ -109,7 +109,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
                 reply.NodeServices?.Node is null ? ResponseCode.NameError : ResponseCode.NoError,
                 Node: reply.NodeServices?.Node
             )
-            : new Found(CodeOf(error));
+            : new Found(ToCode(error));
 
     private async ValueTask<Found> FindVirtualAsync(
         ServiceSpecificRequest request,
@@ -120,7 +120,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             out var error
         )
             ? new Found(ResponseCode.NoError, Address: new CatalogAddress(address))
-            : new Found(CodeOf(error));
+            : new Found(ToCode(error));
 
     /// <summary>The node with the address, or else a service with it.</summary>
     private async ValueTask<Found> FindOwnerAsync(IPAddress address, CancellationToken cancellationToken)
@@ -198,21 +198,21 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         where TRequest : QueryOptions
         where TReply : QueryMeta
     {
-        var answer = link.CallAsync(method, request, cancellationToken);
-        if (!answer.IsCompletedSuccessfully)
+        var response = link.CallAsync(method, request, cancellationToken);
+        if (!response.IsCompletedSuccessfully)
         {
-            return CallAgainAsync(answer, method, request, cancellationToken);
+            return CallAgainAsync(response, method, request, cancellationToken);
         }
 
         // Nearly all replies are synchronous and fresh. This path avoids an async state machine for them.
-        var result = answer.Result;
+        var result = response.Result;
         return IsTooOld(request, result)
             ? CallAgainAsync(ValueTask.FromResult(result), method, request, cancellationToken)
             : ValueTask.FromResult(result);
     }
 
     private async ValueTask<RpcResult<TReply>> CallAgainAsync<TRequest, TReply>(
-        ValueTask<RpcResult<TReply>> answer,
+        ValueTask<RpcResult<TReply>> response,
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
@@ -220,7 +220,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         where TRequest : QueryOptions
         where TReply : QueryMeta
     {
-        var result = await answer;
+        var result = await response;
         return IsTooOld(request, result)
             // The cast is safe, because a copy of a record keeps its runtime type.
             ? await link.CallAsync(method, (TRequest)(request with { AllowStale = false }), cancellationToken)
@@ -246,7 +246,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     }
 
     /// <summary>Maps a missing object or an unknown datacenter to NXDOMAIN, and any other error to SERVFAIL.</summary>
-    private static ResponseCode CodeOf(RpcError error) =>
+    private static ResponseCode ToCode(RpcError error) =>
         error.Code is RpcErrorCode.NotFound or RpcErrorCode.UnknownDatacenter
             ? ResponseCode.NameError
             : ResponseCode.ServerFailure;

@@ -14,7 +14,7 @@ internal sealed class InstanceRecords
     {
         var node = instance.Node ?? new Node();
         var service = instance.Service ?? new NodeService();
-        Node = zone.RecordsOf(node);
+        Node = zone.GetRecords(node);
         var isAcrossWan = zone.IsAcrossWan(node);
         var tagged = service.TaggedAddresses;
         var wan = isAcrossWan ? tagged?.GetValueOrDefault("wan") : null;

@@ -8,7 +8,7 @@ namespace Praetor.Dns.Answers;
 internal static class NodeAnswers
 {
     public static void Add(
-        AnswerPlan plan,
+        ResponsePlan plan,
         Question question,
         RecordType type,
         Node node,
@@ -16,7 +16,7 @@ internal static class NodeAnswers
         DnsSettings settings
     )
     {
-        var records = question.Zone.RecordsOf(node);
+        var records = question.Zone.GetRecords(node);
         if (type is RecordType.A or RecordType.Aaaa or RecordType.Any)
         {
             AddAddress(plan, type, records.Addresses.For(type), found, settings.NodeTtl);
@@ -36,7 +36,7 @@ internal static class NodeAnswers
         }
     }
 
-    private static void AddAddress(AnswerPlan plan, RecordType type, CatalogAddress address, in Found found, uint ttl)
+    private static void AddAddress(ResponsePlan plan, RecordType type, CatalogAddress address, in Found found, uint ttl)
     {
         if (address.Data is { } data)
         {

@@ -28,9 +28,9 @@ internal sealed class Responder(
     private readonly DnsSettings _settings = zones.Settings;
     private readonly QuestionReader _questions = new(zones);
     private readonly Finder _finder = new(link, zones, metrics);
-    private readonly AnswerPlan _plan = new();
-    private readonly AnswerAssembly _assembly = new(zones.Settings);
-    private readonly RecursorAnswer _recursorAnswer = new(zones.Settings);
+    private readonly ResponsePlan _plan = new();
+    private readonly ResponseAssembly _assembly = new(zones.Settings);
+    private readonly RecursorResponse _recursorResponse = new(zones.Settings);
     private readonly CatalogAnswers _catalogAnswers = new(zones.Settings, random);
     private readonly ZoneAnswers _zoneAnswers = new(zones.Settings, time, random);
 
@@ -46,35 +46,35 @@ internal sealed class Responder(
     /// Combines <see cref="Begin"/> and <see cref="Finish"/>. Returns the length of the response, or 0 if the packet is
     /// ignored.
     /// </summary>
-    public async ValueTask<int> AnswerAsync(
+    public async ValueTask<int> RespondAsync(
         ReadOnlyMemory<byte> packet,
         Transport transport,
         SocketAddress client,
-        Memory<byte> answer,
+        Memory<byte> response,
         CancellationToken cancellationToken
     )
     {
-        var beginning = Begin(packet.Span, transport, client, answer.Span, cancellationToken);
-        if (beginning.IsAnswered)
+        var beginning = Begin(packet.Span, transport, client, response.Span, cancellationToken);
+        if (beginning.HasResponse)
         {
             return beginning.Length;
         }
 
         var found = await beginning.Finding;
-        return Finish(packet.Span, transport, found, answer.Span);
+        return Finish(packet.Span, transport, found, response.Span);
     }
 
     /// <summary>Writes the response to a packet, or returns the pending lookup.</summary>
     /// <param name="packet">The received bytes, which may be malformed.</param>
     /// <param name="transport">The protocol on which the packet arrived.</param>
     /// <param name="client">The sender's address. The caller may reuse the object afterwards.</param>
-    /// <param name="answer">Receives the response. 64 KiB are always enough.</param>
+    /// <param name="response">Receives the response. 64 KiB are always enough.</param>
     /// <param name="cancellationToken">Cancels the lookup.</param>
     public Beginning Begin(
         ReadOnlySpan<byte> packet,
         Transport transport,
         SocketAddress client,
-        Span<byte> answer,
+        Span<byte> response,
         CancellationToken cancellationToken
     )
     {
@@ -84,9 +84,9 @@ internal sealed class Responder(
             case QueryOutcome.Ignore:
                 return Beginning.Answered(0);
             case QueryOutcome.NotImplemented:
-                return Beginning.Answered(AnswerAssembly.WriteRefusal(query, ResponseCode.NotImplemented, answer));
+                return Beginning.Answered(ResponseAssembly.WriteRejection(query, ResponseCode.NotImplemented, response));
             case QueryOutcome.Malformed:
-                return Beginning.Answered(AnswerAssembly.WriteRefusal(query, ResponseCode.FormatError, answer));
+                return Beginning.Answered(ResponseAssembly.WriteRejection(query, ResponseCode.FormatError, response));
             default:
                 break;
         }
@@ -94,7 +94,7 @@ internal sealed class Responder(
         if (_questions.Read(query) is not { } question)
         {
             return _settings.Recursors.Count == 0
-                ? Beginning.Answered(Refuse(query, transport, answer))
+                ? Beginning.Answered(Reject(query, transport, response))
                 : Beginning.Pending(RecurseAsync(packet.ToArray(), transport, cancellationToken));
         }
 
@@ -113,7 +113,7 @@ internal sealed class Responder(
 
 #pragma warning disable VSTHRD002 // They are complete: this waits for nothing, and an await would need the packet on the heap.
         var found = finding.Result;
-        var length = Write(query, transport, question, found, answer);
+        var length = Write(query, transport, question, found, response);
         if (!_plan.LacksHosts)
         {
             return Beginning.Answered(length);
@@ -127,7 +127,7 @@ internal sealed class Responder(
 
         found = following.Result;
 #pragma warning restore VSTHRD002
-        return Beginning.Answered(Write(query, transport, question, found, answer));
+        return Beginning.Answered(Write(query, transport, question, found, response));
     }
 
     private ValueTask<Found> FindHostsAsync(
@@ -167,7 +167,7 @@ internal sealed class Responder(
     /// <summary>
     /// Writes the response to a packet that <see cref="Begin"/> left pending, and returns its length.
     /// </summary>
-    public int Finish(ReadOnlySpan<byte> packet, Transport transport, in Found found, Span<byte> answer)
+    public int Finish(ReadOnlySpan<byte> packet, Transport transport, in Found found, Span<byte> response)
     {
         if (QueryMessage.Read(packet, out var query) != QueryOutcome.Question)
         {
@@ -176,31 +176,31 @@ internal sealed class Responder(
 
         if (found.Reply is { } reply)
         {
-            return _recursorAnswer.Write(reply, AnswerLimits.For(query, transport, _settings).SizeMax, answer);
+            return _recursorResponse.Write(reply, ResponseLimits.For(query, transport, _settings).SizeMax, response);
         }
 
         if (_questions.Read(query) is { } question)
         {
-            return Write(query, transport, question, found, answer);
+            return Write(query, transport, question, found, response);
         }
 
         _plan.Begin();
         FailToRecurse();
-        return _assembly.Write(query, _plan, AnswerLimits.For(query, transport, _settings), answer);
+        return _assembly.Write(query, _plan, ResponseLimits.For(query, transport, _settings), response);
     }
 
-    private int Refuse(in QueryMessage query, Transport transport, Span<byte> answer)
+    private int Reject(in QueryMessage query, Transport transport, Span<byte> response)
     {
         _plan.Begin();
         _plan.Code = ResponseCode.Refused;
         _plan.IsAuthoritative = false;
         _plan.HasEdns = false;
-        return _assembly.Write(query, _plan, AnswerLimits.For(query, transport, _settings), answer);
+        return _assembly.Write(query, _plan, ResponseLimits.For(query, transport, _settings), response);
     }
 
-    private int Write(in QueryMessage query, Transport transport, Question question, in Found found, Span<byte> answer)
+    private int Write(in QueryMessage query, Transport transport, Question question, in Found found, Span<byte> response)
     {
-        var limits = AnswerLimits.For(query, transport, _settings);
+        var limits = ResponseLimits.For(query, transport, _settings);
         (LastLookup, LastType) = (question.Lookup, query.Type);
         _plan.Begin();
         _plan.Code = found.Code;
@@ -234,7 +234,7 @@ internal sealed class Responder(
             _plan.HasEdns = found.Code != ResponseCode.NotImplemented;
         }
 
-        return _assembly.Write(query, _plan, limits, answer);
+        return _assembly.Write(query, _plan, limits, response);
     }
 
     /// <summary>
@@ -269,7 +269,7 @@ internal sealed class Responder(
     {
         if (found.Node is { } node)
         {
-            return zone.RecordsOf(node).Name;
+            return zone.GetRecords(node).Name;
         }
 
         return found.ServiceName is { } service
@@ -288,23 +288,23 @@ internal sealed class Responder(
 /// <summary>The immediate result of handling a packet: a written response or a pending lookup.</summary>
 internal readonly struct Beginning
 {
-    private Beginning(int length, ValueTask<Found> finding, bool isAnswered)
+    private Beginning(int length, ValueTask<Found> finding, bool hasResponse)
     {
         Length = length;
         Finding = finding;
-        IsAnswered = isAnswered;
+        HasResponse = hasResponse;
     }
 
     /// <summary>Whether the packet has been handled without waiting.</summary>
-    public bool IsAnswered { get; }
+    public bool HasResponse { get; }
 
     /// <summary>The length of the response in bytes, or 0 if there is nothing to send.</summary>
     public int Length { get; }
 
-    /// <summary>The pending lookup, if <see cref="IsAnswered"/> is false. Await it only once.</summary>
+    /// <summary>The pending lookup, if <see cref="HasResponse"/> is false. Await it only once.</summary>
     public ValueTask<Found> Finding { get; }
 
-    public static Beginning Answered(int length) => new(length, default, isAnswered: true);
+    public static Beginning Answered(int length) => new(length, default, hasResponse: true);
 
-    public static Beginning Pending(ValueTask<Found> finding) => new(0, finding, isAnswered: false);
+    public static Beginning Pending(ValueTask<Found> finding) => new(0, finding, hasResponse: false);
 }

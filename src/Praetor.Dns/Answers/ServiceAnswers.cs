@@ -15,12 +15,12 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     private readonly RandomOrder _order = new(random);
 
     /// <summary>Adds SRV records, each with its target's address.</summary>
-    public void AddServices(AnswerPlan plan, Question question, ReadOnlySpan<byte> name, in Found found, int answersMax)
+    public void AddServices(ResponsePlan plan, Question question, ReadOnlySpan<byte> name, in Found found, int answersMax)
     {
         _identities.Clear();
         var isOrdered = question.Lookup is Lookup.Query;
         var ttl = found.Ttl ?? question.ServiceTtl;
-        var instances = question.Zone.RecordsOf(found.Instances ?? []).Instances;
+        var instances = question.Zone.GetRecords(found.Instances ?? []).Instances;
         _order.Begin(instances.Length);
         for (var i = 0; i < instances.Length && plan.Answers.Length <= answersMax; i++)
         {
@@ -59,7 +59,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     /// Adds the instances' IP addresses. If there are none, adds a CNAME for one instance's host name.
     /// </summary>
     public void AddAddresses(
-        AnswerPlan plan,
+        ResponsePlan plan,
         Question question,
         ReadOnlySpan<byte> name,
         RecordType type,
@@ -71,7 +71,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         var ttl = found.Ttl ?? question.ServiceTtl;
         var limit = settings.ARecordLimit > 0 ? settings.ARecordLimit : int.MaxValue;
         var wanted = (int)Math.Min(limit, answersMax + 1L);
-        var service = question.Zone.RecordsOf(found.Instances ?? []);
+        var service = question.Zone.GetRecords(found.Instances ?? []);
         var instances = service.Instances;
         if (!isOrdered && type == RecordType.A && service.DistinctAddresses is { Length: > 0 } distinct)
         {

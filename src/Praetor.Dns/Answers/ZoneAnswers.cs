@@ -46,7 +46,7 @@ internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Rando
     /// Adds NS records for up to three random servers. For an SOA query, the SOA record is the answer and the NS
     /// records go into the authority section.
     /// </summary>
-    public void AddServers(AnswerPlan plan, Question question, RecordType type, IReadOnlyList<CheckServiceNode> servers)
+    public void AddServers(ResponsePlan plan, Question question, RecordType type, IReadOnlyList<CheckServiceNode> servers)
     {
         if (type == RecordType.Soa)
         {
@@ -68,7 +68,7 @@ internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Rando
                 continue;
             }
 
-            var records = question.Zone.RecordsOf(node);
+            var records = question.Zone.GetRecords(node);
             if (records.Name is not { } name)
             {
                 continue;

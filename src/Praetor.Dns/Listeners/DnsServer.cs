@@ -19,7 +19,7 @@ public sealed class DnsServer : IAsyncDisposable
     private readonly DnsSeams _seams;
     private readonly DnsMetrics _metrics;
     private readonly ResponderSource _responders;
-    private readonly LaterAnswers _later;
+    private readonly PendingResponses _later;
     private readonly RelayedQueries _relayed;
     private readonly List<DnsSockets> _sockets = [];
     private readonly List<IPEndPoint> _bound = [];
@@ -37,7 +37,7 @@ public sealed class DnsServer : IAsyncDisposable
         _metrics = new DnsMetrics(seams.Meters, settings.NodeName);
         _responders = new ResponderSource(settings, link, new Recursors(seams), _metrics, seams.Time, seams.Random);
         _relayed = new RelayedQueries(_responders);
-        _later = new LaterAnswers(seams.Loggers.CreateLogger<LaterAnswers>());
+        _later = new PendingResponses(seams.Loggers.CreateLogger<PendingResponses>());
     }
 
     /// <summary>The listening addresses, with port 0 replaced by the actual port.</summary>
@@ -65,12 +65,12 @@ public sealed class DnsServer : IAsyncDisposable
     /// <returns>
     /// The response. It is empty if the message is not a query, and null if too many queries are pending.
     /// </returns>
-    public ValueTask<byte[]?> AnswerAsync(
+    public ValueTask<byte[]?> RespondAsync(
         ReadOnlyMemory<byte> message,
         bool isTcp,
         IPAddress client,
         CancellationToken cancellationToken
-    ) => _relayed.AnswerAsync(message, isTcp ? Transport.Tcp : Transport.Udp, client, cancellationToken);
+    ) => _relayed.RespondAsync(message, isTcp ? Transport.Tcp : Transport.Udp, client, cancellationToken);
 
     /// <summary>Replaces the settings for future queries, but not the listening addresses. Thread-safe.</summary>
     public void Apply(DnsSettings settings) => _responders.Apply(settings);
@@ -104,7 +104,7 @@ public sealed class DnsServer : IAsyncDisposable
         Run(background, $"dns-tcp-{bound}", new TcpListener(sockets.Tcp, _responders, _seams).RunAsync);
         foreach (var (i, udp) in sockets.Udp.Index())
         {
-            var answering = new UdpListener(
+            var responding = new UdpListener(
                 udp,
                 _responders,
                 _later,
@@ -114,7 +114,7 @@ public sealed class DnsServer : IAsyncDisposable
             Run(
                 background,
                 $"dns-udp-{bound}-{i}",
-                stopping => _seams.Threads.RunAsync("dns-udp", Blocking(answering), stopping)
+                stopping => _seams.Threads.RunAsync("dns-udp", Blocking(responding), stopping)
             );
         }
     }

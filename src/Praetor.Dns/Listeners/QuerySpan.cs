@@ -15,8 +15,8 @@ internal static class QuerySpan
     /// <summary>Ends the span, with attributes from the query and its response.</summary>
     /// <param name="span">The span.</param>
     /// <param name="packet">The query.</param>
-    /// <param name="answer">The response, or empty if none was sent.</param>
-    public static void End(Activity span, ReadOnlySpan<byte> packet, ReadOnlySpan<byte> answer)
+    /// <param name="response">The response, or empty if none was sent.</param>
+    public static void End(Activity span, ReadOnlySpan<byte> packet, ReadOnlySpan<byte> response)
     {
         if (QueryMessage.Read(packet, out var query) == QueryOutcome.Question)
         {
@@ -24,13 +24,13 @@ internal static class QuerySpan
             span.SetTag("dns.question.name", string.Join('.', DnsName.Labels(query.Name) ?? []));
         }
 
-        if (answer.Length >= QueryMessage.HeaderLength)
+        if (response.Length >= QueryMessage.HeaderLength)
         {
-            span.SetTag("dns.response_code", (int)AnswerCode(answer));
+            span.SetTag("dns.response_code", (int)AnswerCode(response));
         }
 
         span.Dispose();
     }
 
-    private static ResponseCode AnswerCode(ReadOnlySpan<byte> answer) => (ResponseCode)(answer[3] & 0x0F);
+    private static ResponseCode AnswerCode(ReadOnlySpan<byte> response) => (ResponseCode)(response[3] & 0x0F);
 }

@@ -18,8 +18,8 @@ internal sealed class RelayedQueries(ResponderSource responders)
     // Most queries are answered without waiting, so one responder serves nearly all of them.
     private Responder? _spare;
 
-    /// <inheritdoc cref="DnsServer.AnswerAsync"/>
-    public async ValueTask<byte[]?> AnswerAsync(
+    /// <inheritdoc cref="DnsServer.RespondAsync"/>
+    public async ValueTask<byte[]?> RespondAsync(
         ReadOnlyMemory<byte> packet,
         Transport transport,
         IPAddress client,
@@ -31,7 +31,7 @@ internal sealed class RelayedQueries(ResponderSource responders)
             return null;
         }
 
-        var answer = ArrayPool<byte>.Shared.Rent(ushort.MaxValue);
+        var response = ArrayPool<byte>.Shared.Rent(ushort.MaxValue);
         try
         {
             var began = responders.Now;
@@ -39,20 +39,20 @@ internal sealed class RelayedQueries(ResponderSource responders)
                 ? responders.Renew(spare)
                 : responders.Create();
             var source = new IPEndPoint(client, 0).Serialize();
-            var length = await responder.AnswerAsync(
+            var length = await responder.RespondAsync(
                 packet,
                 transport,
                 source,
-                answer.AsMemory(0, ushort.MaxValue),
+                response.AsMemory(0, ushort.MaxValue),
                 cancellationToken
             );
             responders.Answered(responder, began);
             Volatile.Write(ref _spare, responder);
-            return answer[..length];
+            return response[..length];
         }
         finally
         {
-            ArrayPool<byte>.Shared.Return(answer);
+            ArrayPool<byte>.Shared.Return(response);
             _open.Leave(client);
         }
     }

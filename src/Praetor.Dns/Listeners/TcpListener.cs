@@ -89,7 +89,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
             using (connection)
             {
                 connection.NoDelay = true;
-                await AnswerAllAsync(connection, stopping);
+                await RespondToAllAsync(connection, stopping);
             }
         }
         catch (Exception end)
@@ -103,7 +103,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
         }
     }
 
-    private async Task AnswerAllAsync(Socket connection, CancellationToken stopping)
+    private async Task RespondToAllAsync(Socket connection, CancellationToken stopping)
     {
         Responder? responder = null;
         // A stream socket that was accepted has an endpoint.
@@ -121,7 +121,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
             // Create the responder late, so that a connection that sends nothing holds no buffers.
             responder = responder is null ? responders.Create() : responders.Renew(responder);
             var length = BinaryPrimitives.ReadUInt16BigEndian(prefix);
-            if (!await TryAnswerOneAsync(connection, responder, client, length, ended.Token))
+            if (!await TryRespondOnceAsync(connection, responder, client, length, ended.Token))
             {
                 return;
             }
@@ -129,7 +129,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
     }
 
     /// <summary>Handles one message. Returns false if the client has disconnected or the message is ignored.</summary>
-    private async ValueTask<bool> TryAnswerOneAsync(
+    private async ValueTask<bool> TryRespondOnceAsync(
         Socket connection,
         Responder responder,
         SocketAddress client,
@@ -138,7 +138,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
     )
     {
         var packet = ArrayPool<byte>.Shared.Rent(length);
-        var answer = ArrayPool<byte>.Shared.Rent(LengthPrefix + MessageMax);
+        var response = ArrayPool<byte>.Shared.Rent(LengthPrefix + MessageMax);
         try
         {
             if (!await TryReceiveAsync(connection, packet.AsMemory(0, length), cancellationToken))
@@ -148,11 +148,11 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
 
             var began = responders.Now;
             using var span = QuerySpan.Begin();
-            var answered = await responder.AnswerAsync(
+            var answered = await responder.RespondAsync(
                 packet.AsMemory(0, length),
                 Transport.Tcp,
                 client,
-                answer.AsMemory(LengthPrefix),
+                response.AsMemory(LengthPrefix),
                 cancellationToken
             );
             if (answered == 0)
@@ -160,12 +160,12 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
                 return false;
             }
 
-            BinaryPrimitives.WriteUInt16BigEndian(answer, (ushort)answered);
-            await SendAsync(connection, answer.AsMemory(0, LengthPrefix + answered), cancellationToken);
+            BinaryPrimitives.WriteUInt16BigEndian(response, (ushort)answered);
+            await SendAsync(connection, response.AsMemory(0, LengthPrefix + answered), cancellationToken);
             responders.Answered(responder, began);
             if (span is not null)
             {
-                QuerySpan.End(span, packet.AsSpan(0, length), answer.AsSpan(LengthPrefix, answered));
+                QuerySpan.End(span, packet.AsSpan(0, length), response.AsSpan(LengthPrefix, answered));
             }
 
             return true;
@@ -173,7 +173,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
         finally
         {
             ArrayPool<byte>.Shared.Return(packet);
-            ArrayPool<byte>.Shared.Return(answer);
+            ArrayPool<byte>.Shared.Return(response);
         }
     }
 

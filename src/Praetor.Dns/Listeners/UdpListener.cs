@@ -15,7 +15,7 @@ namespace Praetor.Dns.Listeners;
 internal sealed partial class UdpListener(
     Socket socket,
     ResponderSource responders,
-    LaterAnswers later,
+    PendingResponses later,
     TimeProvider time,
     ILogger<UdpListener> logger
 )
@@ -36,7 +36,7 @@ internal sealed partial class UdpListener(
 
     // Guards _laterAnswer, _laterWildcard and _laterResponder, which all asynchronous responses share.
     private readonly Lock _laterGate = new();
-    private readonly byte[] _laterAnswer = new byte[PacketMax];
+    private readonly byte[] _pendingResponse = new byte[PacketMax];
     private readonly WildcardSocket? _laterWildcard = WildcardSocket.Of(socket);
     private Responder _laterResponder = responders.Create();
 
@@ -44,17 +44,17 @@ internal sealed partial class UdpListener(
     public void Run(CancellationToken stopping)
     {
         var packet = new byte[PacketMax];
-        var answer = new byte[PacketMax];
+        var response = new byte[PacketMax];
         var client = new SocketAddress(socket.AddressFamily);
         while (!stopping.IsCancellationRequested)
         {
             try
             {
-                AskedAddress asked = default;
+                DestinationAddress asked = default;
                 var length =
                     _wildcard?.Receive(packet, client, out asked)
                     ?? socket.ReceiveFrom(packet, SocketFlags.None, client);
-                Answer(packet.AsSpan(0, length), answer, client, asked, stopping);
+                Answer(packet.AsSpan(0, length), response, client, asked, stopping);
             }
             catch (SocketException) when (stopping.IsCancellationRequested)
             {
@@ -72,16 +72,16 @@ internal sealed partial class UdpListener(
             catch (Exception fault) when (fault is not InvariantException)
             {
                 // No packet may crash the agent.
-                LogAnswerFaulted(logger, fault);
+                LogResponseFaulted(logger, fault);
             }
         }
     }
 
     private void Answer(
         ReadOnlySpan<byte> packet,
-        byte[] answer,
+        byte[] response,
         SocketAddress client,
-        AskedAddress asked,
+        DestinationAddress asked,
         CancellationToken stopping
     )
     {
@@ -89,14 +89,14 @@ internal sealed partial class UdpListener(
         var span = QuerySpan.Begin();
         _responder = responders.Renew(_responder);
         var lookup = _nextLookup ??= CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        var beginning = _responder.Begin(packet, Transport.Udp, client, answer, lookup.Token);
-        if (!beginning.IsAnswered)
+        var beginning = _responder.Begin(packet, Transport.Udp, client, response, lookup.Token);
+        if (!beginning.HasResponse)
         {
             _nextLookup = null;
             var settings = _responder.Zones.Settings;
             var timeout = LookupTimeMax + settings.RecursorTimeout * settings.Recursors.Count;
             var pending = new PendingPacket(packet.ToArray(), Copy(client), asked, beginning.Finding, began, span);
-            if (later.TryRun(() => AnswerLaterAsync(pending, lookup, timeout)))
+            if (later.TryRun(() => RespondLaterAsync(pending, lookup, timeout)))
             {
                 return;
             }
@@ -111,17 +111,17 @@ internal sealed partial class UdpListener(
 
         if (beginning.Length > 0)
         {
-            Send(_wildcard, answer.AsSpan(0, beginning.Length), client, asked);
+            Send(_wildcard, response.AsSpan(0, beginning.Length), client, asked);
             responders.Answered(_responder, began);
         }
 
         if (span is not null)
         {
-            QuerySpan.End(span, packet, answer.AsSpan(0, beginning.Length));
+            QuerySpan.End(span, packet, response.AsSpan(0, beginning.Length));
         }
     }
 
-    private async Task AnswerLaterAsync(PendingPacket pending, CancellationTokenSource lookup, TimeSpan timeout)
+    private async Task RespondLaterAsync(PendingPacket pending, CancellationTokenSource lookup, TimeSpan timeout)
     {
         Found found;
         try
@@ -136,12 +136,12 @@ internal sealed partial class UdpListener(
         lock (_laterGate)
         {
             _laterResponder = responders.Renew(_laterResponder);
-            var length = _laterResponder.Finish(pending.Packet, Transport.Udp, found, _laterAnswer);
-            Send(_laterWildcard, _laterAnswer.AsSpan(0, length), pending.Client, pending.Asked);
+            var length = _laterResponder.Finish(pending.Packet, Transport.Udp, found, _pendingResponse);
+            Send(_laterWildcard, _pendingResponse.AsSpan(0, length), pending.Client, pending.Asked);
             responders.Answered(_laterResponder, pending.Began);
             if (pending.Span is { } span)
             {
-                QuerySpan.End(span, pending.Packet, _laterAnswer.AsSpan(0, length));
+                QuerySpan.End(span, pending.Packet, _pendingResponse.AsSpan(0, length));
             }
         }
     }
@@ -152,11 +152,11 @@ internal sealed partial class UdpListener(
         lookup.Dispose();
     }
 
-    private void Send(WildcardSocket? wildcard, ReadOnlySpan<byte> answer, SocketAddress client, AskedAddress asked)
+    private void Send(WildcardSocket? wildcard, ReadOnlySpan<byte> response, SocketAddress client, DestinationAddress asked)
     {
-        if (wildcard is null || !wildcard.TrySend(answer, client, asked))
+        if (wildcard is null || !wildcard.TrySend(response, client, asked))
         {
-            socket.SendTo(answer, SocketFlags.None, client);
+            socket.SendTo(response, SocketFlags.None, client);
         }
     }
 
@@ -177,9 +177,9 @@ internal sealed partial class UdpListener(
     [LoggerMessage(
         EventId = 10006,
         Level = LogLevel.Error,
-        Message = "Unexpected exception while answering a DNS query; this is a bug, please report it"
+        Message = "Unexpected exception while handling a DNS query; this is a bug, please report it"
     )]
-    private static partial void LogAnswerFaulted(ILogger logger, Exception fault);
+    private static partial void LogResponseFaulted(ILogger logger, Exception fault);
 
     [LoggerMessage(
         EventId = 10002,
@@ -191,7 +191,7 @@ internal sealed partial class UdpListener(
     private sealed record PendingPacket(
         byte[] Packet,
         SocketAddress Client,
-        AskedAddress Asked,
+        DestinationAddress Asked,
         ValueTask<Found> Finding,
         long Began,
         Activity? Span

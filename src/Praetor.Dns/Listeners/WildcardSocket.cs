@@ -59,7 +59,7 @@ internal sealed partial class WildcardSocket
 
     /// <summary>Blocks until a datagram comes or the socket is closed, and returns the length.</summary>
     /// <exception cref="SocketException">The system call failed.</exception>
-    public int Receive(Span<byte> packet, SocketAddress client, out AskedAddress asked)
+    public int Receive(Span<byte> packet, SocketAddress client, out DestinationAddress asked)
     {
         var message = Describe(client.Size, _packet.Length, ControlSize);
         nint length;
@@ -80,11 +80,11 @@ internal sealed partial class WildcardSocket
     /// <summary>
     /// Sends from the address that received the query. Returns false on failure, for example for a broadcast address.
     /// </summary>
-    public bool TrySend(ReadOnlySpan<byte> answer, SocketAddress client, AskedAddress asked)
+    public bool TrySend(ReadOnlySpan<byte> response, SocketAddress client, DestinationAddress asked)
     {
-        answer.CopyTo(_packet);
+        response.CopyTo(_packet);
         client.Buffer.Span[..client.Size].CopyTo(_client);
-        var message = Describe(client.Size, answer.Length, WriteControl(asked));
+        var message = Describe(client.Size, response.Length, WriteControl(asked));
         while (SendMessage(_socket.SafeHandle, in message, 0) < 0)
         {
             if (Marshal.GetLastPInvokeError() != Interrupted)
@@ -96,7 +96,7 @@ internal sealed partial class WildcardSocket
         return true;
     }
 
-    private AskedAddress ReadControl()
+    private DestinationAddress ReadControl()
     {
         ReadOnlySpan<byte> info = _control.AsSpan(HeaderSize);
         var isLinkLocal = info is [0xfe, >= 0x80 and < 0xc0, ..];
@@ -106,7 +106,7 @@ internal sealed partial class WildcardSocket
     }
 
     /// <summary>Returns the length of the control message.</summary>
-    private int WriteControl(AskedAddress asked)
+    private int WriteControl(DestinationAddress asked)
     {
         var header = _isV6
             ? new ControlHeader(HeaderSize + InfoSizeV6, LevelV6, InfoV6)
@@ -119,11 +119,11 @@ internal sealed partial class WildcardSocket
 
     private Message Describe(int clientLength, int packetLength, int controlLength)
     {
-        (_vector[0], _vector[1]) = (AddressOf(_packet), packetLength);
-        return new(AddressOf(_client), clientLength, AddressOf(_vector), 1, AddressOf(_control), controlLength, 0);
+        (_vector[0], _vector[1]) = (GetAddress(_packet), packetLength);
+        return new(GetAddress(_client), clientLength, GetAddress(_vector), 1, GetAddress(_control), controlLength, 0);
     }
 
-    private static nint AddressOf<T>(T[] pinned) => Marshal.UnsafeAddrOfPinnedArrayElement(pinned, 0);
+    private static nint GetAddress<T>(T[] pinned) => Marshal.UnsafeAddrOfPinnedArrayElement(pinned, 0);
 
     [LibraryImport("libc", EntryPoint = "recvmsg", SetLastError = true)]
     private static partial nint ReceiveMessage(SafeSocketHandle socket, ref Message message, int flags);

@@ -76,7 +76,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
     {
         foreach (var address in addresses)
         {
-            AskedName(asked);
+            QueryName(asked);
             if (TryTake(14, out var target))
             {
                 BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(RecordType.A, Record.Internet, ttl));
@@ -97,7 +97,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
 
     /// <summary>Writes the queried name, or a pointer to that name in the question section.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void AskedName(ReadOnlySpan<byte> asked)
+    public void QueryName(ReadOnlySpan<byte> asked)
     {
         // The root is shorter than a pointer.
         if (names is null || asked.Length == 1)

@@ -31,7 +31,7 @@ internal readonly record struct Record(
     {
         if (Owner is null)
         {
-            writer.AskedName(asked);
+            writer.QueryName(asked);
         }
         else
         {

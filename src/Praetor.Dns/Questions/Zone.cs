@@ -54,11 +54,11 @@ internal sealed class Zone
     /// Returns the encoded records of the instances, cached by object identity. The state store returns the same
     /// objects until they change, so only the first query after a change encodes them.
     /// </summary>
-    public ServiceRecords RecordsOf(IReadOnlyList<CheckServiceNode> instances) =>
+    public ServiceRecords GetRecords(IReadOnlyList<CheckServiceNode> instances) =>
         instances is InstanceList list ? _lists.GetValue(list, _encodeList) : Encode(instances);
 
     /// <summary>Returns the encoded records of a node, cached by object identity.</summary>
-    public NodeRecords RecordsOf(Node node) => _nodes.GetValue(node, _encodeNode);
+    public NodeRecords GetRecords(Node node) => _nodes.GetValue(node, _encodeNode);
 
     private ServiceRecords Encode(IReadOnlyList<CheckServiceNode> instances)
     {

@@ -37,8 +37,8 @@ internal static class RecursorExchange
         try
         {
             return transport == Transport.Udp
-                ? await AskOverUdpAsync(socket, question, buffer, cancellationToken)
-                : await AskOverTcpAsync(socket, question, buffer, cancellationToken);
+                ? await QueryOverUdpAsync(socket, question, buffer, cancellationToken)
+                : await QueryOverTcpAsync(socket, question, buffer, cancellationToken);
         }
         finally
         {
@@ -46,7 +46,7 @@ internal static class RecursorExchange
         }
     }
 
-    private static async ValueTask<byte[]> AskOverUdpAsync(
+    private static async ValueTask<byte[]> QueryOverUdpAsync(
         Socket socket,
         ReadOnlyMemory<byte> question,
         Memory<byte> buffer,
@@ -64,7 +64,7 @@ internal static class RecursorExchange
         }
     }
 
-    private static async ValueTask<byte[]> AskOverTcpAsync(
+    private static async ValueTask<byte[]> QueryOverTcpAsync(
         Socket socket,
         ReadOnlyMemory<byte> question,
         Memory<byte> buffer,
@@ -76,10 +76,10 @@ internal static class RecursorExchange
         await using var stream = new NetworkStream(socket, ownsSocket: false);
         await stream.WriteAsync(buffer[..(LengthPrefix + question.Length)], cancellationToken);
         await stream.ReadExactlyAsync(buffer[..LengthPrefix], cancellationToken);
-        var answer = buffer[..BinaryPrimitives.ReadUInt16BigEndian(buffer.Span)];
-        await stream.ReadExactlyAsync(answer, cancellationToken);
-        return ReplyMessage.Answers(answer.Span, question.Span)
-            ? answer.ToArray()
+        var response = buffer[..BinaryPrimitives.ReadUInt16BigEndian(buffer.Span)];
+        await stream.ReadExactlyAsync(response, cancellationToken);
+        return ReplyMessage.Answers(response.Span, question.Span)
+            ? response.ToArray()
             : throw new IOException("the response does not match the query");
     }
 }

@@ -50,9 +50,9 @@ internal sealed partial class Recursors(DnsSeams seams)
             {
                 foreach (var server in InOrder(settings))
                 {
-                    if (await AskAsync(server, question, transport, settings, cancellationToken) is { } answer)
+                    if (await AskAsync(server, question, transport, settings, cancellationToken) is { } response)
                     {
-                        return answer;
+                        return response;
                     }
                 }
             }
@@ -62,7 +62,7 @@ internal sealed partial class Recursors(DnsSeams seams)
             Interlocked.Decrement(ref _running);
         }
 
-        TellUnanswered();
+        ReportUnanswered();
         return null;
     }
 
@@ -92,15 +92,15 @@ internal sealed partial class Recursors(DnsSeams seams)
         RandomNumberGenerator.Fill(sent.AsSpan(0, sizeof(ushort)));
         try
         {
-            var answer = await RecursorExchange.AskAsync(server, sent, transport, seams.Descriptors, ended.Token);
-            var code = ReplyMessage.CodeOf(answer);
+            var response = await RecursorExchange.AskAsync(server, sent, transport, seams.Descriptors, ended.Token);
+            var code = ReplyMessage.CodeOf(response);
             if (code is ResponseCode.NoError or ResponseCode.NameError)
             {
-                question.AsSpan(0, sizeof(ushort)).CopyTo(answer);
-                return answer;
+                question.AsSpan(0, sizeof(ushort)).CopyTo(response);
+                return response;
             }
 
-            LogRefused(_logger, server, code);
+            LogRejected(_logger, server, code);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -114,7 +114,7 @@ internal sealed partial class Recursors(DnsSeams seams)
         return null;
     }
 
-    private void TellUnanswered()
+    private void ReportUnanswered()
     {
         if (_unanswered.IsDue(out var suppressed))
         {
@@ -123,7 +123,7 @@ internal sealed partial class Recursors(DnsSeams seams)
     }
 
     [LoggerMessage(EventId = 10007, Level = LogLevel.Debug, Message = "Recursor {Server} responded with {Code}")]
-    private static partial void LogRefused(ILogger logger, EndPoint server, ResponseCode code);
+    private static partial void LogRejected(ILogger logger, EndPoint server, ResponseCode code);
 
     [LoggerMessage(
         EventId = 10008,

@@ -21,12 +21,12 @@ public static class BackupName
     /// <summary>The name of the file that holds the cluster's encrypted identity beside a snapshot.</summary>
     public static string IdentityOf(string snapshot) => snapshot + IdentitySuffix;
 
-    /// <summary>Like <see cref="TimeOf"/>, but also accepts the name of an identity file.</summary>
+    /// <summary>Like <see cref="ParseTime"/>, but also accepts the name of an identity file.</summary>
     public static DateTimeOffset? TimeOfAnyFile(string name) =>
-        TimeOf(name.EndsWith(IdentitySuffix, StringComparison.Ordinal) ? name[..^IdentitySuffix.Length] : name);
+        ParseTime(name.EndsWith(IdentitySuffix, StringComparison.Ordinal) ? name[..^IdentitySuffix.Length] : name);
 
     /// <summary>When the backup was taken; null for any other file, which is never deleted.</summary>
-    public static DateTimeOffset? TimeOf(string name) =>
+    public static DateTimeOffset? ParseTime(string name) =>
         name.StartsWith(Prefix, StringComparison.Ordinal)
         && name.EndsWith(Suffix, StringComparison.Ordinal)
         && name[Prefix.Length..^Suffix.Length] is { Length: 19 } digits

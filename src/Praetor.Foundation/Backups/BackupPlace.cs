@@ -8,7 +8,7 @@ public sealed record BackupPlace
     private const string Scheme = "s3://";
 
     /// <summary>The local directory, which is used if no bucket is set.</summary>
-    public string Folder { get; init; } = "";
+    public string DirectoryPath { get; init; } = "";
 
     public string Bucket { get; init; } = "";
 
@@ -48,7 +48,7 @@ public sealed record BackupPlace
             }
             : this with
             {
-                Folder = address,
+                DirectoryPath = address,
                 Bucket = "",
             };
 
@@ -68,12 +68,12 @@ public sealed record BackupPlace
             return "an access key needs both its ID and its secret";
         }
 
-        if (Folder.Length > 0 && Bucket.Length > 0)
+        if (DirectoryPath.Length > 0 && Bucket.Length > 0)
         {
             return "specify either a local path or an S3 bucket, not both";
         }
 
-        if (Folder.Length + Bucket.Length == 0)
+        if (DirectoryPath.Length + Bucket.Length == 0)
         {
             return "specify a local path or an S3 bucket";
         }
@@ -102,12 +102,12 @@ public sealed record BackupPlace
             : null;
 
     /// <summary>The key of a file in the bucket.</summary>
-    public string KeyOf(string name) => KeyPrefix.Trim('/') is { Length: > 0 } prefix ? $"{prefix}/{name}" : name;
+    public string GetKey(string name) => KeyPrefix.Trim('/') is { Length: > 0 } prefix ? $"{prefix}/{name}" : name;
 
     /// <summary>The path or the address of a file, as <c>snapshot restore</c> takes it.</summary>
-    public string AddressOf(string name) =>
-        Bucket.Length > 0 ? $"{Scheme}{Bucket}/{KeyOf(name)}" : $"{Folder.TrimEnd('/')}/{name}";
+    public string GetAddress(string name) =>
+        Bucket.Length > 0 ? $"{Scheme}{Bucket}/{GetKey(name)}" : $"{DirectoryPath.TrimEnd('/')}/{name}";
 
     /// <summary>Returns the directory or the S3 URL with a trailing slash. It never contains the secret key.</summary>
-    public override string ToString() => AddressOf("");
+    public override string ToString() => GetAddress("");
 }

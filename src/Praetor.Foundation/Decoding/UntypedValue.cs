@@ -9,15 +9,15 @@ namespace Praetor.Foundation.Decoding;
 public static class UntypedValue
 {
     /// <summary>A block of HCL, which is a list of one object, becomes that object.</summary>
-    public static object? Of(ValueNode? node) =>
+    public static object? From(ValueNode? node) =>
         node switch
         {
             TextNode text => text.Text,
             TruthNode truth => truth.Value,
             NumberNode { Whole: { } whole } => whole,
             NumberNode number => number.Value,
-            ListNode { IsBlocks: true, Items: [var only] } => Of(only),
-            ListNode list => list.Items.Select(Of).ToList(),
+            ListNode { IsBlocks: true, Items: [var only] } => From(only),
+            ListNode list => list.Items.Select(From).ToList(),
             ObjectNode value => Map(value),
             _ => null,
         };
@@ -29,7 +29,7 @@ public static class UntypedValue
         // Inserting in sorted order avoids moving elements. The sort is stable, so the last duplicate key still wins.
         foreach (var entry in value.Entries.OrderBy(static it => it.Key, StringComparer.Ordinal))
         {
-            map[entry.Key] = Of(entry.Value);
+            map[entry.Key] = From(entry.Value);
         }
 
         return map;
@@ -38,7 +38,7 @@ public static class UntypedValue
     /// <summary>
     /// The reverse of <see cref="Map"/>, for <see cref="WeakDecoder"/>. The members keep their order.
     /// </summary>
-    public static ObjectNode ObjectOf(IEnumerable<KeyValuePair<string, object?>> map) =>
+    public static ObjectNode ToObject(IEnumerable<KeyValuePair<string, object?>> map) =>
         new(default, [.. map.Select(static pair => new ObjectEntry(pair.Key, default, NodeOf(pair.Value)))]);
 
     private static ValueNode NodeOf(object? value) =>
@@ -51,7 +51,7 @@ public static class UntypedValue
                 Convert.ToDouble(value, CultureInfo.InvariantCulture),
                 value as long?
             ),
-            IReadOnlyDictionary<string, object?> map => ObjectOf(map),
+            IReadOnlyDictionary<string, object?> map => ToObject(map),
             IReadOnlyList<object?> list => new ListNode(default, [.. list.Select(NodeOf)]),
             _ => new NullNode(default),
         };

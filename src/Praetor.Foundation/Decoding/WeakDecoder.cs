@@ -6,7 +6,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Foundation.Decoding;
 
 /// <summary>
-/// Reads records from HCL and JSON that people write, as Consul reads configuration entries: types are converted where
+/// Reads records from HCL and JSON that people write, as Consul reads config entries: types are converted where
 /// that is possible (<c>5</c> is the text <c>"5"</c>, <c>"true"</c> a boolean), keys may have underscores, a single
 /// value is read as a list of one, and a list of one for its element. All errors are collected.
 /// </summary>
@@ -40,7 +40,7 @@ public sealed class WeakDecoder
         (node, shape) switch
         {
             (NullNode, _) => null,
-            (_, UntypedShape) => WeakScalar.Encode(UntypedValue.Of(node), MsgPackDynamic.Write),
+            (_, UntypedShape) => WeakScalar.Encode(UntypedValue.From(node), MsgPackDynamic.Write),
             (_, ListShape list) => List(node, list, path),
             (ListNode { Items: [] }, _) => null,
             (ListNode { Items: [var only] }, _) => Value(only, shape, path),

@@ -10,7 +10,7 @@ public enum ConfigPathKind
     File,
 
     /// <summary>A directory. Symbolic links are followed.</summary>
-    Folder,
+    DirectoryPath,
 }
 
 /// <summary>
@@ -26,7 +26,7 @@ public interface IConfigFiles
     /// Lists the full paths of a directory's files, in any order. Omits subdirectories and broken links.
     /// </summary>
     /// <returns>Null if the directory cannot be read.</returns>
-    IReadOnlyList<string>? List(string folder, out string reason);
+    IReadOnlyList<string>? List(string directory, out string reason);
 
     /// <summary>The whole text of a file.</summary>
     /// <returns>Null when the file cannot be read, or is larger than a configuration can be.</returns>

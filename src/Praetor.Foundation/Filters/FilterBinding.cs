@@ -62,7 +62,7 @@ public sealed class FilterBinding
         if (!IsSelected)
         {
             TakeName();
-            RefuseSelector();
+            RejectSelector();
             return false;
         }
 
@@ -71,16 +71,16 @@ public sealed class FilterBinding
             return true;
         }
 
-        Refuse($"Invalid match operator {GoQuote.Quote(Operator.Name())} for selector {GoQuote.Quote(Selector)}");
+        Reject($"Invalid match operator {GoQuote.Quote(Operator.Name())} for selector {GoQuote.Quote(Selector)}");
         return false;
     }
 
     /// <summary>Records that the last consumed name does not exist.</summary>
-    internal void RefuseSelector() => Refuse($"Selector {GoQuote.Quote(Selector)} is not valid");
+    internal void RejectSelector() => Reject($"Selector {GoQuote.Quote(Selector)} is not valid");
 
     /// <summary>Records that the value cannot be converted to the field's type.</summary>
-    internal void RefuseValue(string why) =>
-        Refuse($"Failed to coerce value {GoQuote.Quote(Value)} for selector {GoQuote.Quote(Selector)}: {why}");
+    internal void RejectValue(string why) =>
+        Reject($"Failed to coerce value {GoQuote.Quote(Value)} for selector {GoQuote.Quote(Selector)}: {why}");
 
     /// <summary>Reads the value as a regular expression.</summary>
     internal bool TryReadPattern([NotNullWhen(true)] out GoPattern? pattern)
@@ -88,7 +88,7 @@ public sealed class FilterBinding
         Cancellation.ThrowIfCancellationRequested();
         if (!GoPattern.TryRead(Value, out pattern, out var error))
         {
-            Refuse($"Failed to compile regular expression {GoQuote.Quote(Value)}: {error}");
+            Reject($"Failed to compile regular expression {GoQuote.Quote(Value)}: {error}");
             return false;
         }
 
@@ -96,7 +96,7 @@ public sealed class FilterBinding
         PatternWork += pattern.Work;
         if (_patternSize > PatternSizeMax || PatternWork > Re2Cursor.WorkMax)
         {
-            Refuse("the regular expressions are too large together");
+            Reject("the regular expressions are too large together");
             return false;
         }
 
@@ -106,5 +106,5 @@ public sealed class FilterBinding
     /// <summary>The part of the selector that has been consumed.</summary>
     private string Selector => string.Join('.', _comparison.Selector.Take(_namesPassed));
 
-    private void Refuse(string fault) => Fault ??= fault;
+    private void Reject(string fault) => Fault ??= fault;
 }

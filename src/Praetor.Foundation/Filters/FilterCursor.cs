@@ -71,7 +71,7 @@ internal sealed class FilterCursor(string text)
     /// <param name="what">What is wrong.</param>
     /// <param name="at">Where in the text.</param>
     /// <returns>Always false, so that the rule fails.</returns>
-    public bool Refuse(string rule, string what, int at)
+    public bool Reject(string rule, string what, int at)
     {
         if (_faults.Count < FaultsMax)
         {

@@ -25,7 +25,7 @@ public static class RecordFilter
     /// <summary>
     /// Checks only the length and the syntax. Returns an error message, or null for a valid or empty filter.
     /// </summary>
-    public static string? FaultOfSyntax(string text) =>
+    public static string? ValidateSyntax(string text) =>
         text.Length > SizeLimits.Requests.FilterLength ? RejectLength()
         : text.Length > 0 && FilterSyntax.Read(text) is (null, var fault) ? fault
         : null;

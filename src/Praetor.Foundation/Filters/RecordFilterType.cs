@@ -20,7 +20,7 @@ internal sealed class RecordFilterType<T>(IReadOnlyList<FilterField<T>> fields) 
             }
         }
 
-        binding.RefuseSelector();
+        binding.RejectSelector();
         return null;
     }
 }

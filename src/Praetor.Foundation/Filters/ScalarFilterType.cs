@@ -31,7 +31,7 @@ internal sealed class ScalarFilterType<T>(string function, ScalarReader<T> read)
             return wanted.Equals;
         }
 
-        binding.RefuseValue(GoNumber.Describe(function, binding.Value, fault));
+        binding.RejectValue(GoNumber.Describe(function, binding.Value, fault));
         return null;
     }
 }

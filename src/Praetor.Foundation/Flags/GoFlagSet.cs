@@ -12,7 +12,7 @@ public enum FlagOutcome
     Help,
 
     /// <summary>A flag is unknown or its value is wrong: <see cref="GoFlagSet.Error"/> says which.</summary>
-    Refused,
+    Rejected,
 }
 
 /// <summary>
@@ -132,7 +132,7 @@ public sealed class GoFlagSet
         var text = argument[(argument[1] == '-' ? 2 : 1)..];
         if (text is "" or ['-' or '=', ..])
         {
-            return Refuse($"bad flag syntax: {argument}");
+            return Reject($"bad flag syntax: {argument}");
         }
 
         var equals = text.IndexOf('=', StringComparison.Ordinal);
@@ -140,26 +140,26 @@ public sealed class GoFlagSet
         var value = equals < 0 ? null : text[(equals + 1)..];
         if (!_flags.TryGetValue(name, out var flag))
         {
-            return name is "h" or "help" ? FlagOutcome.Help : Refuse($"flag provided but not defined: -{name}");
+            return name is "h" or "help" ? FlagOutcome.Help : Reject($"flag provided but not defined: -{name}");
         }
 
         if (flag.IsBoolean)
         {
-            return flag.Take(value ?? "true") is { } refusal
-                ? Refuse($"invalid boolean value {GoQuote.Quote(value ?? "true")} for -{name}: {refusal}")
+            return flag.Take(value ?? "true") is { } rejection
+                ? Reject($"invalid boolean value {GoQuote.Quote(value ?? "true")} for -{name}: {rejection}")
                 : FlagOutcome.Parsed;
         }
 
         value ??= next < line.Count ? line[next++] : null;
-        return value is null ? Refuse($"flag needs an argument: -{name}")
-            : flag.Take(value) is { } error ? Refuse($"invalid value {GoQuote.Quote(value)} for flag -{name}: {error}")
+        return value is null ? Reject($"flag needs an argument: -{name}")
+            : flag.Take(value) is { } error ? Reject($"invalid value {GoQuote.Quote(value)} for flag -{name}: {error}")
             : FlagOutcome.Parsed;
     }
 
-    private FlagOutcome Refuse(string error)
+    private FlagOutcome Reject(string error)
     {
         Error = error;
-        return FlagOutcome.Refused;
+        return FlagOutcome.Rejected;
     }
 
     private GoFlag<T> Add<T>(GoFlag<T> flag)

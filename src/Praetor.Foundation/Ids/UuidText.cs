@@ -20,10 +20,10 @@ public static class UuidText
     /// </summary>
     /// <param name="id">What was sent.</param>
     /// <param name="kind">What is looked up: <c>acl policy</c>.</param>
-    public static string? FaultOfLookup(string id, string kind) =>
-        FaultOfFormat(id) is { } fault ? $"failed {kind} lookup: index error: {fault}" : null;
+    public static string? ValidateLookup(string id, string kind) =>
+        ValidateFormat(id) is { } fault ? $"failed {kind} lookup: index error: {fault}" : null;
 
-    private static string? FaultOfFormat(string id)
+    private static string? ValidateFormat(string id)
     {
         var dashes = id.Count(static letter => letter == '-');
         if (id.Length != Length)

@@ -50,7 +50,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
             }
             else if (Pass("${"))
             {
-                output.Append(TextOf(ReadExpression()));
+                output.Append(ToText(ReadExpression()));
                 Expect("}");
             }
             else
@@ -85,7 +85,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
         var value = ReadOperation(0);
         if (PassToken("?"))
         {
-            var isTrue = TruthOf(value);
+            var isTrue = ToBoolean(value);
             var whenTrue = ReadExpression();
             Expect(":");
             var whenFalse = ReadExpression();
@@ -118,20 +118,20 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
         switch (sign)
         {
             case "||":
-                return TruthOf(left) | TruthOf(right);
+                return ToBoolean(left) | ToBoolean(right);
             case "&&":
-                return TruthOf(left) & TruthOf(right);
+                return ToBoolean(left) & ToBoolean(right);
             case "==":
-                return TextOf(left) == TextOf(right);
+                return ToText(left) == ToText(right);
             case "!=":
-                return TextOf(left) != TextOf(right);
+                return ToText(left) != ToText(right);
         }
 
-        var (first, second) = (NumberOf(left), NumberOf(right));
+        var (first, second) = (ToNumber(left), ToNumber(right));
         if (sign is "/" or "%" && second is 0 or -1)
         {
             // Dividing long.MinValue by -1 throws in .NET, but wraps around in Go.
-            return second == 0 ? Refuse(at, "divide by zero", 0L)
+            return second == 0 ? Reject(at, "divide by zero", 0L)
                 : sign == "/" ? unchecked(-first)
                 : 0L;
         }
@@ -177,12 +177,12 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
 
         if (PassToken("-"))
         {
-            return unchecked(-NumberOf(ReadNested()));
+            return unchecked(-ToNumber(ReadNested()));
         }
 
         if (PassToken("!"))
         {
-            return !TruthOf(ReadNested());
+            return !ToBoolean(ReadNested());
         }
 
         SkipSpace();
@@ -220,7 +220,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
             return value;
         }
 
-        return Refuse(from, $"unknown variable accessed: {name}", "");
+        return Reject(from, $"unknown variable accessed: {name}", "");
     }
 
     private object ReadNested()
@@ -250,15 +250,15 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
 
         if (!scope.Functions.TryGetValue(name, out var function))
         {
-            return Refuse(from, $"unknown function called: {name}", "");
+            return Reject(from, $"unknown function called: {name}", "");
         }
 
         if (arguments.Count != 1)
         {
-            return Refuse(from, $"{name}: expected 1 arguments, got {arguments.Count}", "");
+            return Reject(from, $"{name}: expected 1 arguments, got {arguments.Count}", "");
         }
 
-        return function(NumberOf(arguments[0]));
+        return function(ToNumber(arguments[0]));
     }
 
     private static bool IsLetter(char letter) => char.IsAsciiLetter(letter) || letter == '_';
@@ -277,27 +277,27 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
         return text[from.._at];
     }
 
-    private long NumberOf(object value)
+    private long ToNumber(object value)
     {
         if (value is long number)
         {
             return number;
         }
 
-        if (long.TryParse(TextOf(value), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var parsed))
+        if (long.TryParse(ToText(value), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var parsed))
         {
             return parsed;
         }
 
-        return Refuse(_at, $"strconv.ParseInt: parsing \"{TextOf(value)}\": invalid syntax", 0L);
+        return Reject(_at, $"strconv.ParseInt: parsing \"{ToText(value)}\": invalid syntax", 0L);
     }
 
-    private bool TruthOf(object value) =>
+    private bool ToBoolean(object value) =>
         value is bool truth ? truth
-        : bool.TryParse(TextOf(value), out var parsed) ? parsed
-        : Refuse(_at, $"strconv.ParseBool: parsing \"{TextOf(value)}\": invalid syntax", false);
+        : bool.TryParse(ToText(value), out var parsed) ? parsed
+        : Reject(_at, $"strconv.ParseBool: parsing \"{ToText(value)}\": invalid syntax", false);
 
-    private static string TextOf(object value) =>
+    private static string ToText(object value) =>
         value switch
         {
             bool truth => truth ? "true" : "false",
@@ -339,7 +339,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
 
     private InterpolationSyntaxException Syntax(int at, string what) => new($"parse error at {Place(at)}: {what}");
 
-    private T Refuse<T>(int at, string what, T instead)
+    private T Reject<T>(int at, string what, T instead)
     {
         Fault ??= new InterpolationFault(IsSyntax: false, $"{Place(at)}: {what}");
         return instead;

@@ -74,16 +74,16 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
             Recognize = recognize,
         };
 
-    public QueueClient ClientOf(string token, IPAddress? address) =>
-        ClientOf(Identify?.Invoke(token, address) ?? ClientId.OfAddress(address));
+    public QueueClient GetClient(string token, IPAddress? address) =>
+        GetClient(Identify?.Invoke(token, address) ?? ClientId.OfAddress(address));
 
-    public QueueClient ClientOf(ClientId id) =>
+    public QueueClient GetClient(ClientId id) =>
         _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.SeatsFor(key.Level)), this);
 
     /// <summary>Charges an address for a new connection or RPC stream.</summary>
     /// <returns>Null if there is no room. The caller then closes the connection.</returns>
     public MemoryLease? TryLeaseConnection(IPAddress? address, int bytes) =>
-        ClientOf(ClientId.OfAddress(address)).TryLease(RequestKind.Connection, bytes);
+        GetClient(ClientId.OfAddress(address)).TryLease(RequestKind.Connection, bytes);
 
     /// <summary>Like <see cref="TryLeaseConnection"/>, for code whose connection is closed by an exception.</summary>
     /// <exception cref="IOException">There is no room.</exception>

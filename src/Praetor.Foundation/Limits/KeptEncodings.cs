@@ -40,7 +40,7 @@ public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
     }
 
     /// <summary>Returns the cached encoding, or creates and caches it.</summary>
-    public TEncoding Of(TRecord record, Func<TRecord, TEncoding> encode, Func<TEncoding, int> bytesOf)
+    public TEncoding GetOrAdd(TRecord record, Func<TRecord, TEncoding> encode, Func<TEncoding, int> bytesOf)
     {
         if (Find(record) is { } kept)
         {

@@ -22,7 +22,7 @@ public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time
     private const int ReservedMax = 512;
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
 
-    private readonly RateLimitedLog _refused = new(time, LogEvery);
+    private readonly RateLimitedLog _rejected = new(time, LogEvery);
 
     private readonly int? _connectionsBelow = openFilesMax - Math.Min(openFilesMax / 4 ?? 0, ReservedMax);
 
@@ -34,9 +34,9 @@ public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time
             return true;
         }
 
-        if (_refused.IsDue(out var suppressed))
+        if (_rejected.IsDue(out var suppressed))
         {
-            LogRefused(logger, openFilesMax ?? 0, suppressed + 1);
+            LogRejected(logger, openFilesMax ?? 0, suppressed + 1);
         }
 
         return false;
@@ -48,5 +48,5 @@ public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time
         Message = "Refused {Count} connections: nearly all of the {Max} file descriptors that this process may open are in use. "
             + "Raise the limit (ulimit -n, or LimitNOFILE= of systemd)"
     )]
-    private static partial void LogRefused(ILogger logger, int max, long count);
+    private static partial void LogRejected(ILogger logger, int max, long count);
 }

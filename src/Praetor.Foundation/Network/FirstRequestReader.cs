@@ -31,7 +31,7 @@ public sealed class FirstRequestReader(PipeReader input, bool encodesTarget) : P
         {
             var read = await input.ReadAsync(cancellationToken);
             // Kestrel cancels the read at a timeout and when it stops.
-            if (read.IsCanceled || read.IsCompleted || !RequestHead.MayBeRefused(read.Buffer.FirstSpan, encodesTarget))
+            if (read.IsCanceled || read.IsCompleted || !RequestHead.MayBeRejected(read.Buffer.FirstSpan, encodesTarget))
             {
                 return read;
             }

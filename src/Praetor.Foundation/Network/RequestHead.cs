@@ -11,7 +11,7 @@ namespace Praetor.Foundation.Network;
 internal static class RequestHead
 {
     /// <summary>Whether the bytes begin with a whole request line of one of the two kinds.</summary>
-    public static bool MayBeRefused(ReadOnlySpan<byte> received, bool encodesTarget)
+    public static bool MayBeRejected(ReadOnlySpan<byte> received, bool encodesTarget)
     {
         var line = FirstLine(received);
         return Ascii.IsValid(line) ? IsOldWrite(line) : encodesTarget && line.IndexOf(" HTTP/1."u8) > 0;

@@ -30,7 +30,7 @@ public interface ICertificateIssuer
     SigningRequest RequestOf(string request);
 
     /// <summary>Parses the first certificate in the PEM text.</summary>
-    CertificateDetails DetailsOf(string certificate);
+    CertificateDetails GetDetails(string certificate);
 
     /// <summary>Issues a certificate with exactly the contents of the plan.</summary>
     string Sign(CertificatePlan plan, Signer signer);
@@ -43,7 +43,7 @@ public interface ICertificateIssuer
     /// <summary>
     /// Verifies a certificate against a root certificate. Returns an error message, or null if it is valid.
     /// </summary>
-    string? FaultOfChain(string certificate, string root, DateTimeOffset now);
+    string? ValidateChain(string certificate, string root, DateTimeOffset now);
 }
 
 /// <summary>A CA that signs certificates.</summary>

@@ -18,7 +18,7 @@ public static class ReplacedFile
         catch (StorageException)
         {
             // The temporary file may hold a secret.
-            disk.Delete(TemporaryOf(path));
+            disk.Delete(GetTemporaryPath(path));
             throw;
         }
 
@@ -42,15 +42,15 @@ public static class ReplacedFile
         using var file = CreateTemporary(disk, path);
         file.Append(content.Span);
         await file.SyncAsync();
-        return TemporaryOf(path);
+        return GetTemporaryPath(path);
     }
 
     /// <summary>Opens an empty file beside the file, for callers that sync and rename it themselves.</summary>
     public static IDiskFile CreateTemporary(IDisk disk, string path)
     {
-        disk.Delete(TemporaryOf(path));
-        return disk.OpenAppend(TemporaryOf(path));
+        disk.Delete(GetTemporaryPath(path));
+        return disk.OpenAppend(GetTemporaryPath(path));
     }
 
-    public static string TemporaryOf(string path) => path + TemporarySuffix;
+    public static string GetTemporaryPath(string path) => path + TemporarySuffix;
 }

@@ -4,6 +4,6 @@ namespace Praetor.Foundation.Text;
 public static class ColonHex
 {
     /// <summary>Formats the bytes as lower-case hex, separated by colons.</summary>
-    public static string Of(ReadOnlySpan<byte> bytes) =>
+    public static string Format(ReadOnlySpan<byte> bytes) =>
         string.Join(':', Convert.ToHexStringLower(bytes).Chunk(2).Select(static pair => new string(pair)));
 }

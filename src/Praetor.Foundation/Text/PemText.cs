@@ -8,6 +8,6 @@ public static class PemText
     // Far more than a chain has.
     private const int BlocksMax = 64;
 
-    public static string? FaultOf(string pem) =>
+    public static string? Validate(string pem) =>
         pem.AsSpan().Count("-----BEGIN") > BlocksMax ? $"more than {BlocksMax} PEM blocks" : null;
 }

@@ -31,13 +31,13 @@ internal static class Re2Class
             ranges.AddRange(member.Ranges);
             if (ranges.Count > looseMax)
             {
-                ranges = [.. RuneSet.Of(ranges).Ranges];
+                ranges = [.. RuneSet.Create(ranges).Ranges];
                 looseMax = Math.Max(LooseMin, 2 * ranges.Count);
             }
         }
 
         cursor.At++;
-        var set = RuneSet.Of(ranges);
+        var set = RuneSet.Create(ranges);
         return negated ? set.Complement() : set;
     }
 
@@ -86,7 +86,7 @@ internal static class Re2Class
         if (RuneClasses.OfPosix(negated ? name[1..] : name) is not { } set)
         {
             cursor.Fail(WrongRange, from);
-            return RuneSet.Of([]);
+            return RuneSet.Create([]);
         }
 
         return Members(cursor, set, negated, fold);
@@ -120,7 +120,7 @@ internal static class Re2Class
         if (RuneClasses.OfUnicode(name) is not { } set)
         {
             cursor.Fail(WrongRange, from);
-            return RuneSet.Of([]);
+            return RuneSet.Create([]);
         }
 
         return Members(cursor, set, negated, fold);
@@ -138,11 +138,11 @@ internal static class Re2Class
             if (last < first)
             {
                 cursor.Fail(WrongRange, from);
-                return RuneSet.Of([]);
+                return RuneSet.Create([]);
             }
         }
 
-        return Members(cursor, RuneSet.Of([(first, last)]), negated: false, fold);
+        return Members(cursor, RuneSet.Create([(first, last)]), negated: false, fold);
     }
 
     private static int ReadMember(Re2Cursor cursor, int classFrom)

@@ -49,10 +49,10 @@ internal sealed class Re2Cursor(string text)
     }
 
     /// <summary>Records an error that quotes the text between <c>from</c> and the current position.</summary>
-    public void Fail(string what, int from) => Refuse(what, text[from..At]);
+    public void Fail(string what, int from) => Reject(what, text[from..At]);
 
     /// <summary>Records an error that quotes <c>with</c>, unless there is an earlier error.</summary>
-    public void Refuse(string what, string with) => Fault ??= $"{what}: `{with}`";
+    public void Reject(string what, string with) => Fault ??= $"{what}: `{with}`";
 
     /// <summary>Counts work, and rejects the expression above <see cref="WorkMax"/>.</summary>
     public void Spend(int work)
@@ -60,7 +60,7 @@ internal sealed class Re2Cursor(string text)
         Work += work;
         if (Work > WorkMax)
         {
-            Refuse(TooLarge, text);
+            Reject(TooLarge, text);
         }
     }
 
@@ -70,7 +70,7 @@ internal sealed class Re2Cursor(string text)
         var from = At++;
         if (AtEnd)
         {
-            Refuse("trailing backslash at end of expression", "");
+            Reject("trailing backslash at end of expression", "");
             return 0;
         }
 

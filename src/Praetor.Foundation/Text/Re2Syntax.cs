@@ -22,8 +22,8 @@ internal sealed class Re2Syntax
     /// </summary>
     private const int SizeMax = 10_000;
 
-    private static readonly RuneSet Any = RuneSet.Of([]).Complement();
-    private static readonly RuneSet AnyButNewline = RuneSet.Of([('\n', '\n')]).Complement();
+    private static readonly RuneSet Any = RuneSet.Create([]).Complement();
+    private static readonly RuneSet AnyButNewline = RuneSet.Create([('\n', '\n')]).Complement();
 
     private readonly Re2Cursor _cursor;
     private readonly Re2Writer _writer = new();
@@ -65,7 +65,7 @@ internal sealed class Re2Syntax
 
         if (_outside.Count > 0)
         {
-            RefuseAll("missing closing )");
+            RejectAll("missing closing )");
         }
 
         _level.EndPart();
@@ -120,7 +120,7 @@ internal sealed class Re2Syntax
     {
         _level.EndPart();
         _level.EndChoice(_writer.EndChoice(_level.From), _writer.Length);
-        RefuseTooLarge(_level.Size);
+        RejectTooLarge(_level.Size);
     }
 
     private bool FoldsCase => _level.Modes.HasFlag(Re2Modes.FoldCase);
@@ -167,7 +167,7 @@ internal sealed class Re2Syntax
 
     private void WriteLiteral(int rune)
     {
-        var set = RuneSet.Of([(rune, rune)]);
+        var set = RuneSet.Create([(rune, rune)]);
         Write(FoldsCase ? RuneClasses.Folded(set) : set);
     }
 
@@ -207,7 +207,7 @@ internal sealed class Re2Syntax
     {
         if (!_outside.TryPop(out var outside))
         {
-            RefuseAll("unexpected )");
+            RejectAll("unexpected )");
             return;
         }
 
@@ -229,17 +229,17 @@ internal sealed class Re2Syntax
         _level.Part = part;
         if (part.Depth > DepthMax)
         {
-            RefuseAll("expression nests too deeply");
+            RejectAll("expression nests too deeply");
         }
 
-        RefuseTooLarge(_level.Size + part.Size);
+        RejectTooLarge(_level.Size + part.Size);
     }
 
-    private void RefuseTooLarge(int size)
+    private void RejectTooLarge(int size)
     {
         if (size > SizeMax)
         {
-            RefuseAll(Re2Cursor.TooLarge);
+            RejectAll(Re2Cursor.TooLarge);
         }
     }
 
@@ -328,5 +328,5 @@ internal sealed class Re2Syntax
         }
     }
 
-    private void RefuseAll(string what) => _cursor.Refuse(what, _cursor.Text);
+    private void RejectAll(string what) => _cursor.Reject(what, _cursor.Text);
 }

@@ -13,24 +13,24 @@ internal static class RuneClasses
 
     private static readonly Dictionary<string, RuneSet> Posix = new(StringComparer.Ordinal)
     {
-        ["alnum"] = RuneSet.Of([('0', '9'), ('A', 'Z'), ('a', 'z')]),
-        ["alpha"] = RuneSet.Of([('A', 'Z'), ('a', 'z')]),
-        ["ascii"] = RuneSet.Of([(0, 0x7f)]),
-        ["blank"] = RuneSet.Of([('\t', '\t'), (' ', ' ')]),
-        ["cntrl"] = RuneSet.Of([(0, 0x1f), (0x7f, 0x7f)]),
-        ["digit"] = RuneSet.Of([('0', '9')]),
-        ["graph"] = RuneSet.Of([('!', '~')]),
-        ["lower"] = RuneSet.Of([('a', 'z')]),
-        ["print"] = RuneSet.Of([(' ', '~')]),
-        ["punct"] = RuneSet.Of([('!', '/'), (':', '@'), ('[', '`'), ('{', '~')]),
-        ["space"] = RuneSet.Of([('\t', '\r'), (' ', ' ')]),
-        ["upper"] = RuneSet.Of([('A', 'Z')]),
-        ["word"] = RuneSet.Of([('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')]),
-        ["xdigit"] = RuneSet.Of([('0', '9'), ('A', 'F'), ('a', 'f')]),
+        ["alnum"] = RuneSet.Create([('0', '9'), ('A', 'Z'), ('a', 'z')]),
+        ["alpha"] = RuneSet.Create([('A', 'Z'), ('a', 'z')]),
+        ["ascii"] = RuneSet.Create([(0, 0x7f)]),
+        ["blank"] = RuneSet.Create([('\t', '\t'), (' ', ' ')]),
+        ["cntrl"] = RuneSet.Create([(0, 0x1f), (0x7f, 0x7f)]),
+        ["digit"] = RuneSet.Create([('0', '9')]),
+        ["graph"] = RuneSet.Create([('!', '~')]),
+        ["lower"] = RuneSet.Create([('a', 'z')]),
+        ["print"] = RuneSet.Create([(' ', '~')]),
+        ["punct"] = RuneSet.Create([('!', '/'), (':', '@'), ('[', '`'), ('{', '~')]),
+        ["space"] = RuneSet.Create([('\t', '\r'), (' ', ' ')]),
+        ["upper"] = RuneSet.Create([('A', 'Z')]),
+        ["word"] = RuneSet.Create([('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')]),
+        ["xdigit"] = RuneSet.Create([('0', '9'), ('A', 'F'), ('a', 'f')]),
     };
 
     // Unlike [:space:], \s has no vertical tab.
-    private static readonly RuneSet PerlSpace = RuneSet.Of([('\t', '\n'), ('\f', '\r'), (' ', ' ')]);
+    private static readonly RuneSet PerlSpace = RuneSet.Create([('\t', '\n'), ('\f', '\r'), (' ', ' ')]);
 
     private static readonly Lazy<Dictionary<string, RuneSet>> Categories = new(ReadCategories);
 
@@ -63,7 +63,7 @@ internal static class RuneClasses
                 : set
                     .Ranges.SelectMany(static range => Enumerable.Range(range.First, range.Last - range.First + 1))
                     .SelectMany(rune => cases.GetValueOrDefault(rune, []));
-        return RuneSet.Of(set.Ranges.Concat(others.Select(static rune => (rune, rune))));
+        return RuneSet.Create(set.Ranges.Concat(others.Select(static rune => (rune, rune))));
     }
 
     /// <summary>How many characters <see cref="Folded"/> looks at.</summary>
@@ -94,7 +94,7 @@ internal static class RuneClasses
         }
 
         ranges["Any"] = [(0, RuneSet.LastRune)];
-        return ranges.ToDictionary(static it => it.Key, static it => RuneSet.Of(it.Value), StringComparer.Ordinal);
+        return ranges.ToDictionary(static it => it.Key, static it => RuneSet.Create(it.Value), StringComparer.Ordinal);
     }
 
     /// <summary>Returns null for unassigned code points, which have no category in Go.</summary>

@@ -10,7 +10,7 @@ internal sealed class RuneSet
     public IReadOnlyList<(int First, int Last)> Ranges { get; }
 
     /// <summary>Returns the union of the ranges, which may be in any order.</summary>
-    public static RuneSet Of(IEnumerable<(int First, int Last)> ranges)
+    public static RuneSet Create(IEnumerable<(int First, int Last)> ranges)
     {
         var merged = new List<(int First, int Last)>();
         foreach (var range in ranges.Order())

@@ -18,14 +18,14 @@ public static class StoredValues
     public static readonly string TooDeep = $"The request nests more than {DepthMax} levels deep";
 
     /// <summary>Why a well-formed msgpack value may not be stored; null if it may.</summary>
-    public static string? FaultOf(ReadOnlySpan<byte> encoded)
+    public static string? Validate(ReadOnlySpan<byte> encoded)
     {
         var reader = new MsgPackReader(encoded);
-        return FaultOf(ref reader, DepthMax);
+        return Validate(ref reader, DepthMax);
     }
 
     /// <summary>
-    /// Counts the elements that cost as much as a record, in a value that <see cref="FaultOf(ReadOnlySpan{byte})"/>
+    /// Counts the elements that cost as much as a record, in a value that <see cref="Validate(ReadOnlySpan{byte})"/>
     /// accepts. These are all maps, the scalars in arrays, and the scalar values of maps with more keys than any record
     /// has. A nil in such a position decodes to a record.
     /// </summary>
@@ -56,7 +56,7 @@ public static class StoredValues
         return count;
     }
 
-    private static string? FaultOf(ref MsgPackReader reader, int levelsLeft)
+    private static string? Validate(ref MsgPackReader reader, int levelsLeft)
     {
         var kind = reader.NextKind;
         if (kind == MsgPackKind.Fraction)
@@ -77,7 +77,7 @@ public static class StoredValues
 
         for (var left = kind == MsgPackKind.Map ? 2 * reader.EnterMap() : reader.EnterArray(); left > 0; left--)
         {
-            if (FaultOf(ref reader, levelsLeft - 1) is { } fault)
+            if (Validate(ref reader, levelsLeft - 1) is { } fault)
             {
                 return fault;
             }

@@ -23,7 +23,7 @@ public static class WireRecords
     }
 
     /// <summary>How many bytes the record has when it is encoded.</summary>
-    public static long LengthOf<T>(T record)
+    public static long GetLength<T>(T record)
         where T : IWireRecord<T>
     {
         var counter = new ByteCounter();

@@ -52,17 +52,17 @@ public sealed record KeyringResult
         var messages = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var keys = new SortedDictionary<string, int>(StringComparer.Ordinal);
         var primaries = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        var refused = 0;
+        var rejected = 0;
         foreach (var (member, payload) in result.Responses)
         {
             if (SerfReader.TryDecode(payload) is not SerfMessage.KeyResponse response)
             {
                 messages[member] = "Failed to decode key response";
-                refused++;
+                rejected++;
                 continue;
             }
 
-            refused += response.IsDone ? 0 : 1;
+            rejected += response.IsDone ? 0 : 1;
             if (response.Text.Length > 0)
             {
                 messages[member] = response.Text;
@@ -81,7 +81,7 @@ public sealed record KeyringResult
 
         return new KeyringResult
         {
-            Error = ErrorOf(result, refused),
+            Error = ErrorOf(result, rejected),
             Members = result.Members,
             Messages = messages,
             Keys = keys,
@@ -89,16 +89,16 @@ public sealed record KeyringResult
         };
     }
 
-    private static string? ErrorOf(QueryResult result, int refused)
+    private static string? ErrorOf(QueryResult result, int rejected)
     {
         if (result.Error is { } error)
         {
             return error;
         }
 
-        if (refused > 0)
+        if (rejected > 0)
         {
-            return $"{refused}/{result.Members} nodes reported failure";
+            return $"{rejected}/{result.Members} nodes reported failure";
         }
 
         return result.Responses.Count != result.Members

@@ -22,7 +22,7 @@ internal sealed partial class PacketLoop(
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(30);
 
     private readonly PacketCodec _codec = new(options.Layers, seams.Entropy);
-    private readonly RateLimitedLog _refused = new(seams.Time, LogInterval);
+    private readonly RateLimitedLog _rejected = new(seams.Time, LogInterval);
     private readonly RateLimitedLog _full = new(seams.Time, LogInterval);
 
     public async Task RunAsync(CancellationToken stopping)
@@ -71,12 +71,12 @@ internal sealed partial class PacketLoop(
                 Drop();
             }
         }
-        catch (GossipFormatException refused)
+        catch (GossipFormatException failure)
         {
-            metrics.Rejected(refused.Fault);
-            if (_refused.IsDue(out var before))
+            metrics.Rejected(failure.Fault);
+            if (_rejected.IsDue(out var before))
             {
-                LogPacketRefused(logger, options.Pool, from, refused.Message, before);
+                LogPacketRejected(logger, options.Pool, from, failure.Message, before);
             }
         }
     }
@@ -95,7 +95,7 @@ internal sealed partial class PacketLoop(
         Level = LogLevel.Warning,
         Message = "serf: {Pool}: a packet from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
     )]
-    private static partial void LogPacketRefused(
+    private static partial void LogPacketRejected(
         ILogger logger,
         string pool,
         IPEndPoint from,

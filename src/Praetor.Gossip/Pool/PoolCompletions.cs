@@ -39,11 +39,11 @@ internal sealed class PoolCompletions
     }
 
     /// <summary>Completes a query with the error that prevented it from being sent.</summary>
-    public void Refuse(long query, string refusal)
+    public void Reject(long query, string rejection)
     {
         if (_queries.Remove(query, out var pending))
         {
-            pending.End(refusal);
+            pending.End(rejection);
         }
     }
 

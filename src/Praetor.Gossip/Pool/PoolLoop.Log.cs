@@ -54,8 +54,8 @@ internal sealed partial class PoolLoop
             case SwimNoticeKind.IdConflict:
                 LogIdConflict(_logger, _options.Pool, notice.Node, notice.Detail);
                 break;
-            case SwimNoticeKind.MergeRefused:
-                LogMergeRefused(_logger, _options.Pool, notice.Detail);
+            case SwimNoticeKind.MergeRejected:
+                LogMergeRejected(_logger, _options.Pool, notice.Detail);
                 break;
             case SwimNoticeKind.TooManyNodes:
                 LogTooManyNodes(_logger, _options.Pool, notice.Node);
@@ -154,7 +154,7 @@ internal sealed partial class PoolLoop
         Level = LogLevel.Warning,
         Message = "memberlist: {Pool}: a push/pull sync was rejected: {Reason}"
     )]
-    private static partial void LogMergeRefused(ILogger logger, string pool, string reason);
+    private static partial void LogMergeRejected(ILogger logger, string pool, string reason);
 
     [LoggerMessage(
         EventId = 3014,

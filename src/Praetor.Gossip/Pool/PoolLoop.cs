@@ -178,9 +178,9 @@ internal sealed partial class PoolLoop
             RelayFactor = query.RelayFactor,
             Timeout = query.Timeout,
         };
-        if (await StepAsync(request, stopping) is { } refusal)
+        if (await StepAsync(request, stopping) is { } rejection)
         {
-            _waiting.Refuse(number, refusal);
+            _waiting.Reject(number, rejection);
         }
     }
 
@@ -194,7 +194,7 @@ internal sealed partial class PoolLoop
     )
     {
         _effects.Clear();
-        var refusal = _core.Step(input, Now, _effects);
+        var rejection = _core.Step(input, Now, _effects);
         QueryTicket[] changes = _effects.Events.Exists(static it => it is SerfEvent.KeysChanged)
             ? [.. _effects.Events.OfType<SerfEvent.KeysChanged>().Select(static it => it.Ticket)]
             : [];
@@ -205,7 +205,7 @@ internal sealed partial class PoolLoop
             await StepAsync(new SerfInput.KeysKept(change, await KeepKeysAsync()), stopping);
         }
 
-        return refusal;
+        return rejection;
     }
 
     private void Perform(PoolInput.StreamMessage? incoming)
@@ -269,9 +269,9 @@ internal sealed partial class PoolLoop
             _metrics.Protocol.Take(measurement);
         }
 
-        if (_effects.Refused > 0)
+        if (_effects.Rejected > 0)
         {
-            _metrics.RejectedInside(_effects.Refused);
+            _metrics.RejectedInside(_effects.Rejected);
         }
     }
 

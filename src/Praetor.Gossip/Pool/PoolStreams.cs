@@ -57,7 +57,7 @@ internal sealed partial class PoolStreams(
     private readonly AsyncSlots _slots = new(DecompressionsMax);
     private readonly RateLimitedLog _crowded = new(seams.Time, LogInterval);
 
-    private readonly RateLimitedLog _refused = new(seams.Time, LogInterval);
+    private readonly RateLimitedLog _rejected = new(seams.Time, LogInterval);
     private readonly RateLimitedLog _unexpected = new(seams.Time, LogInterval);
 
     // The number of responses being sent. It is updated with Interlocked and needs no lock.
@@ -183,12 +183,12 @@ internal sealed partial class PoolStreams(
                 cancellationToken
             );
         }
-        catch (GossipFormatException refused)
+        catch (GossipFormatException rejected)
         {
-            Refuse(stream, refused);
+            Reject(stream, rejected);
 
             // The other side may have a wrong key: send the reason, as memberlist does.
-            var error = SwimMessageCodec.Encode(new SwimMessage.Error(refused.Message));
+            var error = SwimMessageCodec.Encode(new SwimMessage.Error(rejected.Message));
             await SendAsync(stream, codec, error, isResponse: true, cancellationToken);
             return;
         }
@@ -259,12 +259,12 @@ internal sealed partial class PoolStreams(
         }
     }
 
-    private void Refuse(ITransportConnection stream, GossipFormatException refused)
+    private void Reject(ITransportConnection stream, GossipFormatException rejected)
     {
-        metrics.Rejected(refused.Fault);
-        if (_refused.IsDue(out var before))
+        metrics.Rejected(rejected.Fault);
+        if (_rejected.IsDue(out var before))
         {
-            LogStreamRefused(logger, options.Pool, stream.RemoteAddress, refused.Message, before);
+            LogStreamRejected(logger, options.Pool, stream.RemoteAddress, rejected.Message, before);
         }
     }
 
@@ -326,10 +326,10 @@ internal sealed partial class PoolStreams(
                 IsDialFailure = failure.IsAddressVacant,
             };
         }
-        catch (GossipFormatException refused)
+        catch (GossipFormatException rejected)
         {
-            metrics.Rejected(refused.Fault);
-            return new SwimInput.StreamFailed(request.Stream, refused.Message);
+            metrics.Rejected(rejected.Fault);
+            return new SwimInput.StreamFailed(request.Stream, rejected.Message);
         }
         catch (OperationCanceledException)
         {
@@ -351,7 +351,7 @@ internal sealed partial class PoolStreams(
         Level = LogLevel.Warning,
         Message = "serf: {Pool}: a stream from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
     )]
-    private static partial void LogStreamRefused(
+    private static partial void LogStreamRejected(
         ILogger logger,
         string pool,
         IPEndPoint from,

@@ -44,7 +44,7 @@ public sealed record PoolView
     public SerfMember? Find(string name) => _members.Find(name);
 
     /// <summary>Counts the members that have this status.</summary>
-    public int CountOf(MemberStatus status) => Members.Count(member => member.Status == status);
+    public int CountMembers(MemberStatus status) => Members.Count(member => member.Status == status);
 }
 
 /// <summary>Numbers about a pool, as <c>info</c> shows them.</summary>

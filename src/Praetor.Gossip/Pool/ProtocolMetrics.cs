@@ -144,7 +144,7 @@ internal sealed class ProtocolMetrics
 
     private static IEnumerable<(string Name, int Count)> StatesOf(PoolView view)
     {
-        var (failed, left) = (view.CountOf(Serf.MemberStatus.Failed), view.CountOf(Serf.MemberStatus.Left));
+        var (failed, left) = (view.CountMembers(Serf.MemberStatus.Failed), view.CountMembers(Serf.MemberStatus.Left));
         var suspect = view.Suspects.Count;
         return
         [

@@ -136,12 +136,12 @@ internal sealed class SerfCore
         }
 
         (Now, Effects) = (now, effects);
-        var refusal = Take(input);
+        var rejection = Take(input);
         Tick();
         FinishJoins();
         _clocks.Record(effects);
         _coalescer.Pass(effects.Events, now);
-        return refusal;
+        return rejection;
     }
 
     /// <summary>Gives an input to memberlist's core, in this step.</summary>

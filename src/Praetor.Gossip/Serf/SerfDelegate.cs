@@ -55,8 +55,8 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
         return core.Options.Admits?.Invoke(applicant) ?? true;
     }
 
-    public string? FaultOfMerge(IReadOnlyList<SwimMember> members) =>
-        core.Options.FaultOfMerge?.Invoke([.. members.Select(ToMember)]);
+    public string? ValidateMerge(IReadOnlyList<SwimMember> members) =>
+        core.Options.ValidateMerge?.Invoke([.. members.Select(ToMember)]);
 
     public byte[] LocalState(bool isJoin)
     {
@@ -174,7 +174,7 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
         }
         catch (WireFormatException)
         {
-            core.Effects.Refused++;
+            core.Effects.Rejected++;
         }
     }
 
@@ -222,7 +222,7 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
     private SerfMessage? Decode(ReadOnlySpan<byte> bytes)
     {
         var message = SerfReader.TryDecode(bytes);
-        core.Effects.Refused += message is null ? 1 : 0;
+        core.Effects.Rejected += message is null ? 1 : 0;
         return message;
     }
 

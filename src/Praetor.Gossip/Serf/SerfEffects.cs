@@ -16,14 +16,14 @@ internal sealed class SerfEffects
     public List<SnapshotLine> Snapshot { get; } = [];
 
     /// <summary>The number of messages from peers that were rejected as malformed.</summary>
-    public int Refused { get; set; }
+    public int Rejected { get; set; }
 
     public void Clear()
     {
         Swim.Clear();
         Events.Clear();
         Snapshot.Clear();
-        Refused = 0;
+        Rejected = 0;
     }
 }
 

@@ -94,5 +94,5 @@ public sealed record SerfOptions
     /// Validates the other pool's members during a join. It returns the reason to reject the merge, or null to allow
     /// it. If it is not set, no such check is made.
     /// </summary>
-    public Func<IReadOnlyList<SerfMember>, string?>? FaultOfMerge { get; init; }
+    public Func<IReadOnlyList<SerfMember>, string?>? ValidateMerge { get; init; }
 }

@@ -13,11 +13,11 @@ internal sealed class SnapshotClocks(SerfCore core)
             return;
         }
 
-        core.Clock.Witness(remembered.TimeOf(SnapshotClock.Members));
-        core.Events.Clock.Witness(remembered.TimeOf(SnapshotClock.Events));
-        core.Queries.Clock.Witness(remembered.TimeOf(SnapshotClock.Queries));
-        core.Events.Ignore(remembered.TimeOf(SnapshotClock.Events) + 1);
-        core.Queries.Ignore(remembered.TimeOf(SnapshotClock.Queries) + 1);
+        core.Clock.Witness(remembered.ToTime(SnapshotClock.Members));
+        core.Events.Clock.Witness(remembered.ToTime(SnapshotClock.Events));
+        core.Queries.Clock.Witness(remembered.ToTime(SnapshotClock.Queries));
+        core.Events.Ignore(remembered.ToTime(SnapshotClock.Events) + 1);
+        core.Queries.Ignore(remembered.ToTime(SnapshotClock.Queries) + 1);
     }
 
     /// <summary>Adds a line for each clock that has moved.</summary>

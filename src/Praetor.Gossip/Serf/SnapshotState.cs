@@ -13,7 +13,7 @@ internal sealed class SnapshotState
     public IReadOnlyDictionary<string, GossipAddress> Members => _members;
 
     /// <summary>The last time of a clock; 0 for none.</summary>
-    public ulong TimeOf(SnapshotClock clock) => _times[(int)clock];
+    public ulong ToTime(SnapshotClock clock) => _times[(int)clock];
 
     /// <summary>Updates the state with one line of the snapshot.</summary>
     /// <param name="line">The line.</param>
@@ -48,9 +48,9 @@ internal sealed class SnapshotState
 
         foreach (var clock in new[] { SnapshotClock.Members, SnapshotClock.Events, SnapshotClock.Queries })
         {
-            if (TimeOf(clock) > 0)
+            if (ToTime(clock) > 0)
             {
-                yield return new SnapshotLine.Clock(clock, TimeOf(clock));
+                yield return new SnapshotLine.Clock(clock, ToTime(clock));
             }
         }
     }

@@ -10,7 +10,7 @@ internal interface ISwimDelegate
     bool Admits(SwimMember member);
 
     /// <summary>Why the pools must not merge, given the other pool's nodes; null if they may.</summary>
-    string? FaultOfMerge(IReadOnlyList<SwimMember> members);
+    string? ValidateMerge(IReadOnlyList<SwimMember> members);
 
     /// <summary>Returns the application's state to include in a push/pull.</summary>
     byte[] LocalState(bool isJoin);

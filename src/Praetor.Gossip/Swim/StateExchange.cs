@@ -80,9 +80,9 @@ internal sealed class StateExchange
             case SwimMessage.PushPull theirs:
                 // The response is built before the merge, so that it has this node's state and not an echo of theirs.
                 _core.Effects.Responses.Add(new StreamResponse(request.Ticket, LocalState(theirs.IsJoin)));
-                if (Merge(theirs) is { } refusal)
+                if (Merge(theirs) is { } rejection)
                 {
-                    _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.MergeRefused, "", refusal));
+                    _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.MergeRejected, "", rejection));
                 }
 
                 break;
@@ -145,7 +145,7 @@ internal sealed class StateExchange
         }
         else if (error is not null && !exchange.IsPing)
         {
-            _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.MergeRefused, "", error));
+            _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.MergeRejected, "", error));
         }
     }
 
@@ -169,14 +169,14 @@ internal sealed class StateExchange
     /// <summary>Merges another node's state. Returns the reason if it is rejected, otherwise null.</summary>
     private string? Merge(SwimMessage.PushPull theirs)
     {
-        if (VersionCheck.FaultOf(_core.Table.Nodes, theirs.Nodes) is { } incompatible)
+        if (VersionCheck.Validate(_core.Table.Nodes, theirs.Nodes) is { } incompatible)
         {
             return incompatible;
         }
 
-        if (theirs.IsJoin && _core.Application.FaultOfMerge([.. theirs.Nodes.Select(ToMember)]) is { } refusal)
+        if (theirs.IsJoin && _core.Application.ValidateMerge([.. theirs.Nodes.Select(ToMember)]) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         foreach (var node in theirs.Nodes)

@@ -92,7 +92,7 @@ internal enum SwimNoticeKind
     IdConflict,
 
     /// <summary>A push/pull was rejected; the detail has the reason.</summary>
-    MergeRefused,
+    MergeRejected,
 
     /// <summary>The table of nodes is full.</summary>
     TooManyNodes,

@@ -9,7 +9,7 @@ namespace Praetor.Gossip.Swim;
 internal static class VersionCheck
 {
     /// <summary>Returns memberlist's error text if they may not merge, otherwise null.</summary>
-    public static string? FaultOf(IReadOnlyList<SwimNode> ours, IReadOnlyList<PushPullNode> theirs)
+    public static string? Validate(IReadOnlyList<SwimNode> ours, IReadOnlyList<PushPullNode> theirs)
     {
         var protocol = VersionRange.All;
         var application = VersionRange.All;

@@ -98,7 +98,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
     private static CallStatus? StatusOf(Exception ended) =>
         ended switch
         {
-            RpcException failed => GrpcClient.StatusOf(failed),
+            RpcException failed => GrpcClient.ToStatus(failed),
             InvalidProtocolBufferException or InvalidDataException => new(CallCode.Internal, ended.Message),
             IOException or HttpRequestException or InvalidOperationException or OperationCanceledException => new(
                 CallCode.Unavailable,

@@ -67,7 +67,7 @@ public sealed class GrpcClient(
 
     internal static RpcError ToError(RpcMethod method, RpcException failed)
     {
-        var status = StatusOf(failed);
+        var status = ToStatus(failed);
         if (ServerChannels.WasNotSent(failed))
         {
             return new RpcError(RpcErrorCode.ServerUnreachable, WellKnownErrors.ConnectPrefix + status.Text);
@@ -116,7 +116,7 @@ public sealed class GrpcClient(
         catch (RpcException ended)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return new SubscriptionEnd(StatusOf(ended));
+            return new SubscriptionEnd(ToStatus(ended));
         }
         catch (InvalidProtocolBufferException malformed)
         {
@@ -126,7 +126,7 @@ public sealed class GrpcClient(
     }
 
     /// <summary>The server's status, or one for the exception that ended the call on this side.</summary>
-    internal static CallStatus StatusOf(RpcException failed) =>
+    internal static CallStatus ToStatus(RpcException failed) =>
         failed.Status.DebugException switch
         {
             null => failed.Status.ToCallStatus(),

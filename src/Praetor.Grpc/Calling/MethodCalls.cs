@@ -23,7 +23,7 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
             RaftPeerRequest it => DoneAsync(
                 new OperatorService.OperatorServiceClient(channel).TransferLeaderAsync(
                     new() { Id = it.ID },
-                    OptionsOf(it)
+                    CreateOptions(it)
                 )
             ),
             PeeringTokenRequest it => GenerateTokenAsync(it),
@@ -35,14 +35,14 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
                         PeeringToken = it.PeeringToken,
                         Meta = { it.Meta.ToPairs() },
                     },
-                    OptionsOf(it)
+                    CreateOptions(it)
                 )
             ),
             PeeringChange it when method == PeeringMethods.Delete => DoneAsync(
-                Peerings.PeeringDeleteAsync(new() { Name = it.Peering.Name }, OptionsOf(it))
+                Peerings.PeeringDeleteAsync(new() { Name = it.Peering.Name }, CreateOptions(it))
             ),
             PeeringChange it => DoneAsync(
-                Peerings.PeeringWriteAsync(new() { Peering = it.Peering.ToStored() }, OptionsOf(it))
+                Peerings.PeeringWriteAsync(new() { Peering = it.Peering.ToStored() }, CreateOptions(it))
             ),
             PeeringQuery it when method == PeeringMethods.Read => ReadAsync(it),
             PeeringQuery it when method == PeeringMethods.List => ListAsync(it),
@@ -61,20 +61,20 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
                     Meta = { request.Meta.ToPairs() },
                     ServerExternalAddresses = { request.ServerExternalAddresses ?? [] },
                 },
-                OptionsOf(request)
+                CreateOptions(request)
             ),
             static it => new PeeringTokenReply { PeeringToken = it.PeeringToken }
         );
 
     private Task<object> ReadAsync(PeeringQuery query) =>
         ReplyAsync(
-            Peerings.PeeringReadAsync(new() { Name = query.Name }, OptionsOf(query)),
+            Peerings.PeeringReadAsync(new() { Name = query.Name }, CreateOptions(query)),
             static it => new IndexedPeering { Index = it.Peering?.ModifyIndex ?? 0, Peering = it.Peering?.ToRecord() }
         );
 
     private Task<object> ListAsync(PeeringQuery query) =>
         ReplyAsync(
-            Peerings.PeeringListAsync(new(), OptionsOf(query)),
+            Peerings.PeeringListAsync(new(), CreateOptions(query)),
             static it => new IndexedPeerings
             {
                 Index = it.Index,
@@ -84,11 +84,11 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
 
     private Task<object> ReadTrustBundleAsync(PeeringQuery query) =>
         ReplyAsync(
-            Peerings.TrustBundleReadAsync(new() { Name = query.Name }, OptionsOf(query)),
+            Peerings.TrustBundleReadAsync(new() { Name = query.Name }, CreateOptions(query)),
             static it => new IndexedTrustBundle
             {
                 Index = it.Index,
-                Bundle = it.Bundle is { } bundle ? TrustBundle.Of(bundle) : null,
+                Bundle = it.Bundle is { } bundle ? TrustBundle.From(bundle) : null,
             }
         );
 
@@ -96,9 +96,9 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
         ReplyAsync(
             Peerings.TrustBundleListByServiceAsync(
                 new() { ServiceName = query.ServiceName, Kind = query.Kind },
-                OptionsOf(query)
+                CreateOptions(query)
             ),
-            static it => new IndexedTrustBundles { Index = it.Index, Bundles = [.. it.Bundles.Select(TrustBundle.Of)] }
+            static it => new IndexedTrustBundles { Index = it.Index, Bundles = [.. it.Bundles.Select(TrustBundle.From)] }
         );
 
     private Task<object> ExchangeSecretAsync(ExchangeSecretCall request) =>
@@ -110,7 +110,7 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
             static it => new ExchangedSecret { StreamSecret = it.StreamSecret }
         );
 
-    private CallOptions OptionsOf(IServerRequest request) =>
+    private CallOptions CreateOptions(IServerRequest request) =>
         new(
             request is QueryOptions query ? QueryHeaders.Of(query) : TokenHeader.Of(request.Token),
             cancellationToken: ended

@@ -92,7 +92,7 @@ internal sealed class PeerChannel : IDisposable
             {
                 OperationCanceledException => "i/o timeout",
                 UntrustedPeerException untrusted => untrusted.Details,
-                _ => TlsFailure.ReasonOf(failed) ?? failed.Message,
+                _ => TlsFailure.FindReason(failed) ?? failed.Message,
             };
             throw new IOException($"dial tcp {_target.Address}: {reason}");
         }

@@ -27,7 +27,7 @@ public sealed class PeerDialer(TimeProvider time) : IPeerDialer
         catch (RpcException failed)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return (null, GrpcClient.StatusOf(failed));
+            return (null, GrpcClient.ToStatus(failed));
         }
     }
 

@@ -27,7 +27,7 @@ internal static class DynamicMessage
     /// <summary>Encodes an immutable map. A null or empty map produces no bytes.</summary>
     public static ByteString ToBytes(IReadOnlyDictionary<string, object?>? map) =>
         map is { Count: > 0 }
-            ? Encoded.Of(map, static it => StructOf(it).ToByteString(), static it => it.Length)
+            ? Encoded.GetOrAdd(map, static it => StructOf(it).ToByteString(), static it => it.Length)
             : ByteString.Empty;
 
     /// <summary>The map; null if it is empty.</summary>

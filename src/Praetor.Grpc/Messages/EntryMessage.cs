@@ -8,7 +8,7 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Grpc.Messages;
 
 /// <summary>
-/// Converts a stored configuration entry from msgpack to Consul's protobuf message <c>ConfigEntry</c>, by
+/// Converts a stored config entry from msgpack to Consul's protobuf message <c>ConfigEntry</c>, by
 /// <see cref="EntrySchema"/>. Fields that Consul 1.16 does not have are left out.
 /// </summary>
 internal static class EntryMessage
@@ -20,7 +20,7 @@ internal static class EntryMessage
 
     /// <summary>The bytes of the message, for a kind that has a topic.</summary>
     /// <exception cref="WireFormatException">A field has the wrong type for this kind of config entry.</exception>
-    public static ByteString Of(ConfigEntry entry) => Encoded.Of(entry, Encode, static it => it.Length);
+    public static ByteString Of(ConfigEntry entry) => Encoded.GetOrAdd(entry, Encode, static it => it.Length);
 
     private static ByteString Encode(ConfigEntry entry)
     {

@@ -70,7 +70,7 @@ internal static class PeerMessages
             PeerId = request.PeerId,
             ResponseNonce = request.Nonce,
             ResourceUrl = request.Url,
-            Error = request.Error is { } error ? new Refusal { Code = (int)error.Code, Message = error.Text } : null,
+            Error = request.Error is { } error ? new Rejection { Code = (int)error.Code, Message = error.Text } : null,
         };
 
     private static Payload.Response ToPayload(this PeerResponse response) =>

@@ -37,7 +37,7 @@ internal sealed class BootstrapService(IDataplaneCalls calls) : DataplaneService
             FeatureName = it,
             Supported = it != DataplaneFeatures.Fips,
         });
-        return await calls.DenialOfFeaturesAsync(context.Token(), context.CancellationToken) is { } denial
+        return await calls.AuthorizeFeaturesAsync(context.Token(), context.CancellationToken) is { } denial
             ? throw DataplaneReplies.ExceptionOf(denial)
             : new() { SupportedDataplaneFeatures = { features } };
     }

@@ -49,7 +49,7 @@ internal sealed class DnsRelayService(DnsRelay relay) : DNSService.DNSServiceBas
         {
             null => throw new RpcException(new Status(StatusCode.ResourceExhausted, "too many DNS queries at once")),
             [] => throw new RpcException(new Status(StatusCode.Internal, "failure decoding dns request")),
-            var answer => new QueryResponse { Msg = UnsafeByteOperations.UnsafeWrap(answer) },
+            var response => new QueryResponse { Msg = UnsafeByteOperations.UnsafeWrap(response) },
         };
     }
 }

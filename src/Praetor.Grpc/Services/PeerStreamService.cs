@@ -57,9 +57,9 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
     )
     {
         var stream = new AcceptedStream(requestStream, responseStream);
-        if (await acceptor.ServeAsync(stream, context.CancellationToken) is { Code: not CallCode.Ok } refusal)
+        if (await acceptor.ServeAsync(stream, context.CancellationToken) is { Code: not CallCode.Ok } rejection)
         {
-            throw new RpcException(refusal.ToStatus());
+            throw new RpcException(rejection.ToStatus());
         }
     }
 
@@ -119,7 +119,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
         private static CallStatus? StatusOf(Exception ended) =>
             ended switch
             {
-                RpcException refused => refused.Status.ToCallStatus(),
+                RpcException failure => failure.Status.ToCallStatus(),
                 InvalidProtocolBufferException => CallStatuses.Malformed.ToCallStatus(),
                 IOException or InvalidOperationException or OperationCanceledException => new(
                     CallCode.Unavailable,

@@ -112,7 +112,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
         it switch
         {
             InstancesChanged { Changes.Count: > 1 } batch => SumOf(
-                batch.Changes.Select(static change => WireRecords.LengthOf(change.Instance))
+                batch.Changes.Select(static change => WireRecords.GetLength(change.Instance))
             ),
             EntriesChanged batch => SumOf(
                 batch.Changes.Select(static change => (long)change.Entry.Content.Encoded.Length)

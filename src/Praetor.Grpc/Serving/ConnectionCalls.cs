@@ -34,7 +34,7 @@ internal sealed class ConnectionCalls(FairQueue queue, IPAddress client) : Memor
     /// <summary>The handler of a call has ended, and has given its whole reply to Kestrel.</summary>
     public void End()
     {
-        var open = queue.ClientOf(ClientId.OfAddress(client)).Open(CloseConnection);
+        var open = queue.GetClient(ClientId.OfAddress(client)).Open(CloseConnection);
         lock (_gate)
         {
             _ended.Push(open);

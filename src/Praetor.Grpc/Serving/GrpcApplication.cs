@@ -85,8 +85,8 @@ internal sealed partial class GrpcApplication(
         var token = context.Request.Headers[TokenHeader.Name].ToString();
         var address = context.Connection.RemoteIpAddress;
         return token.Length == 0 && (method.Type == MethodType.ServerStreaming || method.OpensWithSecret)
-            ? queue.ClientOf(ClientId.OfAddress(address))
-            : queue.ClientOf(token, address);
+            ? queue.GetClient(ClientId.OfAddress(address))
+            : queue.GetClient(token, address);
     }
 
     /// <summary>Uses the texts of Go's gRPC library, from which a client can tell whether a service exists.</summary>
@@ -163,8 +163,8 @@ internal sealed partial class GrpcApplication(
     {
         switch (failure)
         {
-            case RpcException refusal:
-                return refusal.Status;
+            case RpcException rejection:
+                return rejection.Status;
             case InvalidProtocolBufferException:
                 return CallStatuses.Malformed;
             case OperationCanceledException or IOException:

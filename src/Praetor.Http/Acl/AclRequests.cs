@@ -150,7 +150,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
             method,
             request with
             {
-                Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+                Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
                 Token = exchange.Token,
             },
             exchange.Aborted

@@ -13,7 +13,7 @@ namespace Praetor.Http.Acl;
 /// </summary>
 internal static class AclRoute
 {
-    public static Route Of(ApiAgent agent, string pattern, IReadOnlyList<string> methods, ApiHandler handler) =>
+    public static Route Create(ApiAgent agent, string pattern, IReadOnlyList<string> methods, ApiHandler handler) =>
         new(
             pattern,
             methods,
@@ -28,5 +28,5 @@ internal static class AclRoute
 
     /// <summary>A route whose body is an object to store.</summary>
     public static Route Writing(ApiAgent agent, string pattern, IReadOnlyList<string> methods, ApiHandler handler) =>
-        Of(agent, pattern, methods, LargeBodies.Guard(agent, handler, AclAccess.Write, AclResource.Acl));
+        Create(agent, pattern, methods, LargeBodies.Guard(agent, handler, AclAccess.Write, AclResource.Acl));
 }

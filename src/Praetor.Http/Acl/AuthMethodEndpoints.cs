@@ -15,7 +15,7 @@ internal sealed class AuthMethodEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/acl/auth-methods", ["GET"], ListAsync),
+            AclRoute.Create(agent, "/v1/acl/auth-methods", ["GET"], ListAsync),
             AclRoute.Writing(agent, "/v1/acl/auth-method", ["PUT"], exchange => SetAsync(exchange, "")),
             AclRoute.Writing(agent, "/v1/acl/auth-method/", ["GET", "PUT", "DELETE"], ByNameAsync),
         ];

@@ -18,8 +18,8 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/internal/acl/authorize", ["POST"], AuthorizeAsync),
-            AclRoute.Of(agent, "/v1/acl/explain", ["GET"], ExplainAsync),
+            AclRoute.Create(agent, "/v1/internal/acl/authorize", ["POST"], AuthorizeAsync),
+            AclRoute.Create(agent, "/v1/acl/explain", ["GET"], ExplainAsync),
         ];
 
     private async ValueTask AuthorizeAsync(ApiExchange exchange)
@@ -42,7 +42,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
             request.Datacenter == agent.Datacenter
                 ? (await agent.Tokens.ResolveAsync(request.Token, exchange.Aborted)).Match(
                     permissions => permissions.Authorize(queries),
-                    refusal => refusal
+                    rejection => rejection
                 )
                 : await agent.Server.CallAsync(AclMethods.Authorize, request, exchange.Aborted);
         if (result.TryGet(out var responses, out var error))
@@ -118,5 +118,5 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
         return agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
     }
 
-    private string DatacenterOf(ApiExchange exchange) => ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+    private string DatacenterOf(ApiExchange exchange) => ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
 }

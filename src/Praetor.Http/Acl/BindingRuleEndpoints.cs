@@ -15,7 +15,7 @@ internal sealed class BindingRuleEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/acl/binding-rules", ["GET"], ListAsync),
+            AclRoute.Create(agent, "/v1/acl/binding-rules", ["GET"], ListAsync),
             AclRoute.Writing(agent, "/v1/acl/binding-rule", ["PUT"], exchange => SetAsync(exchange, "")),
             AclRoute.Writing(agent, "/v1/acl/binding-rule/", ["GET", "PUT", "DELETE"], ByIdAsync),
         ];

@@ -39,8 +39,8 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
                 AclMethods.OidcCallback,
                 static (OidcCallbackParameters body) => new OidcCallbackRequest { Auth = body }
             ),
-            AclRoute.Of(agent, "/v1/acl/logout", ["POST"], LogoutAsync),
-            AclRoute.Of(agent, "/v1/internal/ui/oidc-auth-methods", ["GET"], ListAsync),
+            AclRoute.Create(agent, "/v1/acl/logout", ["POST"], LogoutAsync),
+            AclRoute.Create(agent, "/v1/internal/ui/oidc-auth-methods", ["GET"], ListAsync),
         ];
 
     /// <summary>
@@ -54,7 +54,7 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
         where TBody : class, IJsonRecord<TBody>
         where TRequest : AclWrite
         where TReply : IJsonRecord<TReply> =>
-        AclRoute.Of(
+        AclRoute.Create(
             agent,
             path,
             ["POST"],
@@ -104,5 +104,5 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
             reply => exchange.RespondWithJsonListAsync(reply.AuthMethods ?? [])
         );
 
-    private string DatacenterOf(ApiExchange exchange) => ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+    private string DatacenterOf(ApiExchange exchange) => ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
 }

@@ -13,10 +13,10 @@ internal sealed class PolicyEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/acl/policies", ["GET"], ListAsync),
+            AclRoute.Create(agent, "/v1/acl/policies", ["GET"], ListAsync),
             AclRoute.Writing(agent, "/v1/acl/policy", ["PUT"], exchange => SetAsync(exchange, "")),
             AclRoute.Writing(agent, "/v1/acl/policy/", ["GET", "PUT", "DELETE"], ByIdAsync),
-            AclRoute.Of(agent, "/v1/acl/policy/name/", ["GET"], ByNameAsync),
+            AclRoute.Create(agent, "/v1/acl/policy/name/", ["GET"], ByNameAsync),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

@@ -59,7 +59,7 @@ internal static class RemotePermissions
     {
         request = request with
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Expanded = true,
         };
         var result = await agent.Server.CallAsync(AclMethods.TokenRead, request, exchange.Aborted);

@@ -9,13 +9,13 @@ namespace Praetor.Http.Acl;
 /// <summary><c>/v1/acl/replication</c>. It needs no token, so that a health check can ask it.</summary>
 internal sealed class ReplicationEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [AclRoute.Of(agent, "/v1/acl/replication", ["GET"], StatusAsync)];
+    public IEnumerable<Route> Routes => [AclRoute.Create(agent, "/v1/acl/replication", ["GET"], StatusAsync)];
 
     private async ValueTask StatusAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

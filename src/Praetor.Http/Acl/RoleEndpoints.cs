@@ -13,10 +13,10 @@ internal sealed class RoleEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/acl/roles", ["GET"], ListAsync),
+            AclRoute.Create(agent, "/v1/acl/roles", ["GET"], ListAsync),
             AclRoute.Writing(agent, "/v1/acl/role", ["PUT"], exchange => SetAsync(exchange, "")),
             AclRoute.Writing(agent, "/v1/acl/role/", ["GET", "PUT", "DELETE"], ByIdAsync),
-            AclRoute.Of(agent, "/v1/acl/role/name/", ["GET"], ByNameAsync),
+            AclRoute.Create(agent, "/v1/acl/role/name/", ["GET"], ByNameAsync),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

@@ -16,9 +16,9 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/acl/templated-policies", ["GET"], ForReaders(ListAsync)),
-            AclRoute.Of(agent, "/v1/acl/templated-policy/name/", ["GET"], ForReaders(ReadAsync)),
-            AclRoute.Of(agent, "/v1/acl/templated-policy/preview/", ["POST"], ForReaders(PreviewAsync)),
+            AclRoute.Create(agent, "/v1/acl/templated-policies", ["GET"], ForReaders(ListAsync)),
+            AclRoute.Create(agent, "/v1/acl/templated-policy/name/", ["GET"], ForReaders(ReadAsync)),
+            AclRoute.Create(agent, "/v1/acl/templated-policy/preview/", ["POST"], ForReaders(PreviewAsync)),
         ];
 
     private ApiHandler ForReaders(ApiHandler handler) =>
@@ -77,11 +77,11 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
         {
             var policy = new AclTemplatedPolicy { TemplateName = name, TemplateVariables = variables };
             await (
-                template.FaultOf(variables.Name) is { } fault
+                template.Validate(variables.Name) is { } fault
                     ? exchange.RespondBadRequestAsync(
                         $"validation error for templated policy: {GoQuote.Quote(name)}: {fault}"
                     )
-                    : exchange.RespondWithJsonAsync(SyntheticPolicies.Of(policy))
+                    : exchange.RespondWithJsonAsync(SyntheticPolicies.Create(policy))
             );
         }
     }

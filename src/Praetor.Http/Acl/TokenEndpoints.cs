@@ -20,11 +20,11 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Of(agent, "/v1/acl/bootstrap", ["PUT"], BootstrapAsync),
-            AclRoute.Of(agent, "/v1/acl/tokens", ["GET"], ListAsync),
+            AclRoute.Create(agent, "/v1/acl/bootstrap", ["PUT"], BootstrapAsync),
+            AclRoute.Create(agent, "/v1/acl/tokens", ["GET"], ListAsync),
             AclRoute.Writing(agent, "/v1/acl/token", ["PUT"], CreateAsync),
             AclRoute.Writing(agent, "/v1/acl/token/", ["GET", "PUT", "DELETE"], ByAccessorAsync),
-            AclRoute.Of(agent, "/v1/acl/token/self", ["GET"], SelfAsync),
+            AclRoute.Create(agent, "/v1/acl/token/self", ["GET"], SelfAsync),
         ];
 
     private async ValueTask BootstrapAsync(ApiExchange exchange)

@@ -72,15 +72,15 @@ internal sealed class AgentPermissions(ApiAgent agent)
             sidecar.Token.Length > 0 ? sidecar.Token : exchange.Token,
             exchange.Aborted
         );
-        var refusal = resolved.TryGet(out var authorizer, out var unknown)
+        var rejection = resolved.TryGet(out var authorizer, out var unknown)
             ? RegistrationsOf(exchange, authorizer).RegisterSidecar(owner, sidecar)
             : unknown;
-        if (refusal is not null)
+        if (rejection is not null)
         {
-            await exchange.RespondWithErrorAsync(refusal);
+            await exchange.RespondWithErrorAsync(rejection);
         }
 
-        return refusal is null;
+        return rejection is null;
     }
 
     /// <summary>
@@ -129,14 +129,14 @@ internal sealed class AgentPermissions(ApiAgent agent)
         if (
             (await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)).TryGet(
                 out var authorizer,
-                out var refusal
+                out var rejection
             )
         )
         {
             return authorizer;
         }
 
-        await exchange.RespondWithErrorAsync(refusal);
+        await exchange.RespondWithErrorAsync(rejection);
         return null;
     }
 

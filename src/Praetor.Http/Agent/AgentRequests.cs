@@ -52,12 +52,12 @@ internal static class AgentRequests
     }
 
     /// <summary>The value of <c>?enable=</c>; null with an error text if it is missing or not valid.</summary>
-    public static bool? Enable(QueryParameters query, out string refusal)
+    public static bool? Enable(QueryParameters query, out string rejection)
     {
-        refusal = "";
+        rejection = "";
         if (!query.Has("enable"))
         {
-            refusal = "Missing value for enable";
+            rejection = "Missing value for enable";
             return null;
         }
 
@@ -69,7 +69,7 @@ internal static class AgentRequests
             case "0" or "f" or "F" or "FALSE" or "false" or "False":
                 return false;
             default:
-                refusal = $"Invalid value for enable: {GoQuote.Quote(value)}";
+                rejection = $"Invalid value for enable: {GoQuote.Quote(value)}";
                 return null;
         }
     }

@@ -74,9 +74,9 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
     private async ValueTask MaintenanceAsync(ApiExchange exchange)
     {
-        if (AgentRequests.Enable(exchange.Query, out var refusal) is not { } isEnabled)
+        if (AgentRequests.Enable(exchange.Query, out var rejection) is not { } isEnabled)
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

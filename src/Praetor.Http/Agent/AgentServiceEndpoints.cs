@@ -76,9 +76,9 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
     private async ValueTask ReadAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -192,9 +192,9 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             return;
         }
 
-        if (AgentRequests.Enable(exchange.Query, out var refusal) is not { } isEnabled)
+        if (AgentRequests.Enable(exchange.Query, out var rejection) is not { } isEnabled)
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

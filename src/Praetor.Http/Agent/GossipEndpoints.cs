@@ -37,7 +37,7 @@ internal sealed class GossipEndpoints(ApiAgent agent)
             {
                 json.WriteStartObject();
                 json.WriteString("Name", name);
-                json.WriteString("Address", Member.Of(member).Address);
+                json.WriteString("Address", Member.From(member).Address);
                 json.WriteEndObject();
             }
         }

@@ -38,7 +38,7 @@ internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent
 
         var request = new AgentCommandRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Command = command,
         };

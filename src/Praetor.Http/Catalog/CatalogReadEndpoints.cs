@@ -23,9 +23,9 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
 
     private async ValueTask DatacentersAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -62,7 +62,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             },
             (it, reply) =>
                 it.RespondWithJsonListAsync(
-                    agent.TranslatesFor(it) ? reply.Nodes?.Select(WanAddresses.Of).ToList() : reply.Nodes
+                    agent.TranslatesFor(it) ? reply.Nodes?.Select(WanAddresses.Translate).ToList() : reply.Nodes
                 )
         );
 
@@ -119,8 +119,8 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             },
             (it, reply) =>
                 it.RespondWithJsonListAsync(
-                    agent.TranslatesFor(it) ? reply.ServiceNodes?.Select(WanAddresses.Of).ToList() : reply.ServiceNodes,
-                    static (json, instance) => Normalized.Of(instance).WriteJson(json)
+                    agent.TranslatesFor(it) ? reply.ServiceNodes?.Select(WanAddresses.Translate).ToList() : reply.ServiceNodes,
+                    static (json, instance) => Normalized.Create(instance).WriteJson(json)
                 )
         );
     }
@@ -135,8 +135,8 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
                 (it, reply) =>
                     it.RespondWithJsonAsync(
-                        Normalized.Of(
-                            agent.TranslatesFor(it) ? WanAddresses.Of(reply.NodeServices) : reply.NodeServices
+                        Normalized.Create(
+                            agent.TranslatesFor(it) ? WanAddresses.Translate(reply.NodeServices) : reply.NodeServices
                         ),
                         Reads.WriteOrNull
                     )
@@ -157,8 +157,8 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 },
                 (it, reply) =>
                     it.RespondWithJsonAsync(
-                        Normalized.Of(
-                            agent.TranslatesFor(it) ? WanAddresses.Of(reply.NodeServices) : reply.NodeServices
+                        Normalized.Create(
+                            agent.TranslatesFor(it) ? WanAddresses.Translate(reply.NodeServices) : reply.NodeServices
                         )
                     )
             );

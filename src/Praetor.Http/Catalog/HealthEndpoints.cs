@@ -24,8 +24,8 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// </summary>
     private const long SharedInstanceBytesMax = 16 * 1024;
 
-    internal static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
-    private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Of);
+    internal static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Create);
+    private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Create);
     private static readonly KeptEncodings<InstanceList, SharedResponse> Responses = new();
 
     public IEnumerable<Route> Routes =>
@@ -142,7 +142,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     private IReadOnlyList<CheckServiceNode>? Translated(
         ApiExchange exchange,
         IReadOnlyList<CheckServiceNode>? instances
-    ) => agent.TranslatesFor(exchange) ? instances?.Select(WanAddresses.Of).ToList() : instances;
+    ) => agent.TranslatesFor(exchange) ? instances?.Select(WanAddresses.Translate).ToList() : instances;
 
     private static ValueTask RespondWithInstancesAsync(
         ApiExchange exchange,
@@ -150,7 +150,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     ) =>
         instances is InstanceList { Count: <= SharedInstancesMax } list
         && !exchange.IsIndented
-        && Responses.Of(list, Encode, static it => it.Json.Length) is var shared
+        && Responses.GetOrAdd(list, Encode, static it => it.Json.Length) is var shared
         && shared != SharedResponse.TooLarge
         && exchange.TryHoldResponse(shared.Json.Length)
             ? exchange.RespondWithSharedAsync(shared)
@@ -159,8 +159,8 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     private static SharedResponse Encode(InstanceList instances)
     {
         var bytesLeft = Math.Min(SharedResponse.BytesMax, instances.Count * SharedInstanceBytesMax);
-        return instances.All(it => (bytesLeft -= WireRecords.LengthOf(it)) >= 0)
-            ? new(GoJson.EncodeList([.. instances.Select(Normalized.Of)], GoJson.Compact))
+        return instances.All(it => (bytesLeft -= WireRecords.GetLength(it)) >= 0)
+            ? new(GoJson.EncodeList([.. instances.Select(Normalized.Create)], GoJson.Compact))
             : SharedResponse.TooLarge;
     }
 

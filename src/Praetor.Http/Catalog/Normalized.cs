@@ -8,22 +8,22 @@ namespace Praetor.Http.Catalog;
 /// </summary>
 internal static class Normalized
 {
-    public static CheckServiceNode Of(CheckServiceNode instance) =>
+    public static CheckServiceNode Create(CheckServiceNode instance) =>
         instance with
         {
-            Service = instance.Service is { } service ? Of(service) : null,
-            Checks = [.. (instance.Checks ?? []).Select(Of)],
+            Service = instance.Service is { } service ? Create(service) : null,
+            Checks = [.. (instance.Checks ?? []).Select(Create)],
         };
 
-    public static NodeService Of(NodeService service) => service.Tags is null ? service with { Tags = [] } : service;
+    public static NodeService Create(NodeService service) => service.Tags is null ? service with { Tags = [] } : service;
 
-    public static HealthCheck Of(HealthCheck check) =>
+    public static HealthCheck Create(HealthCheck check) =>
         check.ServiceTags is null ? check with { ServiceTags = [] } : check;
 
-    public static ServiceNode Of(ServiceNode instance) =>
+    public static ServiceNode Create(ServiceNode instance) =>
         instance.ServiceTags is null ? instance with { ServiceTags = [] } : instance;
 
-    public static NodeServices? Of(NodeServices? node)
+    public static NodeServices? Create(NodeServices? node)
     {
         if (node?.Services is not { } services)
         {
@@ -33,7 +33,7 @@ internal static class Normalized
         var normalized = new SortedList<string, NodeService>(services.Count, StringComparer.Ordinal);
         foreach (var (id, service) in services)
         {
-            normalized.Add(id, Of(service));
+            normalized.Add(id, Create(service));
         }
 
         return node with
@@ -42,6 +42,6 @@ internal static class Normalized
         };
     }
 
-    public static NodeServiceList Of(NodeServiceList list) =>
-        list.Services is { } services ? list with { Services = [.. services.Select(Of)] } : list;
+    public static NodeServiceList Create(NodeServiceList list) =>
+        list.Services is { } services ? list with { Services = [.. services.Select(Create)] } : list;
 }

@@ -22,7 +22,7 @@ internal static class ServiceListJson
         services ??= WireMap<IReadOnlyList<string>?>.Empty;
         return
             !exchange.IsIndented
-            && Responses.Of(services, Encode, static it => it.Json.Length) is var shared
+            && Responses.GetOrAdd(services, Encode, static it => it.Json.Length) is var shared
             && shared != SharedResponse.TooLarge
             && exchange.TryHoldResponse(shared.Json.Length)
             ? exchange.RespondWithSharedAsync(shared)
@@ -31,7 +31,7 @@ internal static class ServiceListJson
 
     private static SharedResponse Encode(TagsByService services)
     {
-        if (WireRecords.LengthOf(new IndexedServices { Services = services }) > SharedResponse.BytesMax)
+        if (WireRecords.GetLength(new IndexedServices { Services = services }) > SharedResponse.BytesMax)
         {
             return SharedResponse.TooLarge;
         }

@@ -10,10 +10,10 @@ internal static class WanAddresses
 {
     private const string Wan = "wan";
 
-    public static Node Of(Node node) =>
+    public static Node Translate(Node node) =>
         Find(node.TaggedAddresses) is { } address ? node with { Address = address } : node;
 
-    public static ServiceNode Of(ServiceNode instance)
+    public static ServiceNode Translate(ServiceNode instance)
     {
         var service = instance.ServiceTaggedAddresses?.GetValueOrDefault(Wan);
         return instance with
@@ -24,35 +24,35 @@ internal static class WanAddresses
         };
     }
 
-    public static CheckServiceNode Of(CheckServiceNode instance) =>
+    public static CheckServiceNode Translate(CheckServiceNode instance) =>
         instance with
         {
-            Node = instance.Node is { } node ? Of(node) : null,
-            Service = instance.Service is { } service ? Of(service) : null,
+            Node = instance.Node is { } node ? Translate(node) : null,
+            Service = instance.Service is { } service ? Translate(service) : null,
         };
 
-    public static NodeServices? Of(NodeServices? node) =>
+    public static NodeServices? Translate(NodeServices? node) =>
         node is null
             ? null
             : node with
             {
-                Node = node.Node is { } registered ? Of(registered) : null,
+                Node = node.Node is { } registered ? Translate(registered) : null,
                 Services = node.Services is { } services
                     ? new SortedList<string, NodeService>(
-                        services.ToDictionary(static it => it.Key, static it => Of(it.Value)),
+                        services.ToDictionary(static it => it.Key, static it => Translate(it.Value)),
                         StringComparer.Ordinal
                     )
                     : null,
             };
 
-    public static NodeServiceList Of(NodeServiceList node) =>
+    public static NodeServiceList Translate(NodeServiceList node) =>
         node with
         {
-            Node = node.Node is { } registered ? Of(registered) : null,
-            Services = node.Services?.Select(Of).ToList(),
+            Node = node.Node is { } registered ? Translate(registered) : null,
+            Services = node.Services?.Select(Translate).ToList(),
         };
 
-    private static NodeService Of(NodeService service) =>
+    private static NodeService Translate(NodeService service) =>
         service.TaggedAddresses?.GetValueOrDefault(Wan) is { Address.Length: > 0 } wan
             ? service with
             {

@@ -16,7 +16,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.ConfigEntries;
 
-/// <summary>Configuration entries: <c>/v1/config</c>.</summary>
+/// <summary>Config entries: <c>/v1/config</c>.</summary>
 internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 {
     // Three bytes (`{}` and a comma) decode to a record of kilobytes. This many records take a millisecond, so they are
@@ -103,14 +103,14 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!ConfigEntryText.TryReadKind(body, out var kind, out var fault))
         {
-            await TreeBody.RefuseAsync(exchange, fault);
+            await TreeBody.RejectAsync(exchange, fault);
             return;
         }
 
         var records = RecordsIn(body);
         if (
             records > RecordsWithoutPermissionsMax
-            && await LargeBodies.DenialOfAnyAsync(exchange, agent, AclAccess.Write, Written) is { } denial
+            && await LargeBodies.AuthorizeAnyAsync(exchange, agent, AclAccess.Write, Written) is { } denial
         )
         {
             await exchange.RespondWithErrorAsync(denial);
@@ -119,7 +119,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (records > SizeLimits.ConfigEntries.Objects)
         {
-            await TreeBody.RefuseAsync(
+            await TreeBody.RejectAsync(
                 exchange,
                 SizeLimits.Reject($"the entry has more than {SizeLimits.ConfigEntries.Objects} objects")
             );
@@ -127,15 +127,15 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         // Only an object has a kind.
-        if (!ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), (ObjectNode)body, out var entry, out fault))
+        if (!ConfigEntryText.TryRead(ConfigEntryKinds.Get(kind), (ObjectNode)body, out var entry, out fault))
         {
-            await TreeBody.RefuseAsync(exchange, fault);
+            await TreeBody.RejectAsync(exchange, fault);
             return;
         }
 
-        if (!TryReadCondition(exchange.Query, out var index, out var refusal))
+        if (!TryReadCondition(exchange.Query, out var index, out var rejection))
         {
-            await exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(rejection));
             return;
         }
 
@@ -147,7 +147,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
                 // Writes go to the primary datacenter regardless of the requested one. Exports are not replicated, so
                 // the client must actually target the primary.
                 kind == ConfigEntryKinds.ExportedServices
-                    ? ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter)
+                    ? ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter)
                     : "",
                 exchange.Token
             ),
@@ -225,9 +225,9 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (!TryReadCondition(exchange.Query, out var index, out var refusal))
+        if (!TryReadCondition(exchange.Query, out var index, out var rejection))
         {
-            await exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(rejection));
             return;
         }
 
@@ -253,10 +253,10 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     /// <summary>The index that <c>?cas=</c> names; null without it.</summary>
-    private static bool TryReadCondition(QueryParameters query, out ulong? index, out string refusal)
+    private static bool TryReadCondition(QueryParameters query, out ulong? index, out string rejection)
     {
         index = null;
-        refusal = "";
+        rejection = "";
         if (query.Get("cas") is not { Length: > 0 } text)
         {
             return true;
@@ -264,7 +264,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         var fault = GoNumber.ParseUnsigned(text, radix: 10, out var number);
         index = number;
-        refusal = fault == GoNumberFault.None ? "" : GoNumber.Describe("ParseUint", text, fault);
+        rejection = fault == GoNumberFault.None ? "" : GoNumber.Describe("ParseUint", text, fault);
         return fault == GoNumberFault.None;
     }
 

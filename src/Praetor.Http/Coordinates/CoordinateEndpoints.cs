@@ -107,7 +107,7 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
             CoordinateMethods.Update,
             request with
             {
-                Datacenter = ReadOptions.DatacenterOf(exchange.Query, inBody),
+                Datacenter = ReadOptions.GetDatacenter(exchange.Query, inBody),
                 Token = exchange.TokenOr(request.Token),
             },
             exchange.Aborted

@@ -28,7 +28,7 @@ internal sealed class FindingEndpoints(ApiAgent agent)
 
         var request = new DCSpecificRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             AllowStale = exchange.Query.Has("stale"),
         };
@@ -44,7 +44,7 @@ internal sealed class FindingEndpoints(ApiAgent agent)
     {
         var request = new DismissRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             ID = exchange.Query.Get("id"),
         };

@@ -33,7 +33,7 @@ internal sealed class LoadEndpoints(ApiAgent agent)
     {
         var request = new DCSpecificRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
         };
         var result = await agent.Server.CallAsync(StatusMethods.Load, request, exchange.Aborted);

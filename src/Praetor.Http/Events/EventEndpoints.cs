@@ -29,9 +29,9 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Event, exchange.PathRest) is { } denial)
+        if (await LargeBodies.AuthorizeWriteAsync(exchange, agent, AclResource.Event, exchange.PathRest) is { } denial)
         {
-            await RefuseAsync(exchange, denial);
+            await RejectAsync(exchange, denial);
             return;
         }
 
@@ -53,21 +53,21 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         };
         var result = await agent.Agent.Events.FireAsync(
             wanted,
-            ReadOptions.DatacenterOf(query, agent.Datacenter),
+            ReadOptions.GetDatacenter(query, agent.Datacenter),
             exchange.Token,
             exchange.Aborted
         );
         await (
             result.TryGet(out var fired, out var error)
                 ? exchange.RespondWithJsonAsync(fired)
-                : RefuseAsync(exchange, error)
+                : RejectAsync(exchange, error)
         );
     }
 
     /// <summary>
     /// As recorded from Consul, a denial does not name the permission, and an unknown token gets status 500.
     /// </summary>
-    private static ValueTask RefuseAsync(ApiExchange exchange, RpcError error)
+    private static ValueTask RejectAsync(ApiExchange exchange, RpcError error)
     {
         if (error.Kind != RpcErrorKind.PermissionDenied)
         {
@@ -84,9 +84,9 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

@@ -8,7 +8,7 @@ internal static class BodyLimit
     /// <param name="body">The result of reading the body.</param>
     /// <param name="lengthMax">The limit, in bytes.</param>
     /// <param name="setting">The key of the configuration that raises the limit.</param>
-    public static string Refusal(RequestBody body, long lengthMax, string setting) =>
+    public static string Rejection(RequestBody body, long lengthMax, string setting) =>
         SizeLimits.Reject(
             body.DeclaredLength is { } length
                 ? $"Request body({length} bytes) too large, max size: {lengthMax} bytes. {SeeAlso(setting)}"

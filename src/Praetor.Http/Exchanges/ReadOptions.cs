@@ -37,39 +37,39 @@ internal readonly record struct ReadOptions
         ApiExchange exchange,
         string localDatacenter,
         out ReadOptions options,
-        out string refusal
+        out string rejection
     )
     {
         var query = exchange.Query;
-        refusal = "";
+        rejection = "";
         options = new ReadOptions
         {
-            Datacenter = DatacenterOf(query, localDatacenter),
+            Datacenter = GetDatacenter(query, localDatacenter),
             Token = exchange.Token,
             Stale = query.Has("stale"),
             Consistent = query.Has("consistent"),
             Cached = query.Has("cached"),
             Filter = query.Get("filter"),
         };
-        if (!TryReadStaleMax(query, ref options, out refusal))
+        if (!TryReadStaleMax(query, ref options, out rejection))
         {
             return false;
         }
 
         if (options.Stale && options.Consistent)
         {
-            refusal = "Cannot specify ?stale with ?consistent, conflicting semantics.";
+            rejection = "Cannot specify ?stale with ?consistent, conflicting semantics.";
             return false;
         }
 
         if (options.Cached && options.Consistent)
         {
-            refusal = "Cannot specify ?cached with ?consistent, conflicting semantics.";
+            rejection = "Cannot specify ?cached with ?consistent, conflicting semantics.";
             return false;
         }
 
-        return TryReadWait(query, ref options, out refusal)
-            && TryReadCacheControl(exchange.RequestHeaders.CacheControl.ToString(), ref options, out refusal);
+        return TryReadWait(query, ref options, out rejection)
+            && TryReadCacheControl(exchange.RequestHeaders.CacheControl.ToString(), ref options, out rejection);
     }
 
     /// <summary>Applies the agent's settings for caching and <c>discovery_max_stale</c>.</summary>
@@ -92,7 +92,7 @@ internal readonly record struct ReadOptions
     }
 
     /// <summary>Returns the parameter <c>datacenter</c>, or else <c>dc</c>, or else the local datacenter.</summary>
-    public static string DatacenterOf(QueryParameters query, string localDatacenter) =>
+    public static string GetDatacenter(QueryParameters query, string localDatacenter) =>
         query.Get("datacenter") is { Length: > 0 } full ? full
         : query.Get("dc") is { Length: > 0 } named ? named
         : localDatacenter;
@@ -120,14 +120,14 @@ internal readonly record struct ReadOptions
     private static bool IsDiscovery(ReadOnlySpan<byte> path) =>
         path.StartsWith("/v1/catalog"u8) || path.StartsWith("/v1/health"u8);
 
-    private static bool TryReadWait(QueryParameters query, ref ReadOptions options, out string refusal)
+    private static bool TryReadWait(QueryParameters query, ref ReadOptions options, out string rejection)
     {
-        refusal = "";
+        rejection = "";
         if (query.Get("wait") is { Length: > 0 } wait)
         {
             if (!GoDuration.TryParse(wait, out var waitMax, out _))
             {
-                refusal = "Invalid wait time";
+                rejection = "Invalid wait time";
                 return false;
             }
 
@@ -138,7 +138,7 @@ internal readonly record struct ReadOptions
         {
             if (!ulong.TryParse(index, NumberStyles.None, CultureInfo.InvariantCulture, out var minIndex))
             {
-                refusal = "Invalid index";
+                rejection = "Invalid index";
                 return false;
             }
 
@@ -148,9 +148,9 @@ internal readonly record struct ReadOptions
         return true;
     }
 
-    private static bool TryReadStaleMax(QueryParameters query, ref ReadOptions options, out string refusal)
+    private static bool TryReadStaleMax(QueryParameters query, ref ReadOptions options, out string rejection)
     {
-        refusal = "";
+        rejection = "";
         if (query.Get("max_stale") is not { Length: > 0 } text)
         {
             return true;
@@ -158,7 +158,7 @@ internal readonly record struct ReadOptions
 
         if (!GoDuration.TryParse(text, out var staleMax, out _))
         {
-            refusal = $"Invalid max_stale value {GoQuote.Quote(text)}";
+            rejection = $"Invalid max_stale value {GoQuote.Quote(text)}";
             return false;
         }
 
@@ -166,9 +166,9 @@ internal readonly record struct ReadOptions
         return true;
     }
 
-    private static bool TryReadCacheControl(string header, ref ReadOptions options, out string refusal)
+    private static bool TryReadCacheControl(string header, ref ReadOptions options, out string rejection)
     {
-        refusal = "";
+        rejection = "";
         foreach (var part in header.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
             var directive = part.ToLowerInvariant();
@@ -194,7 +194,7 @@ internal readonly record struct ReadOptions
                 )
             )
             {
-                refusal = "Invalid Cache-Control header.";
+                rejection = "Invalid Cache-Control header.";
                 return false;
             }
 

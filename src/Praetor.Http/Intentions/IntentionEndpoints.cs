@@ -47,7 +47,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         );
 
     private ValueTask MatchAsync(ApiExchange exchange) =>
-        IntentionNames.MatchOf(exchange.Query).TryGet(out var match, out var refusal)
+        IntentionNames.MatchOf(exchange.Query).TryGet(out var match, out var rejection)
             ? Reads.ReadCatalogAsync(
                 exchange,
                 agent,
@@ -56,7 +56,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
                 static (it, reply) =>
                     it.RespondWithJsonAsync(it.Query.All("name").Zip(reply.Matches ?? []), WriteMatches)
             )
-            : exchange.RespondWithErrorAsync(refusal);
+            : exchange.RespondWithErrorAsync(rejection);
 
     /// <summary>As in Consul, a name without intentions has the value <c>null</c>.</summary>
     private static void WriteMatches(
@@ -86,9 +86,9 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: false).TryGet(out var ends, out var refusal))
+        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: false).TryGet(out var ends, out var rejection))
         {
-            await exchange.RespondWithErrorAsync(refusal);
+            await exchange.RespondWithErrorAsync(rejection);
             return;
         }
 
@@ -114,9 +114,9 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
     private async ValueTask ExactAsync(ApiExchange exchange)
     {
         var isRead = HttpMethods.IsGet(exchange.Method);
-        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var refusal))
+        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var rejection))
         {
-            await exchange.RespondWithErrorAsync(refusal);
+            await exchange.RespondWithErrorAsync(rejection);
             return;
         }
 
@@ -152,7 +152,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         {
             "PUT" => WriteByIdAsync(exchange, IntentionRequest.Update),
             "DELETE" => ApplyAsync(exchange, IntentionRequest.Delete, new Intention { ID = id }),
-            _ when id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault =>
+            _ when id.Length > 0 && UuidText.ValidateLookup(id, "config entry") is { } fault =>
                 exchange.RespondBadRequestAsync(fault),
             _ => GetAsync(exchange, new IntentionQueryRequest { IntentionID = id }),
         };
@@ -198,7 +198,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         await (
-            FaultOfTenancy(intention) is { } fault
+            ValidateTenancy(intention) is { } fault
                 ? exchange.RespondBadRequestAsync(fault)
                 : ApplyAsync(
                     exchange,
@@ -208,14 +208,14 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    private static string? FaultOfTenancy(Intention intention)
+    private static string? ValidateTenancy(Intention intention)
     {
-        return FaultOf("SourceNS", intention.SourceNS, "Namespaces")
-            ?? FaultOf("DestinationNS", intention.DestinationNS, "Namespaces")
-            ?? FaultOf("SourcePartition", intention.SourcePartition, "Partitions")
-            ?? FaultOf("DestinationPartition", intention.DestinationPartition, "Partitions");
+        return Validate("SourceNS", intention.SourceNS, "Namespaces")
+            ?? Validate("DestinationNS", intention.DestinationNS, "Namespaces")
+            ?? Validate("SourcePartition", intention.SourcePartition, "Partitions")
+            ?? Validate("DestinationPartition", intention.DestinationPartition, "Partitions");
 
-        static string? FaultOf(string field, string value, string feature) =>
+        static string? Validate(string field, string value, string feature) =>
             value is "" or Intention.DefaultNamespace
                 ? null
                 : $"Invalid {field}({value}): {feature} is a Consul Enterprise feature";

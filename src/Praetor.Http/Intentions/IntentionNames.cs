@@ -16,7 +16,7 @@ internal static class IntentionNames
     /// <summary>The parameters <c>source</c> and <c>destination</c>.</summary>
     public static RpcResult<IntentionQueryExact> EndsOf(QueryParameters query, bool allowsPeer)
     {
-        if ((FaultOfMissing(query, "source") ?? FaultOfMissing(query, "destination")) is { } missing)
+        if ((ValidateNotMissing(query, "source") ?? ValidateNotMissing(query, "destination")) is { } missing)
         {
             return missing;
         }
@@ -50,12 +50,12 @@ internal static class IntentionNames
     public static RpcResult<IntentionQueryMatch> MatchOf(QueryParameters query)
     {
         var by = query.Get("by");
-        var refusal = by is IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination
-            ? FaultOfMissing(query, "name")
-            : FaultOfMissing(query, "by")
+        var rejection = by is IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination
+            ? ValidateNotMissing(query, "name")
+            : ValidateNotMissing(query, "by")
                 ?? RpcError.Invalid("'by' parameter must be one of 'source' or 'destination'");
         var names = query.All("name").Select(static it => Read("name", it)).ToList();
-        return (refusal ?? names.Select(static it => it.Error).FirstOrDefault(static it => it is not null)) is { } error
+        return (rejection ?? names.Select(static it => it.Error).FirstOrDefault(static it => it is not null)) is { } error
             ? error
             : new IntentionQueryMatch { Type = by, Entries = names.ConvertAll(static it => it.Value) };
     }
@@ -79,7 +79,7 @@ internal static class IntentionNames
             _ => Invalid(parameter, text, "input can contain at most two '/'"),
         };
 
-    private static RpcError? FaultOfMissing(QueryParameters query, string parameter) =>
+    private static RpcError? ValidateNotMissing(QueryParameters query, string parameter) =>
         query.Has(parameter) ? null : RpcError.Invalid($"required query parameter '{parameter}' not set");
 
     private static RpcError Invalid(string parameter, string text, string fault) =>

@@ -39,8 +39,8 @@ internal sealed class JournalEndpoints(ApiAgent agent)
                 ? "limit must be a number"
             : null;
         var request = SelectionOf(query) with { Since = since, Limit = limit };
-        return (fault ?? request.Fault()) is { } refusal
-            ? exchange.RespondBadRequestAsync(refusal)
+        return (fault ?? request.Fault()) is { } rejection
+            ? exchange.RespondBadRequestAsync(rejection)
             : Reads.ReadAsync(
                 exchange,
                 agent,
@@ -69,7 +69,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
     {
         var request = new JournalPurgeRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Key = exchange.PathRest,
             Recurse = exchange.Query.Has("recurse"),
@@ -104,7 +104,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
         {
             var request = new JournalPrefixesRequest
             {
-                Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+                Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
                 Token = exchange.Token,
                 Prefixes = GoJson.Decode<JournalPrefixes>(body.Bytes),
             };

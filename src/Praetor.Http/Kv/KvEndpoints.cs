@@ -18,8 +18,8 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 
     /// <summary>As in Consul, conflicting read options also fail a write.</summary>
     private ValueTask HandleAsync(ApiExchange exchange) =>
-        !ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal)
-            ? exchange.RespondBadRequestAsync(refusal)
+        !ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection)
+            ? exchange.RespondBadRequestAsync(rejection)
             : exchange.Method switch
             {
                 "GET" => ReadAsync(exchange, options),
@@ -130,15 +130,15 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (FaultOfParameters(exchange.Query, "acquire", "cas", "release") is { } conflict)
+        if (ValidateParameters(exchange.Query, "acquire", "cas", "release") is { } conflict)
         {
             await exchange.RespondBadRequestAsync(conflict);
             return;
         }
 
-        if (!TryReadWrite(exchange.Query, out var op, out var entry, out var refusal))
+        if (!TryReadWrite(exchange.Query, out var op, out var entry, out var rejection))
         {
-            await exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(rejection));
             return;
         }
 
@@ -148,7 +148,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Key, exchange.PathRest) is { } denial)
+        if (await LargeBodies.AuthorizeWriteAsync(exchange, agent, AclResource.Key, exchange.PathRest) is { } denial)
         {
             await exchange.RespondWithErrorAsync(denial);
             return;
@@ -159,7 +159,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         {
             await exchange.RespondWithTextAsync(
                 StatusCodes.Status413PayloadTooLarge,
-                BodyLimit.Refusal(body, settings.KvValueSizeMax, "kv_max_value_size")
+                BodyLimit.Rejection(body, settings.KvValueSizeMax, "kv_max_value_size")
             );
             return;
         }
@@ -175,7 +175,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
     private ValueTask DeleteAsync(ApiExchange exchange)
     {
         var query = exchange.Query;
-        if (FaultOfParameters(query, "cas", "recurse") is { } conflict)
+        if (ValidateParameters(query, "cas", "recurse") is { } conflict)
         {
             return exchange.RespondBadRequestAsync(conflict);
         }
@@ -196,9 +196,9 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             return DeleteAsync(exchange, KvOp.Delete, entry);
         }
 
-        return TryReadNumber(query.Get("cas"), out var index, out var refusal)
+        return TryReadNumber(query.Get("cas"), out var index, out var rejection)
             ? DeleteAsync(exchange, KvOp.DeleteCas, entry with { ModifyIndex = index })
-            : exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
+            : exchange.RespondWithErrorAsync(RpcError.Invalid(rejection));
     }
 
     private async ValueTask DeleteAsync(ApiExchange exchange, string op, DirEntry entry) =>
@@ -208,7 +208,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
     {
         var request = new KvsRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Op = op,
             Entry = entry,
@@ -223,14 +223,14 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             ? exchange.RespondWithJsonAsync(held || op is KvOp.Set or KvOp.Delete or KvOp.DeleteTree)
             : exchange.RespondWithErrorAsync(error);
 
-    private static bool TryReadWrite(QueryParameters query, out string op, out DirEntry entry, out string refusal)
+    private static bool TryReadWrite(QueryParameters query, out string op, out DirEntry entry, out string rejection)
     {
         op = KvOp.Set;
         entry = DirEntry.Empty;
-        refusal = "";
+        rejection = "";
         if (query.Has("flags"))
         {
-            if (!TryReadNumber(query.Get("flags"), out var flags, out refusal))
+            if (!TryReadNumber(query.Get("flags"), out var flags, out rejection))
             {
                 return false;
             }
@@ -241,7 +241,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         if (query.Has("cas"))
         {
             op = KvOp.Cas;
-            if (!TryReadNumber(query.Get("cas"), out var index, out refusal))
+            if (!TryReadNumber(query.Get("cas"), out var index, out rejection))
             {
                 return false;
             }
@@ -283,11 +283,11 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             entry = entry with { ExpiresAt = deadline };
         }
 
-        return KvTtl.FaultOf(op, entry, ttl);
+        return KvTtl.Validate(op, entry, ttl);
     }
 
     /// <summary>The error text if the request has more than one of the parameters; else null.</summary>
-    private static string? FaultOfParameters(QueryParameters query, params ReadOnlySpan<string> exclusive)
+    private static string? ValidateParameters(QueryParameters query, params ReadOnlySpan<string> exclusive)
     {
         var named = new List<string>();
         foreach (var name in exclusive)
@@ -301,10 +301,10 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         return named.Count > 1 ? "Conflicting flags: " + string.Join('&', named) : null;
     }
 
-    private static bool TryReadNumber(string text, out ulong number, out string refusal)
+    private static bool TryReadNumber(string text, out ulong number, out string rejection)
     {
         var fault = GoNumber.ParseUnsigned(text, radix: 10, out number);
-        refusal = fault == GoNumberFault.None ? "" : GoNumber.Describe("ParseUint", text, fault);
+        rejection = fault == GoNumberFault.None ? "" : GoNumber.Describe("ParseUint", text, fault);
         return fault == GoNumberFault.None;
     }
 

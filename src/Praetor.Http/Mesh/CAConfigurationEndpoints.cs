@@ -28,9 +28,9 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
 
     private async ValueTask GetAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -52,7 +52,7 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
 
         var request = new CARequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Config = new(configuration),
         };
@@ -81,7 +81,7 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
     {
         var request = new CARotationRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             RootID = exchange.Query.Get("root"),
         };

@@ -36,13 +36,13 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
 
         if (tree is not (ObjectNode or NullNode))
         {
-            await TreeBody.RefuseAsync(exchange, $"'' expected a map, got '{tree.GoKind}'");
+            await TreeBody.RejectAsync(exchange, $"'' expected a map, got '{tree.GoKind}'");
             return;
         }
 
         var overrides = WeakDecoder.Read<ChainOverrides>(tree as ObjectNode ?? ObjectNode.Empty, out var errors);
         await (
-            errors.WrongValuesText is { Length: > 0 } wrong ? TreeBody.RefuseAsync(exchange, wrong)
+            errors.WrongValuesText is { Length: > 0 } wrong ? TreeBody.RejectAsync(exchange, wrong)
             : overrides.OverrideMeshGateway.Mode is "" or "none" or "local" or "remote" ? ReadAsync(exchange, overrides)
             : exchange.RespondBadRequestAsync("Invalid OverrideMeshGateway.Mode parameter")
         );

@@ -60,7 +60,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
         {
             var request = new DCSpecificRequest
             {
-                Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+                Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
                 Token = exchange.Token,
                 // Excludes proxies and gateways.
                 Filter = "ServiceKind == \"\"",
@@ -94,7 +94,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
 
         var request = new ConfigEntryQuery
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Kind = ConfigEntryKinds.SamenessGroup,
         };

@@ -16,9 +16,9 @@ internal sealed class LeafEndpoints(ApiAgent agent)
 
     private async ValueTask LeafAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

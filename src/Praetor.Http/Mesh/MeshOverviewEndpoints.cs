@@ -63,7 +63,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
     private ServiceSpecificRequest RequestFor(ApiExchange exchange, string service) =>
         new()
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             ServiceName = service,
         };
@@ -97,7 +97,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
 
     private async ValueTask<RpcResult<MeshTopology>> ReadTopologyAsync(ApiExchange exchange, Authorizer permissions)
     {
-        var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+        var datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
         var list = new IntentionListRequest
         {
             Datacenter = datacenter,

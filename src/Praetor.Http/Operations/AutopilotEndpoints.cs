@@ -41,9 +41,9 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask GetConfigurationAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -89,7 +89,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 
         var request = new AutopilotSetConfigRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             // The indexes of the body have no effect.
             Config = config with
@@ -133,7 +133,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 
     /// <summary>Only the leader knows the health: other options of a read have no effect.</summary>
     private DCSpecificRequest RequestOf(ApiExchange exchange) =>
-        new() { Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter), Token = exchange.Token };
+        new() { Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter), Token = exchange.Token };
 
     private static ValueTask RespondWithHealthAsync(ApiExchange exchange, ServerHealthReply health) =>
         health.Healthy

@@ -21,7 +21,7 @@ internal sealed class ClusterVersionEndpoints(ApiAgent agent)
     {
         var request = new DCSpecificRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
         };
         var result = await agent.Server.CallAsync(VersionMethods.Get, request, exchange.Aborted);
@@ -41,7 +41,7 @@ internal sealed class ClusterVersionEndpoints(ApiAgent agent)
     {
         var request = new VersionHoldRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             IsHeld = held is not null,
             Version = held ?? 0,

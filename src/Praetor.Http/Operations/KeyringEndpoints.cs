@@ -32,16 +32,16 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         };
         var isList = operation == KeyringOperation.List;
 
-        if (!TryReadOptions(exchange.Query, isList, out var request, out var refusal))
+        if (!TryReadOptions(exchange.Query, isList, out var request, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
         request = request with { Operation = operation, Token = exchange.Token };
         if (!isList)
         {
-            if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Keyring, name: default) is { } denial)
+            if (await LargeBodies.AuthorizeWriteAsync(exchange, agent, AclResource.Keyring, name: default) is { } denial)
             {
                 await exchange.RespondWithErrorAsync(denial);
                 return;
@@ -97,22 +97,22 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         QueryParameters query,
         bool isList,
         out KeyringRequest request,
-        out string refusal
+        out string rejection
     )
     {
         request = new KeyringRequest();
-        refusal = "";
+        rejection = "";
         if (query.Get("relay-factor") is { Length: > 0 } relays)
         {
             if (GoNumber.ParseDecimal(relays, out var factor) is var fault and not GoNumberFault.None)
             {
-                refusal = $"Error parsing relay factor: {GoNumber.Describe("Atoi", relays, fault)}";
+                rejection = $"Error parsing relay factor: {GoNumber.Describe("Atoi", relays, fault)}";
                 return false;
             }
 
             if (factor is < 0 or > RelayFactorMax)
             {
-                refusal = "Invalid relay-factor: Relay factor must be in range: [0, 5]";
+                rejection = "Invalid relay-factor: Relay factor must be in range: [0, 5]";
                 return false;
             }
 
@@ -123,13 +123,13 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         {
             if (GoNumber.ParseBool(local, out var isLocal) is var fault and not GoNumberFault.None)
             {
-                refusal = $"Error parsing local-only: {GoNumber.Describe("ParseBool", local, fault)}";
+                rejection = $"Error parsing local-only: {GoNumber.Describe("ParseBool", local, fault)}";
                 return false;
             }
 
             if (isLocal && !isList)
             {
-                refusal = "Invalid use of local-only: local-only can only be set for list requests";
+                rejection = "Invalid use of local-only: local-only can only be set for list requests";
                 return false;
             }
 

@@ -19,9 +19,9 @@ internal sealed class RaftEndpoints(ApiAgent agent)
 
     private async ValueTask ConfigurationAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -82,5 +82,5 @@ internal sealed class RaftEndpoints(ApiAgent agent)
     }
 
     private RaftPeerRequest RequestOf(ApiExchange exchange) =>
-        new() { Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter), Token = exchange.Token };
+        new() { Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter), Token = exchange.Token };
 }

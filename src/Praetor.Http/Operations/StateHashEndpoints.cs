@@ -16,7 +16,7 @@ internal sealed class StateHashEndpoints(ApiAgent agent)
     {
         var request = new DCSpecificRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
         };
         var result = await agent.Server.CallAsync(VerificationMethods.CompareStates, request, exchange.Aborted);

@@ -14,9 +14,9 @@ internal sealed class StatusEndpoints(ApiAgent agent)
 
     private async ValueTask LeaderAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -31,9 +31,9 @@ internal sealed class StatusEndpoints(ApiAgent agent)
 
     private async ValueTask PeersAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

@@ -128,7 +128,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             PreparedQueryMethods.Apply,
             new PreparedQueryRequest
             {
-                Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+                Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
                 Token = exchange.Token,
                 Op = op,
                 Query = query,
@@ -178,7 +178,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                     reply with
                     {
                         Nodes = agent.TranslatesFrom(reply.Datacenter)
-                            ? reply.Nodes?.Select(WanAddresses.Of).ToList() ?? []
+                            ? reply.Nodes?.Select(WanAddresses.Translate).ToList() ?? []
                             : reply.Nodes ?? [],
                     }
                 )

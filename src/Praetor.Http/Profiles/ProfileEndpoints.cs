@@ -70,12 +70,12 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
                     exchange,
                     new PprofProfile("contentions", "count", [("all locks", Monitor.LockContentionCount)])
                 ),
-                _ => RefuseAsync(exchange),
+                _ => RejectAsync(exchange),
             }
         );
     }
 
-    private static ValueTask RefuseAsync(ApiExchange exchange)
+    private static ValueTask RejectAsync(ApiExchange exchange)
     {
         exchange.Headers["X-Go-Pprof"] = "1";
         return exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "Unknown profile\n");

@@ -44,7 +44,7 @@ public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessV
     /// datacenter.
     /// </summary>
     internal bool TranslatesFor(ApiExchange exchange) =>
-        TranslatesFrom(ReadOptions.DatacenterOf(exchange.Query, Datacenter));
+        TranslatesFrom(ReadOptions.GetDatacenter(exchange.Query, Datacenter));
 
     /// <summary>Whether responses about a datacenter use <c>wan</c> addresses.</summary>
     internal bool TranslatesFrom(string datacenter) => Agent.Config.Addresses.TranslateWan && datacenter != Datacenter;

@@ -18,7 +18,7 @@ internal static class LargeBodies
     public const int SmallMax = 64 * 1024;
 
     /// <summary>Checks a request whose path determines the required permission. Returns the denial, or null.</summary>
-    public static ValueTask<RpcError?> DenialOfWriteAsync(
+    public static ValueTask<RpcError?> AuthorizeWriteAsync(
         ApiExchange exchange,
         ApiAgent agent,
         AclResource resource,
@@ -47,13 +47,13 @@ internal static class LargeBodies
                 return;
             }
 
-            var denial = await DenialOfAnyAsync(exchange, agent, access, resources);
+            var denial = await AuthorizeAnyAsync(exchange, agent, access, resources);
             await (denial is null ? response(exchange) : exchange.RespondWithErrorAsync(denial));
         }
     }
 
     /// <summary>Null if the caller has the access to at least one name of one of the resources.</summary>
-    public static async ValueTask<RpcError?> DenialOfAnyAsync(
+    public static async ValueTask<RpcError?> AuthorizeAnyAsync(
         ApiExchange exchange,
         ApiAgent agent,
         AclAccess access,
@@ -61,13 +61,13 @@ internal static class LargeBodies
     )
     {
         var denial = agent.Tokens.IsEnabled
-            ? DenialOf(await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted))
+            ? Authorize(await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted))
             : null;
         return denial is not null && DatacenterOf(exchange, agent) != agent.Datacenter
-            ? DenialOf(await RemotePermissions.OfCallerAsync(exchange, agent))
+            ? Authorize(await RemotePermissions.OfCallerAsync(exchange, agent))
             : denial;
 
-        RpcError? DenialOf(RpcResult<Authorizer> resolved)
+        RpcError? Authorize(RpcResult<Authorizer> resolved)
         {
             if (!resolved.TryGet(out var permissions, out var unknown))
             {
@@ -125,5 +125,5 @@ internal static class LargeBodies
         agent.Tokens.IsEnabled && exchange.BodyLength is null or > SmallMax;
 
     private static string DatacenterOf(ApiExchange exchange, ApiAgent agent) =>
-        ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+        ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
 }

@@ -38,9 +38,9 @@ internal static class Reads
         where TRequest : QueryOptions
         where TReply : QueryMeta
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

@@ -26,11 +26,11 @@ internal static class TreeBody
         }
         catch (JsonFormatException malformed)
         {
-            await RefuseAsync(exchange, malformed.Message);
+            await RejectAsync(exchange, malformed.Message);
             return null;
         }
     }
 
-    public static ValueTask RefuseAsync(ApiExchange exchange, string fault) =>
+    public static ValueTask RejectAsync(ApiExchange exchange, string fault) =>
         exchange.RespondBadRequestAsync($"Request decoding failed: {fault}");
 }

@@ -8,7 +8,7 @@ namespace Praetor.Http.Serving;
 internal static class AccessRules
 {
     /// <summary>Returns why the request is rejected, or null. Rules that Consul also has use Consul's text.</summary>
-    public static string? FaultOf(ApiExchange exchange, ApiSettings settings)
+    public static string? Validate(ApiExchange exchange, ApiSettings settings)
     {
         foreach (var prefix in settings.BlockedPrefixes)
         {

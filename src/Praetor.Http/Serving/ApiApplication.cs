@@ -81,12 +81,12 @@ internal sealed partial class ApiApplication(
         }
         catch (BadHttpRequestException bad)
         {
-            await RefuseAsync(context, bad.StatusCode, ToError(bad));
+            await RejectAsync(context, bad.StatusCode, ToError(bad));
         }
         catch (Exception unexpected)
         {
             LogRequestFailed(logger, context.Method, unexpected);
-            await RefuseAsync(
+            await RejectAsync(
                 context,
                 StatusCodes.Status500InternalServerError,
                 new RpcError(RpcErrorCode.Internal, "Internal error; see the agent's log")
@@ -142,7 +142,7 @@ internal sealed partial class ApiApplication(
             _ => RpcError.Invalid(bad.Message),
         };
 
-    private static ValueTask RefuseAsync(ApiExchange exchange, int status, RpcError error)
+    private static ValueTask RejectAsync(ApiExchange exchange, int status, RpcError error)
     {
         if (exchange.HasStarted)
         {
@@ -170,7 +170,7 @@ internal sealed partial class ApiApplication(
             );
         }
 
-        if (settings.RefuseUnprintablePaths && !target.IsPrintable())
+        if (settings.RejectUnprintablePaths && !target.IsPrintable())
         {
             return exchange.RespondAsync(StatusCodes.Status400BadRequest);
         }
@@ -211,7 +211,7 @@ internal sealed partial class ApiApplication(
             exchange.Headers["X-Consul-Translate-Addresses"] = "true";
         }
 
-        if (AccessRules.FaultOf(exchange, settings) is { } closed)
+        if (AccessRules.Validate(exchange, settings) is { } closed)
         {
             return exchange.RespondWithTextAsync(StatusCodes.Status403Forbidden, closed);
         }
@@ -239,9 +239,9 @@ internal sealed partial class ApiApplication(
         }
 
         settings.Audit?.Begin(exchange);
-        if (EnterpriseInput.Find(exchange, route.Pattern) is { } refusal)
+        if (EnterpriseInput.Find(exchange, route.Pattern) is { } rejection)
         {
-            return exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, refusal);
+            return exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, rejection);
         }
 
         exchange.PathRest = exchange.Target.Path.Slice(Math.Min(route.Pattern.Length, exchange.Target.Path.Length));
@@ -250,7 +250,7 @@ internal sealed partial class ApiApplication(
 
     private ValueTask RunInQueueAsync(ApiExchange exchange, Route route)
     {
-        var client = settings.Queue.ClientOf(
+        var client = settings.Queue.GetClient(
             settings.Queue.Identify is null ? "" : exchange.Token,
             exchange.ClientAddress
         );
@@ -329,7 +329,7 @@ internal sealed partial class ApiApplication(
     [LoggerMessage(
         EventId = 9001,
         Level = LogLevel.Error,
-        Message = "Unexpected exception while answering a {Method} request; this is a bug, please report it"
+        Message = "Unexpected exception while handling a {Method} request; this is a bug, please report it"
     )]
     private static partial void LogRequestFailed(ILogger logger, string method, Exception unexpected);
 }

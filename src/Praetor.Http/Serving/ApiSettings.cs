@@ -18,7 +18,7 @@ public sealed record ApiSettings
     public bool IndentJson { get; init; }
 
     /// <summary>Whether a path with unprintable characters is rejected.</summary>
-    public bool RefuseUnprintablePaths { get; init; } = true;
+    public bool RejectUnprintablePaths { get; init; } = true;
 
     /// <summary>The default ACL policy: <c>allow</c> or <c>deny</c>.</summary>
     public string DefaultAclPolicy { get; init; } = "allow";

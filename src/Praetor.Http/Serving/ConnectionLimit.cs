@@ -15,13 +15,13 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
     // Consul's words.
     private const string Body = "Your IP is issuing too many concurrent connections, please rate limit your calls\n";
 
-    private static readonly byte[] Refusal = System.Text.Encoding.ASCII.GetBytes(
+    private static readonly byte[] Rejection = System.Text.Encoding.ASCII.GetBytes(
         "HTTP/1.1 429 Too Many Requests\r\nContent-Type: text/plain\r\n"
             + $"Content-Length: {Body.Length}\r\nConnection: close\r\n\r\n{Body}"
     );
 
     private readonly ConcurrentDictionary<IPAddress, int> _open = new();
-    private readonly RateLimitedLog _refused = new(time, TimeSpan.FromSeconds(1));
+    private readonly RateLimitedLog _rejected = new(time, TimeSpan.FromSeconds(1));
 
     /// <summary>The limit; 0 is none. May change at any time: connections that are open stay.</summary>
     public int PerClientMax { get; set; } = perClientMax;
@@ -41,14 +41,14 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
             if (_open.AddOrUpdate(client, 1, static (_, count) => count + 1) > PerClientMax && PerClientMax > 0)
             {
                 Leave(client);
-                if (_refused.IsDue(out var suppressed))
+                if (_rejected.IsDue(out var suppressed))
                 {
-                    LogRefused(logger, client, suppressed);
+                    LogRejected(logger, client, suppressed);
                 }
 
                 if (responses)
                 {
-                    await connection.Transport.Output.WriteAsync(Refusal);
+                    await connection.Transport.Output.WriteAsync(Rejection);
                 }
 
                 await connection.Transport.Output.CompleteAsync();
@@ -88,5 +88,5 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
         Level = LogLevel.Warning,
         Message = "rejecting HTTP conn because http_max_conns_per_client exceeded: from={Client} rejected_since_last_line={Suppressed}"
     )]
-    private static partial void LogRefused(ILogger logger, IPAddress client, long suppressed);
+    private static partial void LogRejected(ILogger logger, IPAddress client, long suppressed);
 }

@@ -82,9 +82,9 @@ public sealed class HttpServer : IAsyncDisposable
         {
             await _kestrel.StartAsync(_application, cancellationToken);
         }
-        catch (SocketException refused)
+        catch (SocketException failure)
         {
-            throw new IOException($"listening for HTTP on {string.Join(", ", _addresses)}: {refused.Message}", refused);
+            throw new IOException($"listening for HTTP on {string.Join(", ", _addresses)}: {failure.Message}", failure);
         }
     }
 

@@ -18,7 +18,7 @@ namespace Praetor.Http.Serving;
 internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, HandshakeLimit limit) : PipeWriter
 {
     // The same response as from Go's server.
-    private static readonly byte[] PlainRefusal =
+    private static readonly byte[] PlainRejection =
         "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"u8.ToArray();
 
     // Set until the first write, if a client certificate is required.
@@ -93,8 +93,8 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
         // A letter indicates a plain HTTP method. No TLS record begins with a letter.
         if (char.IsAsciiLetterUpper((char)first))
         {
-            await transport.Output.WriteAsync(PlainRefusal);
-            https.Refused(connection.RemoteEndPoint, "the client sent an HTTP request to an HTTPS server");
+            await transport.Output.WriteAsync(PlainRejection);
+            https.Rejected(connection.RemoteEndPoint, "the client sent an HTTP request to an HTTPS server");
             return;
         }
 
@@ -105,7 +105,7 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
         await serve(connection);
         if (handshake._fault is { } fault)
         {
-            https.Refused(connection.RemoteEndPoint, fault);
+            https.Rejected(connection.RemoteEndPoint, fault);
         }
     }
 

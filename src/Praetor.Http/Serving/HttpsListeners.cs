@@ -21,7 +21,7 @@ public sealed record HttpsListeners
     /// Called with the address of a client, which may be null, and the reason why its handshake failed. From any
     /// thread.
     /// </summary>
-    public required Action<EndPoint?, string> Refused { get; init; }
+    public required Action<EndPoint?, string> Rejected { get; init; }
 
     /// <summary>How long a client may take for its first byte, and how long for the rest of the handshake.</summary>
     public required TimeSpan HandshakeTimeout { get; init; }

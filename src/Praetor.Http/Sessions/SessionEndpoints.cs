@@ -52,7 +52,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+        var datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
         if (datacenter != agent.Datacenter && !agent.IsServer)
         {
             await exchange.RespondWithErrorAsync(
@@ -86,7 +86,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
 
         var request = new SessionRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Op = SessionOp.Destroy,
             Session = Session.Empty with { ID = exchange.PathRestText() },
@@ -106,7 +106,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         var id = exchange.PathRestText();
         var request = new SessionSpecificRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             SessionID = id,
         };

@@ -83,7 +83,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
     {
         var request = new BackupPlanRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Plan = plan,
         };
@@ -95,7 +95,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
     {
         var request = new ExternalChecksRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Setting = setting,
         };
@@ -107,7 +107,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
     {
         var request = new BackupPauseRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Paused = exchange.Method == "PUT",
         };
@@ -119,7 +119,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
     {
         var request = new RecoveryKeyRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             PublicKey = exchange.Query.Get("public-key"),
         };

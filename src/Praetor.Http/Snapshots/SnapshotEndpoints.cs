@@ -18,7 +18,7 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
     {
         var request = new SnapshotRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             AllowStale = exchange.Query.Has("stale"),
         };
@@ -56,7 +56,7 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
 
     private async ValueTask RestoreAsync(ApiExchange exchange, SnapshotRequest request)
     {
-        if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Acl, name: default) is { } denial)
+        if (await LargeBodies.AuthorizeWriteAsync(exchange, agent, AclResource.Acl, name: default) is { } denial)
         {
             await exchange.RespondWithErrorAsync(denial);
             return;

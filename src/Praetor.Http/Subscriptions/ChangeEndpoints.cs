@@ -37,7 +37,7 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
         var cursor = header.Length > 0 ? header : query.Get("cursor");
         var request = new ChangeRequest
         {
-            Datacenter = ReadOptions.DatacenterOf(query, agent.Datacenter),
+            Datacenter = ReadOptions.GetDatacenter(query, agent.Datacenter),
             Token = exchange.Token,
             AllowStale = true,
             Service = query.Get("service"),

@@ -133,7 +133,7 @@ internal sealed class ChangeEventWriter(ApiExchange exchange, bool translates)
         exchange.IsFull(json) ? exchange.SendPartAsync(json) : ValueTask.CompletedTask;
 
     private void WriteInstance(Utf8JsonWriter json, CheckServiceNode instance) =>
-        HealthEndpoints.Instances.Write(json, translates ? WanAddresses.Of(instance) : instance);
+        HealthEndpoints.Instances.Write(json, translates ? WanAddresses.Translate(instance) : instance);
 
     private static void WriteDeleted(Utf8JsonWriter json, DeletedInstance instance)
     {

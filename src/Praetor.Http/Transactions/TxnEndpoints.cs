@@ -38,9 +38,9 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask ApplyAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -49,7 +49,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         {
             await exchange.RespondWithTextAsync(
                 StatusCodes.Status413PayloadTooLarge,
-                BodyLimit.Refusal(body, BodySizeMax, "txn_max_req_len")
+                BodyLimit.Rejection(body, BodySizeMax, "txn_max_req_len")
             );
             return;
         }
@@ -65,14 +65,14 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (FaultOfSize(sent) is { } excess)
+        if (ValidateSize(sent) is { } excess)
         {
             await exchange.RespondWithTextAsync(StatusCodes.Status413PayloadTooLarge, SizeLimits.Reject(excess));
             return;
         }
 
         IReadOnlyList<TxnOp> operations = [.. sent.Select(OperationOf).OfType<TxnOp>()];
-        if (operations.Select(FaultOfTtl).FirstOrDefault(static it => it is not null) is { } fault)
+        if (operations.Select(ValidateTtl).FirstOrDefault(static it => it is not null) is { } fault)
         {
             await exchange.RespondBadRequestAsync(fault);
             return;
@@ -123,7 +123,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    private string? FaultOfSize(IReadOnlyList<ApiTxnOp> sent)
+    private string? ValidateSize(IReadOnlyList<ApiTxnOp> sent)
     {
         if (sent.Count > SizeLimits.Requests.TxnOperations)
         {
@@ -141,8 +141,8 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         return null;
     }
 
-    private static string? FaultOfTtl(TxnOp operation) =>
-        operation.KV is { } kv ? KvTtl.FaultOf(kv.Verb, kv.Entry, kv.Ttl) : null;
+    private static string? ValidateTtl(TxnOp operation) =>
+        operation.KV is { } kv ? KvTtl.Validate(kv.Verb, kv.Entry, kv.Ttl) : null;
 
     /// <summary>Notes the first operation that was denied, and returns the status.</summary>
     private static int OutcomeOf(ApiExchange exchange, IReadOnlyList<TxnError>? errors)
@@ -202,7 +202,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             Service = service.Service,
             Tags = service.Tags,
             Meta = service.Meta,
-            Port = NamedPorts.PortOf(service.Port, service.Ports),
+            Port = NamedPorts.GetPort(service.Port, service.Ports),
             Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,

@@ -46,7 +46,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
         WebUiSources sources
     )
     {
-        if (DenialOf(permissions) is { } denial)
+        if (Authorize(permissions) is { } denial)
         {
             return exchange.RespondWithErrorAsync(denial);
         }
@@ -64,7 +64,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
         return exchange.RespondAsync(StatusCodes.Status403Forbidden);
     }
 
-    private static RpcError? DenialOf(Authorizer permissions)
+    private static RpcError? Authorize(Authorizer permissions)
     {
         if (!permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, []))
         {

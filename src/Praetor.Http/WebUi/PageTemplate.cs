@@ -66,6 +66,6 @@ internal static class PageTemplate
             string text => text,
             double number => number,
             bool truth => truth,
-            _ => (long?)GoValues.IntegerOf(value),
+            _ => (long?)GoValues.ToInteger(value),
         };
 }

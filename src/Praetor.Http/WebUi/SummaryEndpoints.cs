@@ -20,9 +20,9 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
 
     private async ValueTask SummaryAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 
@@ -33,7 +33,7 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
             Nodes = CountOf(exchange.Query.Get("nodes")),
             Search = exchange.Query.Get("search"),
         };
-        if (ReadableCatalog.FaultOf(request) is { } fault)
+        if (ReadableCatalog.Validate(request) is { } fault)
         {
             await exchange.RespondBadRequestAsync(fault);
             return;

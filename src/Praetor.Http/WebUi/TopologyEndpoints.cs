@@ -53,7 +53,7 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
             (it, reply) =>
                 it.RespondWithJsonAsync(
                     reply,
-                    (json, topology) => Write(json, topology, ReadOptions.DatacenterOf(it.Query, agent.Datacenter))
+                    (json, topology) => Write(json, topology, ReadOptions.GetDatacenter(it.Query, agent.Datacenter))
                 ),
             fallsBackToStale: true
         );

@@ -93,7 +93,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         [
             .. nodes.Select(node =>
                 LacksVersion(node)
-                && members[node.Address].Select(static it => MemberVersion.Of(it.Tags)).LastOrDefault() is { } version
+                && members[node.Address].Select(static it => MemberVersion.Parse(it.Tags)).LastOrDefault() is { } version
                     ? node with
                     {
                         Meta = WireMap.From(
@@ -140,7 +140,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
                         {
                             Name = service.Name,
                             Peer = "",
-                            Datacenter = ReadOptions.DatacenterOf(it.Query, agent.Datacenter),
+                            Datacenter = ReadOptions.GetDatacenter(it.Query, agent.Datacenter),
                         }.Write(json, withConnections: true)
                 )
         );
@@ -165,7 +165,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
 
     private string[] IngressZones(ApiExchange exchange)
     {
-        var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+        var datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
         string[] domains = [agent.Agent.Config.Node.Domain, agent.Agent.Config.Node.AltDomain];
         return
         [
@@ -177,9 +177,9 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
 
     private async ValueTask OverviewAsync(ApiExchange exchange)
     {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
         {
-            await exchange.RespondBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(rejection);
             return;
         }
 

@@ -90,7 +90,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
         }
 
         exchange.Headers.AcceptRanges = "bytes";
-        await exchange.RespondWithBytesAsync(StatusCodes.Status200OK, page, ContentTypeOf(Index));
+        await exchange.RespondWithBytesAsync(StatusCodes.Status200OK, page, GetContentType(Index));
     }
 
     private static bool IsBrowser(IHeaderDictionary request) =>
@@ -121,9 +121,9 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
             sources.IsEmbedded && AcceptEncoding.TakesGzip(exchange.RequestHeaders.AcceptEncoding)
                 ? exchange.RespondWithGzipAsync(
                     _compressed.GetOrAdd(name, static (_, it) => Compress(it), bytes),
-                    ContentTypeOf(name)
+                    GetContentType(name)
                 )
-                : exchange.RespondWithBytesAsync(StatusCodes.Status200OK, bytes, ContentTypeOf(name))
+                : exchange.RespondWithBytesAsync(StatusCodes.Status200OK, bytes, GetContentType(name))
         );
     }
 
@@ -165,7 +165,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
                 : exchange.RespondWithTextAsync(
                     StatusCodes.Status200OK,
                     scripts.ToString(),
-                    ContentTypeOf(ProviderScripts)
+                    GetContentType(ProviderScripts)
                 )
         );
     }
@@ -180,7 +180,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     private static ValueTask RespondNotFoundAsync(ApiExchange exchange) =>
         exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "404 page not found\n");
 
-    private static string ContentTypeOf(string name) =>
+    private static string GetContentType(string name) =>
         Path.GetExtension(name).ToLowerInvariant() switch
         {
             ".html" or ".htm" => "text/html; charset=utf-8",

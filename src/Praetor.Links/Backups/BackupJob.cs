@@ -103,7 +103,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
 
         _failure = "";
-        var good = new GoodBackup(plan.Place.AddressOf(name), began, plan.Interval) { KeysHash = keysHash };
+        var good = new GoodBackup(plan.Place.GetAddress(name), began, plan.Interval) { KeysHash = keysHash };
         await TryAsync(
             $"The backup succeeded, but {GoodBackup.Key} could not be written",
             () => source.ReportAsync(good, ended.Token)
@@ -136,7 +136,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     /// </summary>
     private DateTimeOffset DueAfter(GoodBackup? last) =>
         last is not null
-        && last.Address == plan.Place.AddressOf(BackupName.Of(last.Time))
+        && last.Address == plan.Place.GetAddress(BackupName.Of(last.Time))
         && last.Time <= time.GetUtcNow()
             ? last.Time + plan.Interval
             : time.GetUtcNow();
@@ -188,7 +188,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             catch (Exception kept) when (kept is IOException or OperationCanceledException)
             {
                 source.Warn(
-                    $"{plan.Place.AddressOf(name)} could not be verified, and removing it failed: {kept.Message}"
+                    $"{plan.Place.GetAddress(name)} could not be verified, and removing it failed: {kept.Message}"
                 );
             }
 
@@ -255,9 +255,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
         var isLater = (await store.ListAsync(cancellationToken))
             .Select(static file => file.Name)
-            .Where(name => name != newest && BackupName.TimeOf(name) is not null)
+            .Where(name => name != newest && BackupName.ParseTime(name) is not null)
             .ToLookup(name => string.CompareOrdinal(name, newest) > 0);
-        if (isLater[true].Any(name => BackupName.TimeOf(name) > time.GetUtcNow()))
+        if (isLater[true].Any(name => BackupName.ParseTime(name) > time.GetUtcNow()))
         {
             source.Warn(
                 $"{plan.Place} has backups with a time in the future. A restore would treat them as the newest backups. "
@@ -286,7 +286,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             }
             catch (SnapshotArchiveException damage)
             {
-                source.Warn($"{plan.Place.AddressOf(name)} is damaged, and is removed: {damage.Message}");
+                source.Warn($"{plan.Place.GetAddress(name)} is damaged, and is removed: {damage.Message}");
                 await DeleteAsync(newestFirst.Dequeue(), cancellationToken);
             }
         }

@@ -42,10 +42,10 @@ public static class SnapshotConnection
         var request = WireRecords.Decode<SnapshotRequest>(await ReadMessageAsync(connection, late.Token));
         if (request.Op == SnapshotOp.Restore)
         {
-            var refusal = await link.RestoreAsync(request, connection, cancellationToken);
+            var rejection = await link.RestoreAsync(request, connection, cancellationToken);
             await SendAsync(
                 connection,
-                new SnapshotReply { Error = refusal?.Text ?? "", PraetorErrorCode = refusal?.Code.Name ?? "" },
+                new SnapshotReply { Error = rejection?.Text ?? "", PraetorErrorCode = rejection?.Code.Name ?? "" },
                 cancellationToken
             );
             return;

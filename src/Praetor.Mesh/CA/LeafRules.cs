@@ -45,13 +45,13 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
             CASpiffeId => "SPIFFE ID in CSR must be a service, mesh-gateway, or agent ID",
             { Partition: not SpiffeId.Default } or ServiceSpiffeId { Namespace: not SpiffeId.Default } =>
                 "SPIFFE ID in CSR must be of the default namespace and partition",
-            _ => FaultOf(request.Key),
+            _ => Validate(request.Key),
         };
         return fault is null ? id : RpcError.Invalid(fault);
     }
 
     /// <summary>Returns an error text if the key is too weak, and otherwise null.</summary>
-    public static string? FaultOf(SubjectKey key) =>
+    public static string? Validate(SubjectKey key) =>
         key is { Type: "rsa", Bits: < RsaBitsMin } ? "an RSA key must have at least 2048 bits" : null;
 
     /// <summary>

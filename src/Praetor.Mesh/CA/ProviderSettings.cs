@@ -39,25 +39,25 @@ public static class ProviderSettings
     /// <summary>
     /// Parses and validates the settings. Unknown keys are ignored, including all keys in snake case.
     /// </summary>
-    public static RpcResult<CAProviderConfig> Of(CAConfiguration configuration)
+    public static RpcResult<CAProviderConfig> Parse(CAConfiguration configuration)
     {
         var name = GoQuote.Quote(configuration.Provider);
-        var refusal = configuration.Provider switch
+        var rejection = configuration.Provider switch
         {
             BuiltIn => null,
-            Vault => VaultSettings.Of(configuration).Error,
+            Vault => VaultSettings.Parse(configuration).Error,
             "aws-pca" => RpcError.Invalid(
                 $"could not initialize provider: Praetor does not have the CA provider {name}"
             ),
             _ => RpcError.Invalid($"could not initialize provider: unknown CA provider {name}"),
         };
-        if (refusal is not null)
+        if (rejection is not null)
         {
-            return refusal;
+            return rejection;
         }
 
         var settings = WeakDecoder.Read<CAProviderConfig>(
-            UntypedValue.ObjectOf([.. Defaults, .. KeysOf(configuration)]),
+            UntypedValue.ToObject([.. Defaults, .. KeysOf(configuration)]),
             out var errors
         );
         return Checked(
@@ -70,7 +70,7 @@ public static class ProviderSettings
                     DisableCrossSigning = false,
                 },
             errors,
-            FaultOf
+            Validate
         );
     }
 
@@ -78,13 +78,13 @@ public static class ProviderSettings
     /// Returns an error text if one valid configuration cannot replace another, and otherwise null. Changing the key
     /// settings needs a new root path, because Vault would keep its existing root certificate.
     /// </summary>
-    public static string? FaultOfChange(CAConfiguration stored, CAConfiguration wanted)
+    public static string? ValidateChange(CAConfiguration stored, CAConfiguration wanted)
     {
         if (
             (stored.Provider, wanted.Provider) != (Vault, Vault)
-            || !Of(stored).TryGet(out var old, out _)
-            || !Of(wanted).TryGet(out var next, out _)
-            || VaultSettings.Of(stored).Value.RootPKIPath != VaultSettings.Of(wanted).Value.RootPKIPath
+            || !Parse(stored).TryGet(out var old, out _)
+            || !Parse(wanted).TryGet(out var next, out _)
+            || VaultSettings.Parse(stored).Value.RootPKIPath != VaultSettings.Parse(wanted).Value.RootPKIPath
         )
         {
             return null;
@@ -150,12 +150,12 @@ public static class ProviderSettings
             ? new(pair.Key, new SortedList<string, object?>())
             : pair;
 
-    private static string? FaultOf(CAProviderConfig settings) =>
+    private static string? Validate(CAProviderConfig settings) =>
         settings is { PrivateKey: "", RootCert: not "" } ? "must provide a private key when providing a root cert"
         : settings.SkipValidate ? null
-        : FaultOfLifetimes(settings) ?? FaultOfKey(settings);
+        : ValidateLifetimes(settings) ?? ValidateKey(settings);
 
-    private static string? FaultOfLifetimes(CAProviderConfig settings)
+    private static string? ValidateLifetimes(CAProviderConfig settings)
     {
         var (root, intermediate, leaf) = (settings.RootCertTTL, settings.IntermediateCertTTL, settings.LeafCertTTL);
         if (root < intermediate)
@@ -187,7 +187,7 @@ public static class ProviderSettings
         return null;
     }
 
-    private static string? FaultOfKey(CAProviderConfig settings) =>
+    private static string? ValidateKey(CAProviderConfig settings) =>
         (settings.PrivateKeyType, settings.PrivateKeyBits) switch
         {
             ("ec", 224 or 256 or 384 or 521) or ("rsa", 2048 or 4096) => null,
@@ -196,7 +196,7 @@ public static class ProviderSettings
             _ => "private key type must be either 'ec' or 'rsa'",
         };
 
-    private static string HashOf(string text) => ColonHex.Of(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    private static string HashOf(string text) => ColonHex.Format(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     private static string TextOf(bool truth) => truth ? "true" : "false";
 }

@@ -20,10 +20,10 @@ public static class VaultSettings
     /// Parses the Vault settings, whichever provider the configuration names. Trims the slashes around paths, and fills
     /// in each mount's namespace.
     /// </summary>
-    public static RpcResult<VaultConfig> Of(CAConfiguration configuration)
+    public static RpcResult<VaultConfig> Parse(CAConfiguration configuration)
     {
         var given = WeakDecoder.Read<VaultConfig>(
-            UntypedValue.ObjectOf(ProviderSettings.KeysOf(configuration)),
+            UntypedValue.ToObject(ProviderSettings.KeysOf(configuration)),
             out var errors
         );
         var settings = given with
@@ -34,7 +34,7 @@ public static class VaultSettings
             RootPKINamespace = Or(given.RootPKINamespace, given.Namespace),
             IntermediatePKINamespace = Or(given.IntermediatePKINamespace, given.Namespace),
         };
-        return ProviderSettings.Checked(settings, errors, FaultOf);
+        return ProviderSettings.Checked(settings, errors, Validate);
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ public static class VaultSettings
     /// <param name="ofFiles">
     /// The settings from the server's own configuration files, or null if they are missing or invalid.
     /// </param>
-    public static string? DenialOf(VaultConfig settings, VaultConfig? ofFiles)
+    public static string? Authorize(VaultConfig settings, VaultConfig? ofFiles)
     {
         var own = ofFiles?.Address == settings.Address ? ofFiles : new VaultConfig();
         if (settings.AuthMethod is { } method && ReadsCredential(method) && !method.SameContent(own.AuthMethod))
@@ -78,7 +78,7 @@ public static class VaultSettings
             : $"{OnlyFromFiles} CertFile and KeyFile";
     }
 
-    private static string? FaultOf(VaultConfig settings) =>
+    private static string? Validate(VaultConfig settings) =>
         settings switch
         {
             { Token: "", AuthMethod: null } => "must provide a Vault token or configure a Vault auth method",
@@ -94,11 +94,11 @@ public static class VaultSettings
             _ when !(
                     Uri.TryCreate(settings.Address, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
                 ) => "the address of Vault is not an HTTP or HTTPS URL",
-            { AuthMethod: { } method } => FaultOf(method),
+            { AuthMethod: { } method } => Validate(method),
             _ => null,
         };
 
-    private static string? FaultOf(VaultAuthMethod method) =>
+    private static string? Validate(VaultAuthMethod method) =>
         method.Type switch
         {
             "token" =>

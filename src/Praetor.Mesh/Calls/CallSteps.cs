@@ -38,7 +38,7 @@ public static class CallSteps
 
         if (lacking is not null)
         {
-            return StepKinds.SourceUndeclared.About(source, NameOf(lacking));
+            return StepKinds.SourceUndeclared.About(source, GetName(lacking));
         }
 
         if (callers.Any(IsGateway))
@@ -77,7 +77,7 @@ public static class CallSteps
     }
 
     public static CallStep OfRoute(string destination, IEnumerable<ChainTarget> targets) =>
-        StepKinds.RouteFound.About(destination, string.Join(", ", targets.Select(NameOf)));
+        StepKinds.RouteFound.About(destination, string.Join(", ", targets.Select(GetName)));
 
     public static CallStep OfIntention(Intention? deciding, string service, bool allowsByDefault)
     {
@@ -109,13 +109,13 @@ public static class CallSteps
         if (instances.Count == 0)
         {
             var kind = target.Subset.Filter.Length > 0 ? StepKinds.InstancesSubsetEmpty : StepKinds.InstancesMissing;
-            return kind.About(target.Service, Join(NameOf(target), target.Subset.Filter));
+            return kind.About(target.Service, Join(GetName(target), target.Subset.Filter));
         }
 
         var healthy = instances.Count(it =>
             target.Subset.OnlyPassing ? InstanceFilter.IsPassing(it) : InstanceFilter.IsNotCritical(it)
         );
-        var counted = Invariant($"{NameOf(target)}: {healthy}/{instances.Count}");
+        var counted = Invariant($"{GetName(target)}: {healthy}/{instances.Count}");
         var failing = instances[0].Checks?.FirstOrDefault(static it => it.Status != HealthStatus.Passing);
         return healthy > 0
             ? StepKinds.InstancesHealthy.About(target.Service, counted)
@@ -137,8 +137,8 @@ public static class CallSteps
         var proxies = (
             from instance in instances
             where instance.Service?.Kind == ServiceKinds.ConnectProxy || IsGateway(instance)
-            from status in byName[NameOf(instance)].DefaultIfEmpty(ProxyStatus.Empty)
-            select (Name: NameOf(instance), Status: status)
+            from status in byName[GetName(instance)].DefaultIfEmpty(ProxyStatus.Empty)
+            select (Name: GetName(instance), Status: status)
         ).ToList();
         var certified = proxies.Where(static it => it.Status.SigningKeyID.Length > 0).ToList();
         if (certified.Count > 0)
@@ -225,9 +225,9 @@ public static class CallSteps
             _ => StepKinds.ProxyUnreported,
         };
 
-    private static string NameOf(CheckServiceNode instance) => $"{instance.Node?.Name}/{instance.Service?.ID}";
+    private static string GetName(CheckServiceNode instance) => $"{instance.Node?.Name}/{instance.Service?.ID}";
 
-    private static string NameOf(ChainTarget target) =>
+    private static string GetName(ChainTarget target) =>
         $"{target.ServiceSubset}.{target.Service} ({(target.Peer.Length > 0 ? target.Peer : target.Datacenter)})".TrimStart(
             '.'
         );

@@ -163,7 +163,7 @@ public sealed class ChainCompiler
         {
             OverrideProtocol = isRoutingIgnored || protocol != _compilation.Protocol ? protocol : "",
         };
-        var defaults = Entries.DefaultsOf(Own.Service);
+        var defaults = Entries.FindDefaults(Own.Service);
         return new DiscoveryChain
         {
             ServiceName = Own.Service,

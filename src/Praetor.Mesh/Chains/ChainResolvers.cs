@@ -158,7 +158,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     private string? DefaultGroupFor(TargetName name) =>
         name.Peer.Length == 0
         && compilation.Entries.ResolverOf(name.Service) is null
-        && compilation.Entries.DefaultsOf(name.Service) is null or { ExternalSni: "", Destination: null }
+        && compilation.Entries.FindDefaults(name.Service) is null or { ExternalSni: "", Destination: null }
             ? compilation.Entries.DefaultGroup?.Name
             : null;
 

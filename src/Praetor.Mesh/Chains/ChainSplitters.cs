@@ -190,8 +190,8 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
             Weight = ServiceSplit.Rounded(outer.Weight * inner.Weight / 100f),
             Definition = last with
             {
-                RequestHeaders = HeaderMerge.Of(requests),
-                ResponseHeaders = HeaderMerge.Of(responses),
+                RequestHeaders = HeaderMerge.Merge(requests),
+                ResponseHeaders = HeaderMerge.Merge(responses),
             },
         };
     }

@@ -19,7 +19,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
 
     /// <summary>Adds a fully resolved target, unless the chain already has it.</summary>
     public ChainTarget Add(TargetName name, ServiceResolver resolver) =>
-        Add(name, resolver, compilation.Entries.DefaultsOf(name.Service) ?? ServiceDefaults.Empty);
+        Add(name, resolver, compilation.Entries.FindDefaults(name.Service) ?? ServiceDefaults.Empty);
 
     /// <summary>Adds a target with the given <c>service-defaults</c> instead of the stored ones.</summary>
     public ChainTarget Add(TargetName name, ServiceResolver resolver, ServiceDefaults service)

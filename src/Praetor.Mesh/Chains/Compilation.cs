@@ -102,7 +102,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// <summary>Checks that a service has the chain's protocol. The first service sets that protocol.</summary>
     public void Meet(string service)
     {
-        var protocol = Protocols.Of(entries, service);
+        var protocol = Protocols.Resolve(entries, service);
         Count(protocol.Length);
         if (Protocol.Length == 0)
         {
@@ -122,7 +122,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     {
         if (IsBounded)
         {
-            Count(WireRecords.LengthOf(part));
+            Count(WireRecords.GetLength(part));
         }
 
         return part;

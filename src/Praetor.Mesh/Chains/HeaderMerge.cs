@@ -6,7 +6,7 @@ namespace Praetor.Mesh.Chains;
 public static class HeaderMerge
 {
     /// <summary>For a header that both add or both set, the later value wins. Null if neither change exists.</summary>
-    public static HeaderChanges? Of((HeaderChanges? Earlier, HeaderChanges? Later) changes) =>
+    public static HeaderChanges? Merge((HeaderChanges? Earlier, HeaderChanges? Later) changes) =>
         changes is ({ } earlier, { } later)
             ? new HeaderChanges
             {

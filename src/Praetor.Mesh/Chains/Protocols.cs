@@ -15,9 +15,9 @@ public static class Protocols
     /// Returns the protocol in lower case. As in Consul 1.16, a service whose <c>service-defaults</c> have no protocol
     /// uses TCP, regardless of <c>proxy-defaults</c>.
     /// </summary>
-    public static string Of(EntrySet entries, string service)
+    public static string Resolve(EntrySet entries, string service)
     {
-        var protocol = entries.DefaultsOf(service)?.Protocol ?? entries.Proxies.Protocol;
+        var protocol = entries.FindDefaults(service)?.Protocol ?? entries.Proxies.Protocol;
         return protocol.Length > 0 ? NameCase.Lower(protocol) : Tcp;
     }
 }

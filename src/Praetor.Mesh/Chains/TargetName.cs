@@ -45,17 +45,17 @@ internal sealed record TargetName
     /// <param name="chainDatacenter">The datacenter of a target that leaves a peer without naming one.</param>
     public TargetName With(FailoverTarget change, string chainDatacenter)
     {
-        var service = FirstOf(change.Service, Service);
+        var service = FirstNonEmpty(change.Service, Service);
         return new TargetName
         {
             Service = service,
-            Subset = FirstOf(change.ServiceSubset, service == Service ? Subset : ""),
-            Namespace = FirstOf(change.Namespace, Namespace),
-            Partition = FirstOf(change.Partition, Partition),
-            Datacenter = change.Peer.Length > 0 ? "" : FirstOf(change.Datacenter, FirstOf(Datacenter, chainDatacenter)),
+            Subset = FirstNonEmpty(change.ServiceSubset, service == Service ? Subset : ""),
+            Namespace = FirstNonEmpty(change.Namespace, Namespace),
+            Partition = FirstNonEmpty(change.Partition, Partition),
+            Datacenter = change.Peer.Length > 0 ? "" : FirstNonEmpty(change.Datacenter, FirstNonEmpty(Datacenter, chainDatacenter)),
             Peer = change.Peer,
         };
     }
 
-    private static string FirstOf(string named, string otherwise) => named.Length > 0 ? named : otherwise;
+    private static string FirstNonEmpty(string named, string otherwise) => named.Length > 0 ? named : otherwise;
 }

@@ -46,11 +46,11 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
             .Concat(gateways.SelectMany(ListedBy).Select(static it => it.Service))
             .Concat(intentions.Select(static it => it.Name))
             .Distinct(StringComparer.Ordinal);
-        return (changed.Kind == ConfigEntryKinds.ExportedServices ? exports.FaultOfAll() : null)
+        return (changed.Kind == ConfigEntryKinds.ExportedServices ? exports.ValidateAll() : null)
             ?? chains
-                .Select(service => FaultOfChain(service, exports))
-                .Concat(gateways.SelectMany(ListedBy).Select(FaultOfListener))
-                .Concat(intentions.Select(FaultOfPermissions))
+                .Select(service => ValidateChain(service, exports))
+                .Concat(gateways.SelectMany(ListedBy).Select(ValidateListener))
+                .Concat(intentions.Select(ValidatePermissions))
                 .FirstOrDefault(static fault => fault is not null);
     }
 
@@ -88,12 +88,12 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
         where service.Name != Wildcard
         select (service.Name, listener.Protocol);
 
-    private string? FaultOfChain(string service, ExportChecks exports)
+    private string? ValidateChain(string service, ExportChecks exports)
     {
-        var chain = CheckedChain.Of(_after, service, changed);
+        var chain = CheckedChain.Create(_after, service, changed);
         if (chain is { ExceedsLimit: true })
         {
-            chain = CheckedChain.Of(_after, service, changed, ChainPurpose.UnboundedCheck);
+            chain = CheckedChain.Create(_after, service, changed, ChainPurpose.UnboundedCheck);
         }
 
         if (chain is not null)
@@ -109,25 +109,25 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
         // A chain that does not depend on the change has the targets that it had.
         return !exports.IsExported(service)
             ? null
-            : exports.FaultOfResolvers(service)
-                ?? (chain?.DependsOn(changed) == false ? null : FaultOfExportedTargets(service));
+            : exports.ValidateResolvers(service)
+                ?? (chain?.DependsOn(changed) == false ? null : ValidateExportedTargets(service));
     }
 
-    private string? FaultOfExportedTargets(string service) =>
+    private string? ValidateExportedTargets(string service) =>
         !Protocols.IsHttp(ChainOf(service).Protocol)
         && CheckedChain.Compile(before, service, ChainPurpose.UnboundedCheck).Chain is { } old
         && CheckedChain.Compile(_after, service, ChainPurpose.UnboundedCheck).Chain is { } chain
-            ? ExportChecks.FaultOfNewTarget((old, chain))
+            ? ExportChecks.ValidateNewTarget((old, chain))
             : null;
 
     private (string Protocol, bool IsRouted) ChainOf(string service) =>
-        _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Of(_after, service), false);
+        _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Resolve(_after, service), false);
 
     /// <summary>
     /// A service behind a TCP listener may change its protocol while it has no router or splitter. This lets it move to
     /// HTTP before the listener does.
     /// </summary>
-    private string? FaultOfListener((string Service, string Protocol) listed)
+    private string? ValidateListener((string Service, string Protocol) listed)
     {
         var (protocol, isRouted) = ChainOf(listed.Service);
         var isTolerated =
@@ -138,7 +138,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
                 + $"which does not match defined listener protocol {GoQuote.Quote(listed.Protocol)}";
     }
 
-    private string? FaultOfPermissions(ConfigEntry intentions) =>
+    private string? ValidatePermissions(ConfigEntry intentions) =>
         intentions.As<ServiceIntentions>().Sources?.Any(static source => source.Permissions?.Count > 0) == true
         && ChainOf(intentions.Name).Protocol is var protocol
         && !Protocols.IsHttp(protocol)

@@ -27,7 +27,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
     /// limit applies to every token. A chain that a Consul leader has already taken over the limit blocks no change, so
     /// that it can be repaired in steps.
     /// </summary>
-    public static string? FaultOfSize(EntrySet before, ConfigEntry changed, bool isDeleted)
+    public static string? ValidateSize(EntrySet before, ConfigEntry changed, bool isDeleted)
     {
         if (!IsReadByCompiler(changed.Kind))
         {
@@ -41,10 +41,10 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
                 ? CheckedChain.AllIn(after, changed)
                 : EntryLinks
                     .ChainsReading(after, changed.Name)
-                    .Select(service => CheckedChain.Of(after, service, changed))
+                    .Select(service => CheckedChain.Create(after, service, changed))
                     .OfType<CheckedChain>();
             var oversized = chains.FirstOrDefault(it =>
-                it.ExceedsLimit && CheckedChain.Of(before, it.Service, changed: null) is not { ExceedsLimit: true }
+                it.ExceedsLimit && CheckedChain.Create(before, it.Service, changed: null) is not { ExceedsLimit: true }
             );
             return oversized?.Fault;
         }
@@ -57,7 +57,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
     }
 
     /// <summary>Returns an error text if a write or a deletion would exceed the limits, and otherwise null.</summary>
-    internal string? FaultOf(EntrySet before, ConfigEntry changed, bool isDeleted)
+    internal string? Validate(EntrySet before, ConfigEntry changed, bool isDeleted)
     {
         if (this == default)
         {

@@ -68,14 +68,14 @@ internal sealed class CheckedChain
     /// The results for all services, one at a time. Intentions may spell a name in another way, which gives another
     /// chain.
     /// </summary>
-    /// <inheritdoc cref="Of" path="/param"/>
+    /// <inheritdoc cref="Create" path="/param"/>
     public static IEnumerable<CheckedChain> AllIn(EntrySet entries, ConfigEntry? changed) =>
         RoutingEntries
             .AllIn(entries)
             .Concat(entries.OfKind(ConfigEntryKinds.ServiceIntentions))
             .Select(static it => it.Name)
             .Distinct(StringComparer.Ordinal)
-            .Select(service => Of(entries, service, changed))
+            .Select(service => Create(entries, service, changed))
             .OfType<CheckedChain>();
 
     /// <summary>
@@ -88,7 +88,7 @@ internal sealed class CheckedChain
     /// change may be rejected.
     /// </param>
     /// <param name="purpose">One of the two kinds of checks.</param>
-    public static CheckedChain? Of(
+    public static CheckedChain? Create(
         EntrySet entries,
         string service,
         ConfigEntry? changed,

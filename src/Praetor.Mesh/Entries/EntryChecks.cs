@@ -12,24 +12,24 @@ namespace Praetor.Mesh.Entries;
 public static class EntryChecks
 {
     /// <summary>Returns Consul's error text if the config entry cannot be written, and otherwise null.</summary>
-    public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry, ChainLimits limits = default) =>
-        FaultOfDecoded(() =>
-            FaultOfKind(entries, entry)
-            ?? SamenessChecks.FaultOfWrite(entries, entry)
-            ?? limits.FaultOf(entries, entry, isDeleted: false)
+    public static string? ValidateWrite(EntrySet entries, ConfigEntry entry, ChainLimits limits = default) =>
+        ValidateDecoded(() =>
+            ValidateKind(entries, entry)
+            ?? SamenessChecks.ValidateWrite(entries, entry)
+            ?? limits.Validate(entries, entry, isDeleted: false)
             ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
         );
 
     /// <summary>Returns Consul's error text if the config entry cannot be deleted, and otherwise null.</summary>
-    public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored, ChainLimits limits = default) =>
-        FaultOfDecoded(() =>
-            (stored.Kind == ConfigEntryKinds.JwtProvider ? FaultOfProviderInUse(entries, stored.Name) : null)
+    public static string? ValidateDeletion(EntrySet entries, ConfigEntry stored, ChainLimits limits = default) =>
+        ValidateDecoded(() =>
+            (stored.Kind == ConfigEntryKinds.JwtProvider ? ValidateProviderUnused(entries, stored.Name) : null)
             ?? (
                 stored.Kind == ConfigEntryKinds.SamenessGroup
-                    ? SamenessChecks.FaultOfDeletion(entries, stored.Name)
+                    ? SamenessChecks.ValidateDeletion(entries, stored.Name)
                     : null
             )
-            ?? limits.FaultOf(entries, stored, isDeleted: true)
+            ?? limits.Validate(entries, stored, isDeleted: true)
             ?? new ChainChecks(entries, stored, isDeleted: true, limits).Fault()
         );
 
@@ -44,7 +44,7 @@ public static class EntryChecks
     {
         try
         {
-            return CheckedChain.Of(entries, service, changed: null) is { StopsConsul: true };
+            return CheckedChain.Create(entries, service, changed: null) is { StopsConsul: true };
         }
         catch (WireFormatException)
         {
@@ -60,7 +60,7 @@ public static class EntryChecks
             .Where(static it => it.ExceedsLimit)
             .Select(static it => (it.Service, it.Fault));
 
-    private static string? FaultOfDecoded(Func<string?> check)
+    private static string? ValidateDecoded(Func<string?> check)
     {
         try
         {
@@ -74,18 +74,18 @@ public static class EntryChecks
         }
     }
 
-    private static string? FaultOfKind(EntrySet entries, ConfigEntry entry) =>
+    private static string? ValidateKind(EntrySet entries, ConfigEntry entry) =>
         entry.Kind switch
         {
-            ConfigEntryKinds.ServiceDefaults or ConfigEntryKinds.ProxyDefaults => FaultOfMutualTls(entries, entry),
-            ConfigEntryKinds.IngressGateway => FaultOfSharedName(entries, entry, ConfigEntryKinds.TerminatingGateway),
-            ConfigEntryKinds.TerminatingGateway => FaultOfSharedName(entries, entry, ConfigEntryKinds.IngressGateway),
-            ConfigEntryKinds.ServiceIntentions => FaultOfMissingProviders(entries, entry),
+            ConfigEntryKinds.ServiceDefaults or ConfigEntryKinds.ProxyDefaults => ValidateMutualTls(entries, entry),
+            ConfigEntryKinds.IngressGateway => ValidateUniqueName(entries, entry, ConfigEntryKinds.TerminatingGateway),
+            ConfigEntryKinds.TerminatingGateway => ValidateUniqueName(entries, entry, ConfigEntryKinds.IngressGateway),
+            ConfigEntryKinds.ServiceIntentions => ValidateProvidersExist(entries, entry),
             _ => null,
         };
 
     /// <summary>A config entry that is already permissive may remain permissive.</summary>
-    private static string? FaultOfMutualTls(EntrySet entries, ConfigEntry entry) =>
+    private static string? ValidateMutualTls(EntrySet entries, ConfigEntry entry) =>
         IsPermissive(entry)
         && !IsPermissive(entries.Find(entry.Kind, entry.Name))
         && entries.Find(ConfigEntryKinds.Mesh, ConfigEntryKinds.Mesh)?.As<MeshConfig>().AllowEnablingPermissiveMutualTls
@@ -100,13 +100,13 @@ public static class EntryChecks
                 : defaults?.As<ServiceDefaults>().MutualTlsMode
         ) == "permissive";
 
-    private static string? FaultOfSharedName(EntrySet entries, ConfigEntry gateway, string otherKind) =>
+    private static string? ValidateUniqueName(EntrySet entries, ConfigEntry gateway, string otherKind) =>
         entries.Find(otherKind, gateway.Name) is null
             ? null
             : $"cannot create a {GoQuote.Quote(gateway.Kind)} config entry with name {GoQuote.Quote(gateway.Name)}, "
                 + $"a {GoQuote.Quote(otherKind)} config entry with that name already exists";
 
-    private static string? FaultOfMissingProviders(EntrySet entries, ConfigEntry intentions)
+    private static string? ValidateProvidersExist(EntrySet entries, ConfigEntry intentions)
     {
         List<string> faults =
         [
@@ -117,7 +117,7 @@ public static class EntryChecks
         return faults.Count == 0 ? null : MultiError.Format(faults);
     }
 
-    private static string? FaultOfProviderInUse(EntrySet entries, string provider) =>
+    private static string? ValidateProviderUnused(EntrySet entries, string provider) =>
         entries
             .OfKind(ConfigEntryKinds.ServiceIntentions)
             .FirstOrDefault(it => ProvidersOf(it).Contains(provider, NameCase.Comparer))

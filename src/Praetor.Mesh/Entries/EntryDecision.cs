@@ -30,7 +30,7 @@ public static class EntryDecision
 
         // The Raft command wraps the config entry in a raw string, so the general check of proposals cannot see its
         // nesting depth.
-        if (StoredValues.FaultOf(entry.Content.Encoded) is { } unstorable)
+        if (StoredValues.Validate(entry.Content.Encoded) is { } unstorable)
         {
             return RpcError.Invalid(unstorable);
         }
@@ -56,8 +56,8 @@ public static class EntryDecision
         {
             normalized = kind.Normalize(entry);
             fault =
-                NameLength.FaultOf(("Name", normalized.Name))
-                ?? kind.FaultOf(normalized)
+                NameLength.Validate(("Name", normalized.Name))
+                ?? kind.Validate(normalized)
                 ?? (isLimited && kind.HasUnknownFields(normalized) ? UnknownFields : null);
         }
         catch (WireFormatException malformed)
@@ -73,7 +73,7 @@ public static class EntryDecision
 
         var present = entries.Find(entry.Kind, normalized.Name);
         return present is not null && HashOf(present) == HashOf(normalized)
-            ? RpcResult.Of<ConfigEntry?>(null)
+            ? RpcResult.Success<ConfigEntry?>(null)
             : normalized;
     }
 

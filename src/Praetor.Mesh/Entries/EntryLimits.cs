@@ -29,29 +29,29 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
     /// <summary>Whether the token lacks <c>mesh:write</c>.</summary>
     public bool IsLimited => _limits.BoundsCost;
 
-    /// <inheritdoc cref="ChainLimits.FaultOfSize"/>
-    public static RpcError? FaultOfChainSize(EntrySet entries, ConfigEntry changed, bool isDeleted = false) =>
-        ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(entries, changed, isDeleted)));
+    /// <inheritdoc cref="ChainLimits.ValidateSize"/>
+    public static RpcError? ValidateChainSize(EntrySet entries, ConfigEntry changed, bool isDeleted = false) =>
+        ToError(SizeLimits.Reject(ChainLimits.ValidateSize(entries, changed, isDeleted)));
 
     /// <summary>
     /// Returns the error for a normalized, valid config entry that the leader must not propose, or null. For a limited
     /// token or with Consul servers, this also runs the checks that applying the log would run.
     /// </summary>
-    public RpcError? FaultOf(ConfigEntry entry) =>
+    public RpcError? Validate(ConfigEntry entry) =>
         _limits == default
-            ? FaultOfChainSize(entries, entry)
-            : ErrorOf(SizeLimits.Reject(FaultOfSize(entry)) ?? FaultOfNames(entry))
-                ?? FaultOfChainSize(entries, entry)
-                ?? ErrorOf(EntryChecks.FaultOfWrite(entries, entry, _limits));
+            ? ValidateChainSize(entries, entry)
+            : ToError(SizeLimits.Reject(ValidateSize(entry)) ?? ValidateNames(entry))
+                ?? ValidateChainSize(entries, entry)
+                ?? ToError(EntryChecks.ValidateWrite(entries, entry, _limits));
 
     /// <summary>Checks the config entry that results from the change of one intention.</summary>
-    public RpcError? FaultOf(string op, IntentionMutation mutation) =>
+    public RpcError? Validate(string op, IntentionMutation mutation) =>
         _limits == default
             ? null
             : IntentionEdit.Of(entries, op, mutation) switch
             {
-                { Fault: { } fault } => ErrorOf(fault),
-                { Entry: { } entry, IsDeleted: false } => FaultOf(entry),
+                { Fault: { } fault } => ToError(fault),
+                { Entry: { } entry, IsDeleted: false } => Validate(entry),
                 _ => null,
             };
 
@@ -59,20 +59,20 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
     /// Checks a deletion. A deletion can enlarge a discovery chain, because a splitter hides the resolver of its
     /// service.
     /// </summary>
-    public RpcError? FaultOfDeletion(ConfigEntry stored) =>
-        FaultOfChainSize(entries, stored, isDeleted: true)
-        ?? (_limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(entries, stored, _limits)));
+    public RpcError? ValidateDeletion(ConfigEntry stored) =>
+        ValidateChainSize(entries, stored, isDeleted: true)
+        ?? (_limits == default ? null : ToError(EntryChecks.ValidateDeletion(entries, stored, _limits)));
 
-    private string? FaultOfNames(ConfigEntry entry) =>
+    private string? ValidateNames(ConfigEntry entry) =>
         _limits.BoundsCost
-            ? NameLength.FaultOf(("A name in the entry", EntryNames.In(entry).MaxBy(Encoding.UTF8.GetByteCount) ?? ""))
+            ? NameLength.Validate(("A name in the entry", EntryNames.In(entry).MaxBy(Encoding.UTF8.GetByteCount) ?? ""))
             : null;
 
     /// <summary>
     /// Checks the size limits. If an operator or Consul has made a config entry larger than a limit, a client may still
     /// change the config entry as long as it does not grow.
     /// </summary>
-    private string? FaultOfSize(ConfigEntry entry)
+    private string? ValidateSize(ConfigEntry entry)
     {
         var stored = entries.Find(entry.Kind, entry.Name);
         if (Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, SizeLimits.ConfigEntries.EntryBytes))
@@ -114,7 +114,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
     private static long RepeatedBytesOf(ConfigEntry entry) =>
         entry.Kind == ConfigEntryKinds.ServiceIntentions
         && entry.As<ServiceIntentions>() is { Sources: { } sources } intentions
-            ? sources.Count * WireRecords.LengthOf(intentions with { Sources = null })
+            ? sources.Count * WireRecords.GetLength(intentions with { Sources = null })
             : 0;
 
     /// <summary>
@@ -126,7 +126,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
         var longest = 0L;
         foreach (var upstream in service.UpstreamConfig?.Overrides ?? [])
         {
-            longest = Math.Max(longest, WireRecords.LengthOf(upstream with { Name = "", Peer = "" }));
+            longest = Math.Max(longest, WireRecords.GetLength(upstream with { Name = "", Peer = "" }));
         }
 
         return CommonBytesOf(service) + longest;
@@ -140,8 +140,8 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
     }
 
     private static long CommonBytesOf(ServiceDefaults service) =>
-        WireRecords.LengthOf(service.MeshGateway)
-        + (service.UpstreamConfig?.Defaults is { } defaults ? WireRecords.LengthOf(defaults) : 0);
+        WireRecords.GetLength(service.MeshGateway)
+        + (service.UpstreamConfig?.Defaults is { } defaults ? WireRecords.GetLength(defaults) : 0);
 
-    private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);
+    private static RpcError? ToError(string? fault) => fault is null ? null : RpcError.Invalid(fault);
 }

@@ -35,7 +35,7 @@ public sealed class EntrySet(
 
     public IEnumerable<ConfigEntry> OfKind(string kind) => list(kind);
 
-    public ServiceDefaults? DefaultsOf(string service) =>
+    public ServiceDefaults? FindDefaults(string service) =>
         find(ConfigEntryKinds.ServiceDefaults, service)?.As<ServiceDefaults>();
 
     public ServiceRouter? RouterOf(string service) =>

@@ -36,16 +36,16 @@ internal sealed class ExportChecks(EntrySet entries)
         && (_listed.Contains(service) || (_listed.Contains(Wildcard) && RoutingEntries.ExistFor(entries, service)));
 
     /// <summary>Checks the resolvers of all exported services, and returns the first error or null.</summary>
-    public string? FaultOfAll() =>
+    public string? ValidateAll() =>
         _listed
             .Concat(RoutingEntries.AllIn(entries).Select(static entry => entry.Name))
             .Distinct(StringComparer.Ordinal)
             .Where(IsExported)
-            .Select(FaultOfResolvers)
+            .Select(ValidateResolvers)
             .FirstOrDefault(static fault => fault is not null);
 
     /// <summary>Checks every reachable resolver, even those that the compiled chain does not use.</summary>
-    public string? FaultOfResolvers(string service)
+    public string? ValidateResolvers(string service)
     {
         List<string> reached = [service];
         if (entries.Find(ConfigEntryKinds.ServiceRouter, service) is { } router)
@@ -58,7 +58,7 @@ internal sealed class ExportChecks(EntrySet entries)
                 ConfigEntryKinds.ServiceResolver,
                 _resolvers
             )
-            .Select(name => FaultOf(entries.ResolverOf(name) ?? ServiceResolver.Empty))
+            .Select(name => Validate(entries.ResolverOf(name) ?? ServiceResolver.Empty))
             .FirstOrDefault(static it => it is not null);
         return fault is null ? null : $"peer exported service {GoQuote.Quote(service)} {fault}";
     }
@@ -81,7 +81,7 @@ internal sealed class ExportChecks(EntrySet entries)
         return all;
     }
 
-    private static string? FaultOf(ServiceResolver resolver) =>
+    private static string? Validate(ServiceResolver resolver) =>
         resolver switch
         {
             { Redirect.Datacenter.Length: > 0 } => "contains cross-datacenter resolver redirect",
@@ -98,7 +98,7 @@ internal sealed class ExportChecks(EntrySet entries)
     /// Rejects a new target in a non-HTTP chain. The peer's proxies connect directly to the target and expect its
     /// announced identity, so the target must remain the same service.
     /// </summary>
-    public static string? FaultOfNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
+    public static string? ValidateNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
     {
         var known = TargetsOf(chains.Before).Select(static target => target.Service).ToHashSet(StringComparer.Ordinal);
         return TargetsOf(chains.After).FirstOrDefault(target => !known.Contains(target.Service)) is { } added

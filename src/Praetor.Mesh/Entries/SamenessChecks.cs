@@ -11,13 +11,13 @@ namespace Praetor.Mesh.Entries;
 internal static class SamenessChecks
 {
     /// <summary>Returns an error text if a config entry of any kind cannot be written, and otherwise null.</summary>
-    public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry) =>
+    public static string? ValidateWrite(EntrySet entries, ConfigEntry entry) =>
         entry.Kind switch
         {
             ConfigEntryKinds.SamenessGroup => entries
                 .OfKind(ConfigEntryKinds.SamenessGroup)
                 .Where(other => !NameCase.Same(other.Name, entry.Name))
-                .Select(other => FaultOfPair((other.As<SamenessGroup>(), entry.As<SamenessGroup>())))
+                .Select(other => ValidatePair((other.As<SamenessGroup>(), entry.As<SamenessGroup>())))
                 .FirstOrDefault(static fault => fault is not null),
             // This also covers the failover of a subset that no chain uses yet.
             ConfigEntryKinds.ServiceResolver when MissingIn(entries, entry) is not null =>
@@ -26,7 +26,7 @@ internal static class SamenessChecks
         };
 
     /// <summary>Why a group cannot be deleted; null if it can.</summary>
-    public static string? FaultOfDeletion(EntrySet entries, string group) =>
+    public static string? ValidateDeletion(EntrySet entries, string group) =>
         SamenessUses
             .Kinds.SelectMany(entries.OfKind)
             .FirstOrDefault(it => SamenessUses.In(it).Contains(group, NameCase.Comparer))
@@ -37,7 +37,7 @@ internal static class SamenessChecks
     private static string? MissingIn(EntrySet entries, ConfigEntry entry) =>
         SamenessUses.In(entry).FirstOrDefault(group => entries.GroupOf(group) is null);
 
-    private static string? FaultOfPair((SamenessGroup Stored, SamenessGroup Written) groups)
+    private static string? ValidatePair((SamenessGroup Stored, SamenessGroup Written) groups)
     {
         var (stored, written) = groups;
         var both = $"groups {GoQuote.Quote(stored.Name)} and {GoQuote.Quote(written.Name)}";

@@ -57,15 +57,15 @@ public static class ApiGatewayPlan
         (string Protocol, string? Fault) ChainOf(string service) =>
             chains.TryGetValue(service, out var known)
                 ? known
-                : chains[service] = CheckedChain.Of(entries, service, changed: null) is { } chain
+                : chains[service] = CheckedChain.Create(entries, service, changed: null) is { } chain
                     ? (chain.Protocol, chain.Fault)
-                    : (Protocols.Of(entries, service), null);
+                    : (Protocols.Resolve(entries, service), null);
     }
 
     private static ConfigEntryRequest? BoundWrite(EntrySet entries, BoundApiGateway bound)
     {
         var stored = entries.Find(bound.Kind, bound.Name);
-        var entry = ConfigEntry.Of(bound.Kind, bound).WithIndexes(stored?.CreateIndex ?? 0, stored?.ModifyIndex ?? 0);
+        var entry = ConfigEntry.Create(bound.Kind, bound).WithIndexes(stored?.CreateIndex ?? 0, stored?.ModifyIndex ?? 0);
         return stored is not null && stored.Content.Encoded.SequenceEqual(entry.Content.Encoded)
             ? null
             : new(entry, ConfigEntryOp.UpsertCas);

@@ -87,7 +87,7 @@ internal sealed class RouteBinding
             var listener in (gateway.Gateway.Listeners ?? []).Where(it => section.Length == 0 || it.Name == section)
         )
         {
-            if (FaultOf(gateway, listener, isNamed: section.Length > 0) is { } fault)
+            if (Validate(gateway, listener, isNamed: section.Length > 0) is { } fault)
             {
                 faults.Add(fault);
             }
@@ -130,7 +130,7 @@ internal sealed class RouteBinding
     }
 
     /// <summary>A listener with a different protocol is an error only if the route names that listener.</summary>
-    private string? FaultOf(GatewayBinding gateway, ApiGatewayListener listener, bool isNamed)
+    private string? Validate(GatewayBinding gateway, ApiGatewayListener listener, bool isNamed)
     {
         var name = gateway.Gateway.Name;
         if (!gateway.IsAccepted)

@@ -48,7 +48,7 @@ public static class ConsulEnforcement
 
     public static bool HasTcpDestination(Intention intention, EntrySet entries) =>
         intention.DestinationName != ServiceIntentions.Wildcard
-        && !Protocols.IsHttp(Protocols.Of(entries, intention.DestinationName));
+        && !Protocols.IsHttp(Protocols.Resolve(entries, intention.DestinationName));
 
     /// <summary>Consul does not normalize a path before it evaluates such an intention.</summary>
     public static bool MatchesPaths(Intention intention) =>
@@ -56,6 +56,6 @@ public static class ConsulEnforcement
             it.Http is { PathExact.Length: > 0 } or { PathPrefix.Length: > 0 } or { PathRegex.Length: > 0 }
         );
 
-    public static string NameOf(Intention intention) =>
+    public static string GetName(Intention intention) =>
         $"{GoQuote.Quote(intention.SourceName)}{(intention.SourcePeer.Length > 0 ? $" of peer {GoQuote.Quote(intention.SourcePeer)}" : "")} => {GoQuote.Quote(intention.DestinationName)}";
 }

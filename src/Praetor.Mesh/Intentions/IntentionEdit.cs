@@ -19,7 +19,7 @@ namespace Praetor.Mesh.Intentions;
 public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, string? Fault)
 {
     /// <summary>The error for a single intention whose source has a sameness group.</summary>
-    public const string GroupRefused =
+    public const string GroupRejected =
         "SourceSamenessGroup field is not supported on this endpoint. Use config entries instead";
 
     public static IntentionEdit Of(EntrySet entries, string op, IntentionMutation mutation)
@@ -29,7 +29,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
         return op switch
         {
             // A leader of Consul proposes such a source, and its servers reject it here.
-            not IntentionRequest.Delete when source.Value.SamenessGroup.Length > 0 => Refused(GroupRefused),
+            not IntentionRequest.Delete when source.Value.SamenessGroup.Length > 0 => Rejected(GroupRejected),
             IntentionRequest.Create => Create(
                 stored ?? StoredSources.NewEntry(mutation.Destination.Name),
                 mutation.Destination.Name,
@@ -38,25 +38,25 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
             IntentionRequest.Upsert => Upsert(stored ?? StoredSources.NewEntry(mutation.Destination.Name), source),
             IntentionRequest.Update => Find(entries, mutation.ID) is var (entry, place)
                 ? Update(entry, place, source)
-                : Refused(WellKnownErrors.IntentionNotFound),
+                : Rejected(WellKnownErrors.IntentionNotFound),
             IntentionRequest.Delete when mutation.ID.Length > 0 => Find(entries, mutation.ID) is var (entry, place)
                 ? With(entry, SourcesWithout(entry, place), hasIds: true)
                 : default,
             IntentionRequest.Delete => stored is not null && IndexOf(stored, mutation.Source.Name) is var place and >= 0
                 ? WithoutIds(stored, SourcesWithout(stored, place))
                 : default,
-            _ => Refused($"Invalid Intention operation '{op}'"),
+            _ => Rejected($"Invalid Intention operation '{op}'"),
         };
     }
 
-    private static IntentionEdit Refused(string fault) => new(null, IsDeleted: false, fault);
+    private static IntentionEdit Rejected(string fault) => new(null, IsDeleted: false, fault);
 
     /// <summary>Adds a legacy source. The destination must have only legacy sources.</summary>
     private static IntentionEdit Create(ConfigEntry entry, string destination, StoredRecord<IntentionSource> source)
     {
         var sources = StoredSources.Of(entry);
         return sources.Exists(static it => it.Value.LegacyID.Length == 0)
-            ? Refused(
+            ? Rejected(
                 $"cannot use legacy intention API to edit intentions with a destination of {GoQuote.Quote(destination)}"
                     + " after editing them via a service-intentions config entry"
             )
@@ -114,8 +114,8 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
                 .Select(it => it.With(it.Value.Normalize(destination)))
                 .OrderByDescending(static it => it.Value.Precedence)
         );
-        return IntentionRules.FaultOf(changed.As<ServiceIntentions>(), hasIds) is { } fault
-            ? Refused(fault)
+        return IntentionRules.Validate(changed.As<ServiceIntentions>(), hasIds) is { } fault
+            ? Rejected(fault)
             : new(changed, IsDeleted: false, null);
     }
 

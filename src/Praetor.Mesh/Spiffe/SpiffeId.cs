@@ -15,7 +15,7 @@ public abstract record SpiffeId(string Host)
     public string Partition { get; init; } = Default;
 
     /// <summary>The trust domain of the cluster with this ID, in lower case.</summary>
-    public static string TrustDomainOf(string clusterId) => NameCase.Lower(clusterId) + ".consul";
+    public static string GetTrustDomain(string clusterId) => NameCase.Lower(clusterId) + ".consul";
 
     /// <summary>The URI, as <see cref="SpiffeUri.Of"/> writes it.</summary>
     public sealed override string ToString() => SpiffeUri.Of(this);

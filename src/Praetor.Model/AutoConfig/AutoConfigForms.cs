@@ -9,17 +9,17 @@ namespace Praetor.Model.AutoConfig;
 public static class AutoConfigForms
 {
     /// <summary>Converts the root certificates, with the index of their list.</summary>
-    public static AutoConfigRoots Of(IndexedCARoots roots) =>
+    public static AutoConfigRoots From(IndexedCARoots roots) =>
         new()
         {
             ActiveRootID = roots.ActiveRootID,
             TrustDomain = roots.TrustDomain,
-            Roots = { (roots.Roots ?? []).Select(Of) },
+            Roots = { (roots.Roots ?? []).Select(From) },
             QueryMeta = new() { Index = roots.Index, LastContact = new() },
         };
 
     /// <summary>Converts an agent's leaf certificate, with its private key if it has one.</summary>
-    public static AutoConfigLeaf Of(IssuedCert leaf) =>
+    public static AutoConfigLeaf From(IssuedCert leaf) =>
         new()
         {
             SerialNumber = leaf.SerialNumber,
@@ -27,13 +27,13 @@ public static class AutoConfigForms
             PrivateKeyPEM = leaf.PrivateKeyPEM,
             Agent = leaf.Agent,
             AgentURI = leaf.AgentURI,
-            ValidAfter = Of(leaf.ValidAfter),
-            ValidBefore = Of(leaf.ValidBefore),
+            ValidAfter = From(leaf.ValidAfter),
+            ValidBefore = From(leaf.ValidBefore),
             EnterpriseMeta = new(),
             RaftIndex = new() { CreateIndex = leaf.CreateIndex, ModifyIndex = leaf.ModifyIndex },
         };
 
-    private static AutoConfigRoot Of(CARoot root) =>
+    private static AutoConfigRoot From(CARoot root) =>
         new()
         {
             ID = root.ID,
@@ -41,16 +41,16 @@ public static class AutoConfigForms
             SerialNumber = root.SerialNumber,
             SigningKeyID = root.SigningKeyID,
             ExternalTrustDomain = root.ExternalTrustDomain,
-            NotBefore = Of(root.NotBefore),
-            NotAfter = Of(root.NotAfter),
+            NotBefore = From(root.NotBefore),
+            NotAfter = From(root.NotAfter),
             RootCert = root.RootCert,
             IntermediateCerts = { root.IntermediateCerts ?? [] },
             Active = root.Active,
-            RotatedOutAt = Of(root.RotatedOutAt),
+            RotatedOutAt = From(root.RotatedOutAt),
             PrivateKeyType = root.PrivateKeyType,
             PrivateKeyBits = root.PrivateKeyBits,
             RaftIndex = new() { CreateIndex = root.CreateIndex, ModifyIndex = root.ModifyIndex },
         };
 
-    private static Timestamp Of(GoTime time) => Timestamp.FromDateTimeOffset(time.ToDateTimeOffset());
+    private static Timestamp From(GoTime time) => Timestamp.FromDateTimeOffset(time.ToDateTimeOffset());
 }

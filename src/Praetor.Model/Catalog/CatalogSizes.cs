@@ -26,19 +26,19 @@ public static class CatalogSizes
     /// </summary>
     public static long BytesPerCheck(string node, NodeService? service)
     {
-        var names = BytesOf(node) + BytesOf(service?.ID) + BytesOf(service?.Service);
+        var names = EstimateBytes(node) + EstimateBytes(service?.ID) + EstimateBytes(service?.Service);
         var usual = Math.Min(names, UsualNameBytesMax);
         return CheckBytes
             + usual
             + (KeysPerCheck * (names - usual))
-            + (service?.Tags?.Sum(static tag => TagBytes + BytesOf(tag)) ?? 0);
+            + (service?.Tags?.Sum(static tag => TagBytes + EstimateBytes(tag)) ?? 0);
     }
 
     /// <summary>
     /// Checks the sum of <see cref="BytesPerCheck"/> for one service instance, or for the node itself if the ID is
     /// empty.
     /// </summary>
-    public static string? FaultOfChecks(string node, long bytes, string serviceId)
+    public static string? ValidateChecks(string node, long bytes, string serviceId)
     {
         if (bytes <= SizeLimits.Catalog.RepeatedByChecksBytes)
         {
@@ -51,17 +51,17 @@ public static class CatalogSizes
     }
 
     /// <summary>Checks the sum of <see cref="BytesPerCheck"/> for one request.</summary>
-    public static string? FaultOfChecksInRequest(long bytes) =>
+    public static string? ValidateChecksInRequest(long bytes) =>
         bytes > SizeLimits.Catalog.RepeatedByChecksBytes ? RejectChecks("one request") : null;
 
     /// <summary>Checks the encoded length of the service instances in one request.</summary>
-    public static string? FaultOfServices(long bytes) =>
+    public static string? ValidateServices(long bytes) =>
         bytes > SizeLimits.Catalog.ServiceBytes
             ? SizeLimits.Reject($"The services of one request are longer than {SizeLimits.Catalog.ServiceBytes} bytes")
             : null;
 
-    public static string? FaultOfNames(NodeService service) =>
-        NameLength.FaultOf(
+    public static string? ValidateNames(NodeService service) =>
+        NameLength.Validate(
             ("Service name", service.Service),
             ("Service ID", service.ID),
             ("Service kind", service.Kind),
@@ -69,8 +69,8 @@ public static class CatalogSizes
             ("Destination service name", service.Proxy.DestinationServiceName)
         );
 
-    public static string? FaultOfNames(HealthCheck check) =>
-        NameLength.FaultOf(
+    public static string? ValidateNames(HealthCheck check) =>
+        NameLength.Validate(
             ("Check ID", check.CheckID),
             ("Check status", check.Status),
             ("Session name", check.Definition.SessionName),
@@ -82,5 +82,5 @@ public static class CatalogSizes
             $"The checks of {owner} would repeat names and tags for more than {SizeLimits.Catalog.RepeatedByChecksBytes} bytes"
         );
 
-    private static long BytesOf(string? text) => Encoding.UTF8.GetByteCount(text ?? "");
+    private static long EstimateBytes(string? text) => Encoding.UTF8.GetByteCount(text ?? "");
 }

@@ -12,7 +12,7 @@ public static class InstanceAddress
     /// <param name="isRemote">
     /// Whether the caller is in another datacenter, and so prefers the tagged addresses <c>wan</c>.
     /// </param>
-    public static (string Host, int Port) Of(CheckServiceNode found, bool isRemote)
+    public static (string Host, int Port) Get(CheckServiceNode found, bool isRemote)
     {
         var (node, own) = (found.Node ?? Node.Empty, found.Service ?? NodeService.Empty);
         var wan = isRemote ? own.TaggedAddresses?.GetValueOrDefault(Wan) : null;

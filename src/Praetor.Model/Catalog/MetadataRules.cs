@@ -24,16 +24,16 @@ public static class MetadataRules
     /// <param name="allowsReserved">
     /// Whether to allow the keys that agents set themselves. They are valid in a filter, but not in a definition.
     /// </param>
-    public static string? FaultOf(IReadOnlyDictionary<string, string> meta, bool allowsReserved = false) =>
-        FaultOf(meta, allowsReserved ? static _ => true : static _ => false);
+    public static string? Validate(IReadOnlyDictionary<string, string> meta, bool allowsReserved = false) =>
+        Validate(meta, allowsReserved ? static _ => true : static _ => false);
 
     /// <summary>Validates a service's metadata. A mesh gateway may have one reserved key.</summary>
-    public static string? FaultOfService(string kind, IReadOnlyDictionary<string, string>? meta) =>
+    public static string? ValidateService(string kind, IReadOnlyDictionary<string, string>? meta) =>
         meta is not { Count: > 0 } ? null
-        : kind == ServiceKinds.MeshGateway ? FaultOf(meta, static key => key == WanFederation)
-        : FaultOf(meta);
+        : kind == ServiceKinds.MeshGateway ? Validate(meta, static key => key == WanFederation)
+        : Validate(meta);
 
-    private static string? FaultOf(IReadOnlyDictionary<string, string> meta, Func<string, bool> allowsReserved)
+    private static string? Validate(IReadOnlyDictionary<string, string> meta, Func<string, bool> allowsReserved)
     {
         if (meta.Count > SizeLimits.Catalog.MetaPairs)
         {
@@ -47,7 +47,7 @@ public static class MetadataRules
 
         foreach (var (key, value) in meta)
         {
-            if (FaultOfPair(key, value, allowsReserved(key)) is { } error)
+            if (ValidatePair(key, value, allowsReserved(key)) is { } error)
             {
                 return $"Couldn't load metadata pair ('{key}', '{value}'): {error}";
             }
@@ -56,7 +56,7 @@ public static class MetadataRules
         return null;
     }
 
-    private static string? FaultOfPair(string key, string value, bool allowsReserved)
+    private static string? ValidatePair(string key, string value, bool allowsReserved)
     {
         if (key.Length == 0)
         {

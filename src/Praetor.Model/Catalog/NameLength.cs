@@ -10,7 +10,7 @@ namespace Praetor.Model.Catalog;
 public static class NameLength
 {
     /// <summary>The error text for the first field that is too long in UTF-8; null if none is.</summary>
-    public static string? FaultOf(params ReadOnlySpan<(string Field, string Text)> fields)
+    public static string? Validate(params ReadOnlySpan<(string Field, string Text)> fields)
     {
         foreach (var (field, text) in fields)
         {

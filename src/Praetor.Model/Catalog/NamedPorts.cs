@@ -9,19 +9,19 @@ namespace Praetor.Model.Catalog;
 public static class NamedPorts
 {
     /// <summary>Returns the port if it is set, and otherwise the default port of the list, or 0.</summary>
-    public static int PortOf(int port, IReadOnlyList<NamedPort>? ports) =>
+    public static int GetPort(int port, IReadOnlyList<NamedPort>? ports) =>
         port != 0 ? port : ports?.FirstOrDefault(static it => it.Default)?.Port ?? 0;
 
     /// <summary>Returns the service as it is stored: with its default port, and without an empty list.</summary>
     public static NodeService Normalize(NodeService service) =>
         service with
         {
-            Port = PortOf(service.Port, service.Ports),
+            Port = GetPort(service.Port, service.Ports),
             Ports = service.Ports is [] ? null : service.Ports,
         };
 
     /// <summary>Returns the error for invalid ports, or null.</summary>
-    public static string? FaultOf(int port, IReadOnlyList<NamedPort>? ports)
+    public static string? Validate(int port, IReadOnlyList<NamedPort>? ports)
     {
         if (ports is null or [])
         {
@@ -45,7 +45,7 @@ public static class NamedPorts
         }
 
         // A client that writes back what it has read sends both fields.
-        return port == 0 || port == PortOf(0, ports)
+        return port == 0 || port == GetPort(0, ports)
             ? null
             : "Port differs from the default port in Ports. Omit Port when you set Ports";
     }

@@ -21,7 +21,7 @@ public static class ServiceKindRules
         MultiError.First(
             KindFaults(service)
                 .Concat(SidecarFaults(service))
-                .Concat(NamedPorts.FaultOf(service.Port, service.Ports) is { } ports ? [ports] : [])
+                .Concat(NamedPorts.Validate(service.Port, service.Ports) is { } ports ? [ports] : [])
                 .Concat(
                     service.Locality is { Region.Length: 0, Zone.Length: > 0 }
                         ? ["zone cannot be set without region"]
@@ -81,7 +81,7 @@ public static class ServiceKindRules
         var listeners = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var upstream in upstreams)
         {
-            if (FaultOf(upstream) is { } fault)
+            if (Validate(upstream) is { } fault)
             {
                 yield return fault;
                 continue;
@@ -109,7 +109,7 @@ public static class ServiceKindRules
         }
     }
 
-    private static string? FaultOf(Upstream upstream) =>
+    private static string? Validate(Upstream upstream) =>
         upstream switch
         {
             { DestinationType: not ("" or "service" or "prepared_query") } =>

@@ -16,7 +16,7 @@ public sealed partial record Weights
     public int Warning { get; init; }
 
     /// <summary>Returns Consul's error text if a weight is out of range, and otherwise null.</summary>
-    public string? FaultOfRange() =>
+    public string? ValidateRange() =>
         this switch
         {
             { Passing: < 1 } => "Passing must be greater than 0",

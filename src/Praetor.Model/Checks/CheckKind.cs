@@ -46,7 +46,7 @@ public static class CheckKinds
     /// <summary>
     /// The type of a check. If the definition contains several, the first one below counts, as in Consul.
     /// </summary>
-    public static CheckKind Of(CheckType type) =>
+    public static CheckKind Get(CheckType type) =>
         type switch
         {
             { Http.Length: > 0 } => CheckKind.Http,

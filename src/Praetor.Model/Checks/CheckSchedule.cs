@@ -160,7 +160,7 @@ public sealed class CheckSchedule(Random random)
 
         public CheckType Type => type;
 
-        public CheckKind Kind { get; } = CheckKinds.Of(type);
+        public CheckKind Kind { get; } = CheckKinds.Get(type);
 
         public TimeSpan Interval { get; } =
             type.Interval.ToTimeSpan() > IntervalMin ? type.Interval.ToTimeSpan() : IntervalMin;

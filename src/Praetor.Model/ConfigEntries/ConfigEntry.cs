@@ -29,8 +29,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     public ulong ModifyIndex => Content.ModifyIndex;
 
     /// <summary>Encodes a record as a config entry.</summary>
-    public static ConfigEntry Of<T>(string kind, T record)
-        where T : IWireRecord<T> => new(kind, EncodedRecord.Of(record));
+    public static ConfigEntry Create<T>(string kind, T record)
+        where T : IWireRecord<T> => new(kind, EncodedRecord.From(record));
 
     /// <summary>
     /// Creates the config entry of a delete request, which has only a name and the check-and-set index.
@@ -73,7 +73,7 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
             return this;
         }
 
-        var status = stored?.Content.Record("Status"u8) ?? EncodedRecord.Of(EntryStatus.Empty);
+        var status = stored?.Content.Record("Status"u8) ?? EncodedRecord.From(EntryStatus.Empty);
         return this with { Content = Content.WithEncoded("Status"u8, status.Encoded) };
     }
 
@@ -83,7 +83,7 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     public ConfigEntry WithStatus(EntryStatus status) =>
         this with
         {
-            Content = Content.WithEncoded("Status"u8, EncodedRecord.Of(status).Encoded),
+            Content = Content.WithEncoded("Status"u8, EncodedRecord.From(status).Encoded),
         };
 
     /// <summary>

@@ -68,7 +68,7 @@ internal static class ConfigEntryCodecs
     {
         // The entries take the place of the empty list.
         var record = EncodedRecord
-            .Of(new PlainQueryMeta(reply))
+            .From(new PlainQueryMeta(reply))
             .With("Kind"u8, reply.Kind)
             .WithEncoded("Entries"u8, [0x90]);
         _ = record.Encoded.Overlaps(record.Field("Entries"u8), out var place);

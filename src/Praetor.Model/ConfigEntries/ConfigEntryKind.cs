@@ -26,7 +26,7 @@ public abstract class ConfigEntryKind(string name)
     public abstract ConfigEntry Normalize(ConfigEntry entry);
 
     /// <summary>Returns Consul's validation error for a normalized config entry, or null if it is valid.</summary>
-    public abstract string? FaultOf(ConfigEntry entry);
+    public abstract string? Validate(ConfigEntry entry);
 
     /// <summary>
     /// Whether the config entry sets a field that its record type lacks. Such fields appear in the JSON too.
@@ -42,7 +42,7 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     where T : class, IConfigEntryRecord<T>
 {
     public override ConfigEntry Read(ObjectNode text, out DecodeErrors errors) =>
-        ConfigEntry.Of(Name, WeakDecoder.Read<T>(text, out errors, IsEmptyAndUnsupported));
+        ConfigEntry.Create(Name, WeakDecoder.Read<T>(text, out errors, IsEmptyAndUnsupported));
 
     private bool IsEmptyAndUnsupported(ObjectEntry field) =>
         UnsupportedFields.Has(Name, field.Key) && UnsupportedFields.IsEmpty(field.Value);
@@ -53,20 +53,20 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     {
         var record = entry.As<T>();
         var content = entry.Content.WithChanges(
-            EncodedRecord.Of(record),
-            EncodedRecord.Of(record.Normalize()),
+            EncodedRecord.From(record),
+            EncodedRecord.From(record.Normalize()),
             addMissing: true
         );
         return (entry with { Content = content }).WithHash();
     }
 
-    public override string? FaultOf(ConfigEntry entry) => entry.As<T>().Fault();
+    public override string? Validate(ConfigEntry entry) => entry.As<T>().Fault();
 
     public override bool HasUnknownFields(ConfigEntry entry) =>
         !UntypedEntryJson.IsEmpty(new MsgPackReader(UnknownFieldsOf(entry).Encoded));
 
     private static EncodedRecord UnknownFieldsOf(ConfigEntry entry) =>
-        entry.Content.Without(EncodedRecord.Of(entry.As<T>()));
+        entry.Content.Without(EncodedRecord.From(entry.As<T>()));
 
     public override void WriteJson(Utf8JsonWriter writer, ConfigEntry entry)
     {

@@ -65,7 +65,7 @@ public static class ConfigEntryKinds
     public static ConfigEntryKind? FindWritable(string kind) => Array.Find(Writable, it => it.Name == kind);
 
     /// <summary>Looks up a kind, which must be one of <see cref="All"/>.</summary>
-    public static ConfigEntryKind Of(string kind) =>
+    public static ConfigEntryKind Get(string kind) =>
         Array.Find(Writable, it => it.Name == kind) ?? throw new InvariantException($"The kind {kind} has no record.");
 
     /// <summary>Whether only Consul Enterprise or a newer Consul version has the kind.</summary>

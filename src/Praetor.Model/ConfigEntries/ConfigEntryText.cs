@@ -51,7 +51,7 @@ public static class ConfigEntryText
             return false;
         }
 
-        fault = FaultOf(kind.Name, errors);
+        fault = Validate(kind.Name, errors);
         if (fault is not null)
         {
             entry = null;
@@ -60,7 +60,7 @@ public static class ConfigEntryText
         return entry is not null;
     }
 
-    private static string? FaultOf(string kind, DecodeErrors errors)
+    private static string? Validate(string kind, DecodeErrors errors)
     {
         if (errors.WrongValuesText is { Length: > 0 } wrong)
         {

@@ -21,19 +21,19 @@ internal static class EntryRules
     /// <summary>
     /// Returns the error of the first invalid item, or null. The rule gets each item with its position.
     /// </summary>
-    public static string? FaultOfFirst<T>(IEnumerable<T>? items, Func<T, int, string?> rule) =>
+    public static string? ValidateFirst<T>(IEnumerable<T>? items, Func<T, int, string?> rule) =>
         items?.Select(rule).FirstOrDefault(static fault => fault is not null);
 
     /// <summary>Prefixes an error with its location. Returns null if there is no error.</summary>
     public static string? After(string place, string? fault) => fault is null ? null : place + fault;
 
     /// <summary>Formats the errors as one list, as Consul does. Returns null if there are none.</summary>
-    public static string? FaultOfAll(IEnumerable<string> faults) =>
+    public static string? ValidateAll(IEnumerable<string> faults) =>
         MultiError.First(faults) is { Count: > 0 } all ? MultiError.Format(all) : null;
 
-    public static string? FaultOfName(string name) => name.Length == 0 ? "Name is required" : null;
+    public static string? ValidateName(string name) => name.Length == 0 ? "Name is required" : null;
 
-    public static string? FaultOfMeta(IReadOnlyDictionary<string, string>? meta) => FaultOfAll(MetaFaults(meta));
+    public static string? ValidateMeta(IReadOnlyDictionary<string, string>? meta) => ValidateAll(MetaFaults(meta));
 
     /// <summary>How many of the texts are not empty.</summary>
     public static int CountSet(params string[] texts) => texts.Count(static text => text.Length > 0);
@@ -79,12 +79,12 @@ internal static class EntryRules
         }
     }
 
-    public static string? FaultOfMutualTls(string mode) =>
+    public static string? ValidateMutualTls(string mode) =>
         mode is "" or "strict" or "permissive"
             ? null
             : $"Invalid MutualTLSMode {GoQuote.Quote(mode)}. Must be one of \"\", \"strict\", or \"permissive\".";
 
-    public static string? FaultOfAccessLogs(AccessLogsConfig logs) =>
+    public static string? ValidateAccessLogs(AccessLogsConfig logs) =>
         logs switch
         {
             { Type: "file", Path: "" } => "path must be specified when using file type access logs",
@@ -109,6 +109,6 @@ internal static class EntryRules
     public static bool IsHttpMethod(string method) =>
         method is "GET" or "HEAD" or "POST" or "PUT" or "PATCH" or "DELETE" or "CONNECT" or "OPTIONS" or "TRACE";
 
-    public static string? FaultOfHeaderSize(uint? kibibytes) =>
+    public static string? ValidateHeaderSize(uint? kibibytes) =>
         kibibytes is 0 or > HeadersKBMax ? $"MaxRequestHeadersKB must be between 1 and {HeadersKBMax}" : null;
 }

@@ -74,13 +74,13 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
         var services = Services ?? [];
         for (var at = 0; at < services.Count; at++)
         {
-            if (services[at].FaultOf(string.Create(CultureInfo.InvariantCulture, $"Services[{at}]")) is { } fault)
+            if (services[at].Validate(string.Create(CultureInfo.InvariantCulture, $"Services[{at}]")) is { } fault)
             {
                 return fault;
             }
         }
 
-        return EntryRules.FaultOfMeta(Meta);
+        return EntryRules.ValidateMeta(Meta);
     }
 }
 
@@ -100,7 +100,7 @@ public sealed partial record ExportedService
     /// <summary>The clusters to which the service is exported. This field is required.</summary>
     public IReadOnlyList<ServiceConsumer>? Consumers { get; init; }
 
-    internal string? FaultOf(string place)
+    internal string? Validate(string place)
     {
         if (Name.Length == 0)
         {

@@ -49,7 +49,7 @@ public sealed partial record MeshConfig : ConfigEntryRecord, IConfigEntryRecord<
 
     /// <inheritdoc/>
     public string? Fault() =>
-        EntryRules.FaultOfMeta(Meta)
+        EntryRules.ValidateMeta(Meta)
         ?? EntryRules.After("error in incoming TLS configuration: ", Tls?.Incoming?.Fault())
         ?? EntryRules.After("error in outgoing TLS configuration: ", Tls?.Outgoing?.Fault())
         ?? EntryRules.After(
@@ -111,7 +111,7 @@ public sealed partial record MeshTlsParameters
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? CipherSuites { get; init; }
 
-    internal string? Fault() => TlsParameterRules.FaultOf((TlsMinVersion, TlsMaxVersion), CipherSuites);
+    internal string? Fault() => TlsParameterRules.Validate((TlsMinVersion, TlsMaxVersion), CipherSuites);
 }
 
 /// <summary>Settings of all HTTP listeners.</summary>

@@ -87,10 +87,10 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
             return $"invalid name ({GoQuote.Quote(Name)}), only {GoQuote.Quote(Global)} is supported";
         }
 
-        return EntryRules.FaultOfAccessLogs(AccessLogs)
-            ?? EntryRules.FaultOfMutualTls(MutualTlsMode)
-            ?? EntryRules.FaultOfMeta(Meta)
-            ?? EntryRules.FaultOfAll(EnvoyExtensionRules.Faults(EnvoyExtensions))
+        return EntryRules.ValidateAccessLogs(AccessLogs)
+            ?? EntryRules.ValidateMutualTls(MutualTlsMode)
+            ?? EntryRules.ValidateMeta(Meta)
+            ?? EntryRules.ValidateAll(EnvoyExtensionRules.Faults(EnvoyExtensions))
             ?? FailoverPolicy?.Fault()
             ?? PrioritizeByLocality?.Fault();
     }

@@ -34,20 +34,20 @@ public sealed partial record InstanceRateLimits
     public IReadOnlyList<RouteRateLimits>? Routes { get; init; }
 
     internal string? Fault() =>
-        FaultOfBucket((RequestsPerSecond, RequestsMaxBurst))
-        ?? EntryRules.FaultOfFirst(Routes, static (route, at) => EntryRules.After($"Routes[{at}]: ", FaultOf(route)));
+        ValidateBucket((RequestsPerSecond, RequestsMaxBurst))
+        ?? EntryRules.ValidateFirst(Routes, static (route, at) => EntryRules.After($"Routes[{at}]: ", Validate(route)));
 
-    private static string? FaultOf(RouteRateLimits route) =>
+    private static string? Validate(RouteRateLimits route) =>
         route switch
         {
             _ when EntryRules.CountSet(route.PathExact, route.PathPrefix, route.PathRegex) != 1 =>
                 "exactly one of PathExact, PathPrefix, or PathRegex is required",
             { PathExact: [not '/', ..] } or { PathPrefix: [not '/', ..] } => "the path must start with '/'",
             { RequestsPerSecond: 0 } => "RequestsPerSecond is required",
-            _ => FaultOfBucket((route.RequestsPerSecond, route.RequestsMaxBurst)),
+            _ => ValidateBucket((route.RequestsPerSecond, route.RequestsMaxBurst)),
         };
 
-    private static string? FaultOfBucket((int Rate, int Size) bucket) =>
+    private static string? ValidateBucket((int Rate, int Size) bucket) =>
         bucket switch
         {
             (< 0, _) or (_, < 0) => "RequestsPerSecond and RequestsMaxBurst cannot be negative",

@@ -52,7 +52,7 @@ public sealed partial record RequestNormalization
     public string HeadersWithUnderscoresAction { get; init; } = "";
 
     internal string? Fault() =>
-        FaultOf(
+        Validate(
             (nameof(PathWithEscapedSlashesAction), PathWithEscapedSlashesAction),
             "IMPLEMENTATION_SPECIFIC_DEFAULT",
             "KEEP_UNCHANGED",
@@ -60,14 +60,14 @@ public sealed partial record RequestNormalization
             "UNESCAPE_AND_REDIRECT",
             "UNESCAPE_AND_FORWARD"
         )
-        ?? FaultOf(
+        ?? Validate(
             (nameof(HeadersWithUnderscoresAction), HeadersWithUnderscoresAction),
             "ALLOW",
             "REJECT_REQUEST",
             "DROP_HEADER"
         );
 
-    private static string? FaultOf((string Name, string Value) field, params string[] actions) =>
+    private static string? Validate((string Name, string Value) field, params string[] actions) =>
         field.Value.Length == 0 || actions.Contains(field.Value)
             ? null
             : $"{field.Name} must be one of {string.Join(", ", actions)}";

@@ -52,16 +52,16 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
 
     /// <inheritdoc/>
     public string? Fault() =>
-        EntryRules.FaultOfName(Name)
+        EntryRules.ValidateName(Name)
         ?? (Members is { Count: > 0 } ? null : "sameness groups must have at least one member")
         ?? (Members?.Count > MembersMax ? $"sameness groups can have at most {MembersMax} members" : null)
-        ?? EntryRules.FaultOfFirst(
+        ?? EntryRules.ValidateFirst(
             Members,
-            (member, at) => EntryRules.After($"Members[{at}]: ", member.Fault() ?? FaultOfRepeat(member, at))
+            (member, at) => EntryRules.After($"Members[{at}]: ", member.Fault() ?? ValidateNoRepeat(member, at))
         )
-        ?? EntryRules.FaultOfMeta(Meta);
+        ?? EntryRules.ValidateMeta(Meta);
 
-    private string? FaultOfRepeat(SamenessGroupMember member, int at) =>
+    private string? ValidateNoRepeat(SamenessGroupMember member, int at) =>
         (Members ?? []).Take(at).Contains(member) ? "is listed more than once" : null;
 }
 

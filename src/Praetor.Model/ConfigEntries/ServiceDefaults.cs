@@ -136,10 +136,10 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
             return "service-defaults name must be the name of a service, and not a wildcard";
         }
 
-        return EntryRules.FaultOfMutualTls(MutualTlsMode)
-            ?? EntryRules.FaultOfAll(EntryRules.MetaFaults(Meta).Concat(SettingFaults()))
+        return EntryRules.ValidateMutualTls(MutualTlsMode)
+            ?? EntryRules.ValidateAll(EntryRules.MetaFaults(Meta).Concat(SettingFaults()))
             ?? EntryRules.After("invalid RateLimits.InstanceLevel: ", RateLimits?.InstanceLevel.Fault())
-            ?? EntryRules.FaultOfHeaderSize(MaxRequestHeadersKB);
+            ?? EntryRules.ValidateHeaderSize(MaxRequestHeadersKB);
     }
 
     private List<string> SettingFaults()

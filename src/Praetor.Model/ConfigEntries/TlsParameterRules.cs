@@ -18,24 +18,24 @@ internal static class TlsParameterRules
     ];
 
     /// <summary>An empty version stands for the proxy's default.</summary>
-    public static string? FaultOf((string Min, string Max) versions, IReadOnlyList<string>? suites) =>
-        FaultOfVersion(versions.Min)
-        ?? FaultOfVersion(versions.Max)
-        ?? FaultOfOrder(versions)
-        ?? FaultOfSuites(suites ?? [], versions.Min);
+    public static string? Validate((string Min, string Max) versions, IReadOnlyList<string>? suites) =>
+        ValidateVersion(versions.Min)
+        ?? ValidateVersion(versions.Max)
+        ?? ValidateOrder(versions)
+        ?? ValidateSuites(suites ?? [], versions.Min);
 
-    private static string? FaultOfVersion(string version) =>
+    private static string? ValidateVersion(string version) =>
         version.Length == 0 || Versions.Contains(version)
             ? null
             : $"no matching TLS version found for {version}, please specify one of [{string.Join(", ", Versions)}]";
 
-    private static string? FaultOfOrder((string Min, string Max) versions) =>
+    private static string? ValidateOrder((string Min, string Max) versions) =>
         versions.Max is not ("" or Automatic)
         && Array.IndexOf(Versions, versions.Max) < Array.IndexOf(Versions, versions.Min)
             ? $"configuring max version {versions.Max} less than the configured min version {versions.Min} is invalid"
             : null;
 
-    private static string? FaultOfSuites(IReadOnlyList<string> suites, string versionMin)
+    private static string? ValidateSuites(IReadOnlyList<string> suites, string versionMin)
     {
         if (suites.Count > 0 && versionMin == Newest)
         {

@@ -163,7 +163,7 @@ public sealed partial record UpstreamConfig
         };
 
     internal string? Fault() =>
-        EntryRules.FaultOfAll(
+        EntryRules.ValidateAll(
             new[]
             {
                 EntryRules.After("passive health check ", PassiveHealthCheck?.Fault()),

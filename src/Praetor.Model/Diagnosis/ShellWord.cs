@@ -11,12 +11,12 @@ public static class ShellWord
     /// <c>-http-addr=HOST</c> as a flag, so <c>--</c> comes first if any name begins with a hyphen.
     /// </summary>
     public static string OfArguments(params string[] names) =>
-        (names.Any(static it => it.StartsWith('-')) ? "-- " : "") + string.Join(' ', names.Select(Of));
+        (names.Any(static it => it.StartsWith('-')) ? "-- " : "") + string.Join(' ', names.Select(Quote));
 
     /// <summary>
     /// Returns a text that a POSIX shell reads as exactly one word. Use it only for the value of a flag.
     /// </summary>
-    public static string Of(string text) =>
+    public static string Quote(string text) =>
         text.Length > 0 && text.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.' or '/')
             ? text
             : $"'{text.Replace("'", "'\\''", StringComparison.Ordinal)}'";

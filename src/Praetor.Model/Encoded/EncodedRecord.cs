@@ -63,7 +63,7 @@ public sealed class EncodedRecord : IRaftIndexed
     }
 
     /// <summary>Encodes a typed record.</summary>
-    public static EncodedRecord Of<T>(T record)
+    public static EncodedRecord From<T>(T record)
         where T : IWireRecord<T> => Decode(WireRecords.Encode(record));
 
     /// <summary>Decodes the fields as a typed record, ignoring unknown fields. The result is cached.</summary>

@@ -17,7 +17,7 @@ public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentReco
 
     /// <summary>Encodes a record that this server has created, with all of its fields.</summary>
     public StoredRecord(T value)
-        : this(EncodedRecord.Of(value)) { }
+        : this(EncodedRecord.From(value)) { }
 
     /// <exception cref="WireFormatException">
     /// An encoded field has a different type than the record declares.
@@ -47,7 +47,7 @@ public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentReco
     public StoredRecord<T> With(T changed) =>
         changed.Equals(Value)
             ? this
-            : new(Content.WithChanges(EncodedRecord.Of(Value), EncodedRecord.Of(changed), addMissing: false));
+            : new(Content.WithChanges(EncodedRecord.From(Value), EncodedRecord.From(changed), addMissing: false));
 
     /// <inheritdoc cref="EncodedRecord.WithIndexes"/>
     public StoredRecord<T> WithIndexes(ulong createIndex, ulong modifyIndex) =>

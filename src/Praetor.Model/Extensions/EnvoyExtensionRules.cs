@@ -31,9 +31,9 @@ public static partial class EnvoyExtensionRules
     /// <param name="extension">An extension from a config entry or a registration. It may be invalid.</param>
     /// <param name="fault">Consul's validation error, or null.</param>
     /// <returns>Null if the extension is invalid.</returns>
-    public static IExtensionArguments? ArgumentsOf(EnvoyExtension extension, out string? fault)
+    public static IExtensionArguments? ParseArguments(EnvoyExtension extension, out string? fault)
     {
-        var text = UntypedValue.ObjectOf(extension.Arguments ?? WireMap<object?>.Empty);
+        var text = UntypedValue.ToObject(extension.Arguments ?? WireMap<object?>.Empty);
         (var arguments, fault) = extension.Name switch
         {
             ExtAuthz => Decoded<ExtAuthzArguments>(text),
@@ -51,35 +51,35 @@ public static partial class EnvoyExtensionRules
     /// <summary>Returns at most one validation error for each extension.</summary>
     internal static IEnumerable<string> Faults(IReadOnlyList<EnvoyExtension>? extensions) =>
         (extensions ?? [])
-            .Select(static (it, at) => EntryRules.After($"invalid EnvoyExtensions[{at}]", FaultOf(it)))
+            .Select(static (it, at) => EntryRules.After($"invalid EnvoyExtensions[{at}]", Validate(it)))
             .OfType<string>();
 
     /// <summary>Formats the non-null errors as one list, as Consul does. Returns null if there are none.</summary>
-    internal static string? ListOf(params string?[] faults) => EntryRules.FaultOfAll(faults.OfType<string>());
+    internal static string? FormatList(params string?[] faults) => EntryRules.ValidateAll(faults.OfType<string>());
 
-    internal static string? FaultOfProxyType(string type) =>
+    internal static string? ValidateProxyType(string type) =>
         type is "" or "connect-proxy"
             ? null
             : $"unsupported ProxyType {GoQuote.Quote(type)}, only \"connect-proxy\" is supported";
 
-    internal static string? FaultOfListenerType(string type) =>
+    internal static string? ValidateListenerType(string type) =>
         type is "inbound" or "outbound"
             ? null
             : $"unsupported ListenerType {GoQuote.Quote(type)}, expected \"inbound\" or \"outbound\"";
 
-    internal static string? FaultOfFormats(string field, IEnumerable<string>? formats) =>
+    internal static string? ValidateFormats(string field, IEnumerable<string>? formats) =>
         formats?.All(EnvoyFormats.DescribesOnlyTraffic) == false
             ? $"{field} may contain only operators that describe the request or the connection. Write a percent sign as %%"
             : null;
 
     /// <summary>The error text is appended to the position of the extension.</summary>
-    private static string? FaultOf(EnvoyExtension extension) =>
+    private static string? Validate(EnvoyExtension extension) =>
         (extension.Name.Length == 0 ? ": Name is required" : null)
-        ?? EntryRules.After(".EnvoyVersion: ", FaultOfConstraints(extension.EnvoyVersion))
-        ?? EntryRules.After(".ConsulVersion: ", FaultOfConstraints(extension.ConsulVersion))
-        ?? (ArgumentsOf(extension, out var fault) is null ? EntryRules.After($"[{extension.Name}]: ", fault) : null);
+        ?? EntryRules.After(".EnvoyVersion: ", ValidateConstraints(extension.EnvoyVersion))
+        ?? EntryRules.After(".ConsulVersion: ", ValidateConstraints(extension.ConsulVersion))
+        ?? (ParseArguments(extension, out var fault) is null ? EntryRules.After($"[{extension.Name}]: ", fault) : null);
 
-    private static string? FaultOfConstraints(string constraints) =>
+    private static string? ValidateConstraints(string constraints) =>
         constraints.Length == 0
             ? null
             : EntryRules.After(

@@ -21,14 +21,14 @@ public sealed partial record ExtAuthzArguments : IExtensionArguments
     public ExtAuthzConfig Config { get; init; } = ExtAuthzConfig.Empty;
 
     public string? Fault() =>
-        EnvoyExtensionRules.ListOf(
-            EnvoyExtensionRules.FaultOfProxyType(ProxyType),
-            ListenerType.Length == 0 ? null : EnvoyExtensionRules.FaultOfListenerType(ListenerType),
+        EnvoyExtensionRules.FormatList(
+            EnvoyExtensionRules.ValidateProxyType(ProxyType),
+            ListenerType.Length == 0 ? null : EnvoyExtensionRules.ValidateListenerType(ListenerType),
             (Config.GrpcService, Config.HttpService) switch
             {
                 ({ } grpc, null) => grpc.Fault(),
-                (null, { } http) => ExtensionTarget.FaultOf("HttpService", http.Target)
-                    ?? EnvoyExtensionRules.FaultOfFormats(
+                (null, { } http) => ExtensionTarget.Validate("HttpService", http.Target)
+                    ?? EnvoyExtensionRules.ValidateFormats(
                         "HeadersToAdd",
                         http.AuthorizationRequest?.HeadersToAdd?.Select(static it => it.Value)
                     ),
@@ -101,8 +101,8 @@ public sealed partial record ExtensionGrpcService
     public IReadOnlyList<HeaderValue>? InitialMetadata { get; init; }
 
     internal string? Fault() =>
-        ExtensionTarget.FaultOf("GrpcService", Target)
-        ?? EnvoyExtensionRules.FaultOfFormats("InitialMetadata", InitialMetadata?.Select(static it => it.Value));
+        ExtensionTarget.Validate("GrpcService", Target)
+        ?? EnvoyExtensionRules.ValidateFormats("InitialMetadata", InitialMetadata?.Select(static it => it.Value));
 }
 
 /// <summary>An authorization service that is called over HTTP.</summary>

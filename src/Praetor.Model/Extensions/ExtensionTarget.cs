@@ -36,27 +36,27 @@ public sealed partial record ExtensionTarget
     /// <summary>
     /// Validates the target of a service in <c>Config</c>. It must have either a service name or an address.
     /// </summary>
-    internal static string? FaultOf(string field, ExtensionTarget? target)
+    internal static string? Validate(string field, ExtensionTarget? target)
     {
         var faults = target is null
-            ? EnvoyExtensionRules.ListOf($"{field}.Target must be set")
-            : EnvoyExtensionRules.ListOf(
+            ? EnvoyExtensionRules.FormatList($"{field}.Target must be set")
+            : EnvoyExtensionRules.FormatList(
                 (target.Service.Name.Length == 0) == (target.Uri.Length == 0)
                     ? "exactly one of Target.Service or Target.URI must be set"
                     : null,
-                target.Uri.Length == 0 ? null : target.FaultOfAddress(),
-                target.FaultOfTimeout("Target")
+                target.Uri.Length == 0 ? null : target.ValidateAddress(),
+                target.ValidateTimeout("Target")
             );
         return faults is null ? null : $"failed to validate Config.{field}: {faults}";
     }
 
-    internal string? FaultOfTimeout(string field) =>
+    internal string? ValidateTimeout(string field) =>
         Timeout.Length == 0 || GoDuration.TryParse(Timeout, out _, out var cause)
             ? null
             : $"failed to parse {field}.Timeout {GoQuote.Quote(Timeout)} as a duration: {cause}";
 
     /// <summary>A call to an address has no TLS, so it must stay on the local host.</summary>
-    private string? FaultOfAddress() =>
+    private string? ValidateAddress() =>
         Address() switch
         {
             null => $"invalid format for Target.URI {GoQuote.Quote(Uri)}: expected host:port",

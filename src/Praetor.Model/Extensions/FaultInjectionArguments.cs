@@ -20,9 +20,9 @@ public sealed partial record FaultInjectionArguments : IExtensionArguments
     public InjectedFaults Config { get; init; } = InjectedFaults.Empty;
 
     public string? Fault() =>
-        EnvoyExtensionRules.ListOf(
-            EnvoyExtensionRules.FaultOfProxyType(ProxyType),
-            ListenerType.Length == 0 ? null : EnvoyExtensionRules.FaultOfListenerType(ListenerType),
+        EnvoyExtensionRules.FormatList(
+            EnvoyExtensionRules.ValidateProxyType(ProxyType),
+            ListenerType.Length == 0 ? null : EnvoyExtensionRules.ValidateListenerType(ListenerType),
             Config is { Delay: null, Abort: null, Bandwidth: null }
                 ? "at least one of Config.Delay, Config.Abort or Config.Bandwidth must be set"
                 : null,
@@ -37,12 +37,12 @@ public sealed partial record FaultInjectionArguments : IExtensionArguments
                 ? null
                 : "Abort must have either an HttpStatus from 200 to 599 or a GrpcStatus from 1 to 16",
             Config.Bandwidth is { Limit: < 1 } ? "Bandwidth.Limit must be at least 1" : null,
-            FaultOfShare("Delay", Config.Delay?.Percentage),
-            FaultOfShare("Abort", Config.Abort?.Percentage),
-            FaultOfShare("Bandwidth", Config.Bandwidth?.Percentage)
+            ValidateShare("Delay", Config.Delay?.Percentage),
+            ValidateShare("Abort", Config.Abort?.Percentage),
+            ValidateShare("Bandwidth", Config.Bandwidth?.Percentage)
         );
 
-    private static string? FaultOfShare(string field, float? percentage) =>
+    private static string? ValidateShare(string field, float? percentage) =>
         percentage is null or (> 0 and <= 100) ? null : $"{field}.Percentage must be above 0 and at most 100";
 }
 

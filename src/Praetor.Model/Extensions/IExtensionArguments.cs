@@ -1,7 +1,7 @@
 namespace Praetor.Model.Extensions;
 
 /// <summary>
-/// The arguments of one Envoy extension as a record; <see cref="EnvoyExtensionRules.ArgumentsOf"/> makes it.
+/// The arguments of one Envoy extension as a record; <see cref="EnvoyExtensionRules.ParseArguments"/> makes it.
 /// </summary>
 public interface IExtensionArguments
 {

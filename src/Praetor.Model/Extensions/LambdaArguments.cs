@@ -19,5 +19,5 @@ public sealed partial record LambdaArguments : IExtensionArguments
 
     public string InvocationMode { get; init; } = "";
 
-    public string? Fault() => EnvoyExtensionRules.ListOf(Arn.Length == 0 ? "ARN is required" : null);
+    public string? Fault() => EnvoyExtensionRules.FormatList(Arn.Length == 0 ? "ARN is required" : null);
 }

@@ -18,7 +18,7 @@ public sealed partial record LuaArguments : IExtensionArguments
     public string Script { get; init; } = "";
 
     public string? Fault() =>
-        EnvoyExtensionRules.ListOf(
+        EnvoyExtensionRules.FormatList(
             Script.Length == 0 ? "missing Script value" : null,
             ProxyType is "" or "connect-proxy" or "api-gateway"
                 ? null

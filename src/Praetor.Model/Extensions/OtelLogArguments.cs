@@ -20,12 +20,12 @@ public sealed partial record OtelLogArguments : IExtensionArguments
     public OtelLogConfig Config { get; init; } = OtelLogConfig.Empty;
 
     public string? Fault() =>
-        EnvoyExtensionRules.ListOf(
-            EnvoyExtensionRules.FaultOfProxyType(ProxyType),
-            ListenerType.Length == 0 ? null : EnvoyExtensionRules.FaultOfListenerType(ListenerType),
+        EnvoyExtensionRules.FormatList(
+            EnvoyExtensionRules.ValidateProxyType(ProxyType),
+            ListenerType.Length == 0 ? null : EnvoyExtensionRules.ValidateListenerType(ListenerType),
             Config.GrpcService.Fault(),
-            EnvoyExtensionRules.FaultOfFormats("Body", [Config.Body]),
-            EnvoyExtensionRules.FaultOfFormats("Attributes", Config.Attributes?.Values)
+            EnvoyExtensionRules.ValidateFormats("Body", [Config.Body]),
+            EnvoyExtensionRules.ValidateFormats("Attributes", Config.Attributes?.Values)
         );
 }
 

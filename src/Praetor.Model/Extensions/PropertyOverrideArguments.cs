@@ -27,9 +27,9 @@ public sealed partial record PropertyOverrideArguments : IExtensionArguments
     public string? Fault() =>
         Patches is not { Count: > 0 } patches
             ? "at least one patch is required"
-            : EnvoyExtensionRules.ListOf([
+            : EnvoyExtensionRules.FormatList([
                 .. patches.Select(static (patch, at) => EntryRules.After($"invalid Patches[{at}]: ", patch.Fault())),
-                EnvoyExtensionRules.FaultOfProxyType(ProxyType),
+                EnvoyExtensionRules.ValidateProxyType(ProxyType),
             ]);
 }
 
@@ -54,37 +54,37 @@ public sealed partial record ResourcePatch
                 ? "field ResourceFilter is required"
                 : null
         )
-        ?? FaultOf(
+        ?? Validate(
             ("ResourceType", ResourceFilter.ResourceType),
             "cluster",
             "cluster-load-assignment",
             "listener",
             "route"
         )
-        ?? FaultOf(("TrafficDirection", ResourceFilter.TrafficDirection), "inbound", "outbound")
+        ?? Validate(("TrafficDirection", ResourceFilter.TrafficDirection), "inbound", "outbound")
         ?? (
             ResourceFilter is { Services.Count: > 0, TrafficDirection: not "outbound" }
                 ? "patch contains non-empty ResourceFilter.Services but ResourceFilter.TrafficDirection is not \"outbound\""
                 : null
         )
-        ?? FaultOf(("Op", Op), "add", "remove")
+        ?? Validate(("Op", Op), "add", "remove")
         ?? this switch
         {
             { Op: "remove", Value: not null } => "field Value is not supported for remove operation",
             { Path: "" } => "field Path is required",
             { Op: "add", Value: null } => "field Value is required",
-            _ => FaultOfPath(PatchableFields.ByType[ResourceFilter.ResourceType]),
+            _ => ValidatePath(PatchableFields.ByType[ResourceFilter.ResourceType]),
         };
 
     /// <summary>The names in the path, from the resource inwards. There is at least one.</summary>
     public string[] Fields() => (Path is ['/', .. var rest] ? rest : Path).Split('/');
 
-    private string? FaultOfPath(string[] allowed) =>
+    private string? ValidatePath(string[] allowed) =>
         Fields()[0] is var first && !allowed.Contains(first)
             ? $"no match for field {GoQuote.Quote(first)} among those that a patch may change: {string.Join(", ", allowed)}"
             : null;
 
-    private static string? FaultOf((string Name, string Value) field, params string[] supported) =>
+    private static string? Validate((string Name, string Value) field, params string[] supported) =>
         field.Value.Length == 0 ? $"field {field.Name} is required"
         : supported.Contains(field.Value) ? null
         : $"invalid {field.Name} '{GoQuote.Quote(field.Value)}'; supported values: {string.Join(", ", supported)}";

@@ -25,12 +25,12 @@ public sealed partial record WasmArguments : IExtensionArguments
         var (machine, remote) = (PluginConfig.VmConfig, PluginConfig.VmConfig.Code.Remote);
         var isLocal = machine.Code.Local.Filename.Length > 0;
         var server = remote.HttpUri;
-        return EnvoyExtensionRules.ListOf(
+        return EnvoyExtensionRules.FormatList(
             Protocol is "tcp" or "http"
                 ? null
                 : $"unsupported Protocol {GoQuote.Quote(Protocol)}, expected \"tcp\" or \"http\"",
-            EnvoyExtensionRules.FaultOfProxyType(ProxyType),
-            EnvoyExtensionRules.FaultOfListenerType(ListenerType),
+            EnvoyExtensionRules.ValidateProxyType(ProxyType),
+            EnvoyExtensionRules.ValidateListenerType(ListenerType),
             machine.Runtime is "" or "v8" or "wamr" or "wavm" or "wasmtime"
                 ? null
                 : $"unsupported runtime {GoQuote.Quote(machine.Runtime)}",
@@ -41,7 +41,7 @@ public sealed partial record WasmArguments : IExtensionArguments
                 ? null
                 : "both Service and URI are required for Remote data sources",
             isLocal || remote.Sha256.Length > 0 ? null : "SHA256 checksum is required for Remote data sources",
-            server.FaultOfTimeout("HttpURI")
+            server.ValidateTimeout("HttpURI")
         );
     }
 }

@@ -12,7 +12,7 @@ public static class KvTtl
     /// <summary>Returns the error text for an invalid TTL or deadline, or null.</summary>
     /// <param name="op">One of the constants of <see cref="KvOp"/>.</param>
     /// <param name="ttl">Empty if the write has no TTL.</param>
-    public static string? FaultOf(string op, DirEntry entry, string ttl)
+    public static string? Validate(string op, DirEntry entry, string ttl)
     {
         if (!IsUsed(entry, ttl))
         {

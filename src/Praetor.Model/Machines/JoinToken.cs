@@ -29,7 +29,7 @@ public sealed record JoinToken
     public required IReadOnlyList<string> Servers { get; init; }
 
     public string Text =>
-        $"{Prefix}{MachineTokens.RoleOf(IsForServers)}+{Datacenter}+{Secret}+{Pin}+{string.Join('+', Servers)}";
+        $"{Prefix}{MachineTokens.GetRole(IsForServers)}+{Datacenter}+{Secret}+{Pin}+{string.Join('+', Servers)}";
 
     /// <summary>
     /// Hashes the whole PEM text of the CA certificates, so that an attacker cannot add a certificate.

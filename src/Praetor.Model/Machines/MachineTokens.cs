@@ -17,11 +17,11 @@ public static class MachineTokens
     // Each server gets the private key of the servers' CA. Two more servers complete the usual cluster.
     private const int ServersDefault = 2;
 
-    public static string RoleOf(bool isServer) => isServer ? "server" : "client";
+    public static string GetRole(bool isServer) => isServer ? "server" : "client";
 
     /// <summary>The accessor that makes a secret a join token for one role.</summary>
     public static string AccessorOfJoin(string secret, bool isServer) =>
-        UuidText.Derive($"join/{RoleOf(isServer)}/{secret}");
+        UuidText.Derive($"join/{GetRole(isServer)}/{secret}");
 
     /// <summary>Derives the accessor from the node name, so that each name is admitted only once.</summary>
     public static string AccessorOfMachine(string node) => UuidText.Derive($"machine/{NameCase.Lower(node)}");
@@ -38,7 +38,7 @@ public static class MachineTokens
             SecretID = secret,
             Description = string.Create(
                 CultureInfo.InvariantCulture,
-                $"Join token for {RoleOf(isServer)}s, admits {count ?? DefaultCount(isServer)}"
+                $"Join token for {GetRole(isServer)}s, admits {count ?? DefaultCount(isServer)}"
             ),
             Local = true,
             ExpirationTtl = lifetime,

@@ -14,7 +14,7 @@ public static class MemberVersion
     /// <summary>
     /// The numbers at the start of the tag <c>build</c>, as in "1.16.4+ent:f8cda0a9"; null if there are none.
     /// </summary>
-    public static Version? Of(IReadOnlyDictionary<string, string> tags)
+    public static Version? Parse(IReadOnlyDictionary<string, string> tags)
     {
         var build = TextOf(tags).AsSpan();
         var end = build.IndexOfAnyExcept(VersionCharacters);

@@ -52,7 +52,7 @@ public sealed record ServerMember
     /// <param name="name">The member's name.</param>
     /// <param name="address">The member's address.</param>
     /// <param name="tags">The member's tags.</param>
-    public static ServerMember? Of(string name, IPAddress address, IReadOnlyDictionary<string, string> tags)
+    public static ServerMember? From(string name, IPAddress address, IReadOnlyDictionary<string, string> tags)
     {
         if (
             Tag("role") != MemberRoles.Server
@@ -80,7 +80,7 @@ public sealed record ServerMember
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = MemberVersion.IsPraetor(tags),
             ClusterVersion = MemberVersion.ClusterVersionOf(tags),
-            Version = MemberVersion.Of(tags),
+            Version = MemberVersion.Parse(tags),
             KnowsFederationStates = Tag("ft_fs") == True,
         };
 

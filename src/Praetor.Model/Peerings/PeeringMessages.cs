@@ -30,17 +30,17 @@ public static class PeeringMessages
         {
             ID = message.Id,
             Name = message.Name,
-            DeletedAt = TimeOf(message.DeletedAt),
+            DeletedAt = ToTime(message.DeletedAt),
             Meta =
                 message.Meta.Count == 0
                     ? null
                     : WireMap.From(message.Meta.Select(static it => KeyValuePair.Create(it.Key, it.Value))),
             State = States.ElementAtOrDefault((int)message.State) ?? States[0],
             PeerID = message.PeerId,
-            PeerCAPems = ListOf(message.PeerCaPems),
+            PeerCAPems = ToList(message.PeerCaPems),
             PeerServerName = message.PeerServerName,
-            PeerServerAddresses = ListOf(message.PeerServerAddresses),
-            ManualServerAddresses = ListOf(message.ManualServerAddresses),
+            PeerServerAddresses = ToList(message.PeerServerAddresses),
+            ManualServerAddresses = ToList(message.ManualServerAddresses),
             StreamStatus = message.StreamStatus is { } status ? ToRecord(status) : PeeringStreamStatus.Empty,
             CreateIndex = message.CreateIndex,
             ModifyIndex = message.ModifyIndex,
@@ -53,7 +53,7 @@ public static class PeeringMessages
         {
             Id = peering.ID,
             Name = peering.Name,
-            DeletedAt = TimestampOf(peering.DeletedAt),
+            DeletedAt = ToTimestamp(peering.DeletedAt),
             Meta = { peering.Meta?.Select(static it => new TextPair { Key = it.Key, Value = it.Value }) ?? [] },
             State = (PeeringState)Math.Max(0, Array.IndexOf(States, peering.State)),
             PeerId = peering.PeerID,
@@ -73,10 +73,10 @@ public static class PeeringMessages
         {
             ImportedServices = { status.ImportedServices ?? [] },
             ExportedServices = { status.ExportedServices ?? [] },
-            LastHeartbeat = TimestampOf(status.LastHeartbeat),
-            LastReceive = TimestampOf(status.LastReceive),
-            LastSend = TimestampOf(status.LastSend),
-            FailingSince = TimestampOf(status.FailingSince),
+            LastHeartbeat = ToTimestamp(status.LastHeartbeat),
+            LastReceive = ToTimestamp(status.LastReceive),
+            LastSend = ToTimestamp(status.LastSend),
+            FailingSince = ToTimestamp(status.FailingSince),
             Failure = status.Failure,
         };
         return message;
@@ -101,24 +101,24 @@ public static class PeeringMessages
     private static PeeringStreamStatus ToRecord(StreamStatus message) =>
         new()
         {
-            ImportedServices = ListOf(message.ImportedServices),
-            ExportedServices = ListOf(message.ExportedServices),
-            LastHeartbeat = TimeOf(message.LastHeartbeat),
-            LastReceive = TimeOf(message.LastReceive),
-            LastSend = TimeOf(message.LastSend),
-            FailingSince = TimeOf(message.FailingSince),
+            ImportedServices = ToList(message.ImportedServices),
+            ExportedServices = ToList(message.ExportedServices),
+            LastHeartbeat = ToTime(message.LastHeartbeat),
+            LastReceive = ToTime(message.LastReceive),
+            LastSend = ToTime(message.LastSend),
+            FailingSince = ToTime(message.FailingSince),
             Failure = message.Failure,
         };
 
-    private static string[]? ListOf(RepeatedField<string> texts) => texts.Count == 0 ? null : [.. texts];
+    private static string[]? ToList(RepeatedField<string> texts) => texts.Count == 0 ? null : [.. texts];
 
     // The library's own conversion throws for a time out of range, and loses the last two digits.
-    private static GoTime? TimeOf(Timestamp? time) =>
+    private static GoTime? ToTime(Timestamp? time) =>
         time is null
             ? null
             : new GoTime(unchecked(time.Seconds + EpochSeconds), Math.Clamp(time.Nanos, 0, 999_999_999), GoTime.Utc);
 
-    private static Timestamp? TimestampOf(GoTime? time) =>
+    private static Timestamp? ToTimestamp(GoTime? time) =>
         time is { } it
             ? new Timestamp { Seconds = unchecked(it.Seconds - EpochSeconds), Nanos = it.Nanoseconds }
             : null;

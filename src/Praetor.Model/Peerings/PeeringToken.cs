@@ -72,7 +72,7 @@ public sealed partial record PeeringToken
             return "peering token server addresses value is empty";
         }
 
-        if (FaultOf(addresses) is { } wrong)
+        if (Validate(addresses) is { } wrong)
         {
             return wrong;
         }
@@ -91,7 +91,7 @@ public sealed partial record PeeringToken
     }
 
     /// <summary>Consul's error text for the first address that is not a host and a port; null if all are.</summary>
-    public static string? FaultOf(IEnumerable<string> addresses) =>
+    public static string? Validate(IEnumerable<string> addresses) =>
         addresses.FirstOrDefault(static it => !IsAddress(it)) is { } wrong
             ? $"{wrong} is not a valid peering server address"
             : null;

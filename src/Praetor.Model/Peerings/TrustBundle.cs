@@ -24,7 +24,7 @@ public sealed partial record TrustBundle : IRaftIndexed
     public ulong ModifyIndex { get; init; }
 
     /// <summary>Converts the protobuf message that the state store and gRPC use.</summary>
-    public static TrustBundle Of(PeeringTrustBundle message) =>
+    public static TrustBundle From(PeeringTrustBundle message) =>
         new()
         {
             TrustDomain = message.TrustDomain,

@@ -69,7 +69,7 @@ public static class AccessLogJson
 
         return new JsonObject
         {
-            ["jsonFormat"] = UserJson.ObjectOf(logs.JsonFormat.Length > 0 ? logs.JsonFormat : DefaultFormat),
+            ["jsonFormat"] = UserJson.ParseObject(logs.JsonFormat.Length > 0 ? logs.JsonFormat : DefaultFormat),
         };
     }
 }

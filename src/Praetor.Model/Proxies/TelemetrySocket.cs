@@ -21,15 +21,15 @@ public static class TelemetrySocket
 
     /// <summary>The directory of the socket; null if the proxy sends nothing to the collector.</summary>
     /// <param name="textOf">Returns the value of a key in the proxy's configuration, or an empty string.</param>
-    public static string? FolderOf(Func<string, string> textOf) =>
+    public static string? GetDirectory(Func<string, string> textOf) =>
         Keys.Select(textOf).FirstOrDefault(static it => it.Length > 0);
 
     /// <summary>The name is a hash of namespace and ID, because the path of a socket must be short.</summary>
-    public static string PathOf(string folder, string proxyId)
+    public static string PathOf(string directory, string proxyId)
     {
 #pragma warning disable CA5350 // Consul's name for the file, which protects nothing.
         var hash = SHA1.HashData(Encoding.UTF8.GetBytes($"default_{proxyId}"));
 #pragma warning restore CA5350
-        return $"{folder.TrimEnd('/')}/{Base64Url.EncodeToString(hash)}.sock";
+        return $"{directory.TrimEnd('/')}/{Base64Url.EncodeToString(hash)}.sock";
     }
 }

@@ -12,7 +12,7 @@ public static class UserJson
     private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
 
     /// <exception cref="JsonException">The text is not exactly one object.</exception>
-    public static JsonObject ObjectOf(string json) =>
+    public static JsonObject ParseObject(string json) =>
         ObjectsOf(json) is [var only] ? only : throw new JsonException("expected one JSON object");
 
     /// <summary>

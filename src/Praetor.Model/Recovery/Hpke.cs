@@ -18,7 +18,7 @@ internal static class Hpke
 
     private static ReadOnlySpan<byte> Suite => "HPKE-v1HPKE\x00\x20\x00\x01\x00\x01"u8;
 
-    public static byte[] PublicKeyOf(byte[] privateKey)
+    public static byte[] GetPublicKey(byte[] privateKey)
     {
         var publicKey = new byte[KeyBytes];
         X25519.GeneratePublicKey(privateKey, 0, publicKey, 0);
@@ -32,7 +32,7 @@ internal static class Hpke
     /// <param name="ephemeralKey">Random bytes that are never used again.</param>
     public static byte[] Seal(byte[] publicKey, byte[] ephemeralKey, byte[] info, byte[] associated, byte[] plaintext)
     {
-        var encapsulated = PublicKeyOf(ephemeralKey);
+        var encapsulated = GetPublicKey(ephemeralKey);
         var agreed = Agree(ephemeralKey, publicKey) ?? throw new ArgumentException("Invalid key.", nameof(publicKey));
         var (key, nonce) = KeySchedule(agreed, [.. encapsulated, .. publicKey], info);
         var ciphertext = new byte[plaintext.Length];
@@ -51,7 +51,7 @@ internal static class Hpke
             return false;
         }
 
-        var (key, nonce) = KeySchedule(agreed, [.. message[..KeyBytes], .. PublicKeyOf(privateKey)], info);
+        var (key, nonce) = KeySchedule(agreed, [.. message[..KeyBytes], .. GetPublicKey(privateKey)], info);
         plaintext = new byte[message.Length - KeyBytes - TagBytes];
         using var aes = new AesGcm(key, TagBytes);
         try

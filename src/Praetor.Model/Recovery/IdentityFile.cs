@@ -36,7 +36,7 @@ public static class IdentityFile
             return IdentityOutcome.Damaged;
         }
 
-        if (!file.AsSpan(Format.Length).StartsWith(Hpke.PublicKeyOf(key.PrivateKey)))
+        if (!file.AsSpan(Format.Length).StartsWith(Hpke.GetPublicKey(key.PrivateKey)))
         {
             return IdentityOutcome.OtherKey;
         }

@@ -30,7 +30,7 @@ public sealed class RecoveryKey(byte[] privateKey, string caFingerprint)
             ? new RecoveryKey(Convert.FromHexString(key), fingerprint)
             : null;
 
-    public static string PublicKeyOf(byte[] privateKey) => Convert.ToHexStringLower(Hpke.PublicKeyOf(privateKey));
+    public static string PublicKeyOf(byte[] privateKey) => Convert.ToHexStringLower(Hpke.GetPublicKey(privateKey));
 
     public static bool IsPublicKey(string text) =>
         IsHex(text, Hpke.KeyBytes) && Hpke.IsPublicKey(Convert.FromHexString(text));

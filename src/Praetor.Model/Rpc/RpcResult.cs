@@ -57,5 +57,5 @@ public readonly struct RpcResult<T>
 public static class RpcResult
 {
     /// <summary>A call that succeeded.</summary>
-    public static RpcResult<T> Of<T>(T value) => value;
+    public static RpcResult<T> Success<T>(T value) => value;
 }

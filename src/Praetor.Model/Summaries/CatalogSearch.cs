@@ -29,7 +29,7 @@ internal sealed class CatalogSearch(string search)
     private bool Matches(CheckServiceNode instance)
     {
         var service = instance.Service ?? NodeService.Empty;
-        var (host, port) = InstanceAddress.Of(instance, isRemote: false);
+        var (host, port) = InstanceAddress.Get(instance, isRemote: false);
         var address = HostPort.Join(host, port);
         return AreIn(
             new[] { service.Service, service.ID, address }.Concat(service.Tags ?? []).Concat(PairsOf(service.Meta))

@@ -28,7 +28,7 @@ public sealed class ReadableCatalog(
     // service's row.
     private static readonly ConditionalWeakTable<IReadOnlyList<CheckServiceNode>, ServiceRow> Rows = [];
 
-    public static string? FaultOf(CatalogSummaryRequest request) =>
+    public static string? Validate(CatalogSummaryRequest request) =>
         request is { Services: >= 0 and <= RowsMax, Nodes: >= 0 and <= RowsMax, Search.Length: <= SearchLengthMax }
             ? null
             : $"A summary has 0 to {RowsMax} services and nodes, and a search of at most {SearchLengthMax} characters";
@@ -85,7 +85,7 @@ public sealed class ReadableCatalog(
         return
         [
             .. isDamaged[true]
-                .Select(node => (node, Severity: Damage.Of(OwnCauseOf(byNode[NameCase.Lower(node.Name)]))))
+                .Select(node => (node, Severity: Damage.GetSeverity(OwnCauseOf(byNode[NameCase.Lower(node.Name)]))))
                 .OrderBy(static it => it.Severity),
             .. isDamaged[false].Select(static node => (node, Severity.Passing)),
         ];
@@ -115,8 +115,8 @@ public sealed class ReadableCatalog(
             SidecarOf = all.TrueForAll(static it => it.Kind == ServiceKinds.ConnectProxy)
                 ? all[0].Proxy.DestinationServiceName
                 : "",
-            Instances = Damage.Count(causes.Select(Damage.Of)),
-            Cause = Shortened(causes.MinBy(Damage.Of)),
+            Instances = Damage.Count(causes.Select(Damage.GetSeverity)),
+            Cause = Shortened(causes.MinBy(Damage.GetSeverity)),
             Tags = Some(all.SelectMany(static it => it.Tags ?? [])),
             Kinds = Some(all.Select(static it => it.Kind)),
             Sources = Some(all.Select(static it => it.Meta?.GetValueOrDefault("external-source") ?? "")),
@@ -140,7 +140,7 @@ public sealed class ReadableCatalog(
             Meta = node.Meta,
             HasAgent = (node.Checks ?? []).Any(static check => check.CheckID == Damage.SerfHealth),
             ServerPort = node.Services?.FirstOrDefault(static service => service.ID == "consul")?.Port ?? 0,
-            Instances = Damage.Count(InstancesOf(node).Select(static it => Damage.Of(Damage.CauseOf(it.Checks)))),
+            Instances = Damage.Count(InstancesOf(node).Select(static it => Damage.GetSeverity(Damage.CauseOf(it.Checks)))),
             Cause = Shortened(OwnCauseOf(node.Checks)),
         };
 

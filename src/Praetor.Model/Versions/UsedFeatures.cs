@@ -35,7 +35,7 @@ public sealed class UsedFeatures(IReadOnlyList<ClusterFeature> features)
 /// <param name="Remedy">A sentence that says how to remove the limit.</param>
 public sealed record VersionLimit(int Version, string Cause, string Remedy)
 {
-    public static VersionLimit Of(ServerMember server) =>
+    public static VersionLimit From(ServerMember server) =>
         new(
             server.ClusterVersion,
             $"the server {GoQuote.Quote(server.Name)} in {server.Address.Datacenter} "

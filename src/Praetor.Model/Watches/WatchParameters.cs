@@ -17,7 +17,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         var value = Take(name);
         if (value is not (null or string))
         {
-            Refuse($"Expecting {name} to be a string");
+            Reject($"Expecting {name} to be a string");
         }
 
         return value as string ?? "";
@@ -31,7 +31,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         var text = Text(name);
         if (text.Length == 0)
         {
-            Refuse($"Must specify a single {what} to watch");
+            Reject($"Must specify a single {what} to watch");
         }
 
         return text;
@@ -49,7 +49,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
             case IEnumerable<object?> many when many.All(static item => item is string):
                 return [.. many.Cast<string>()];
             default:
-                Refuse($"Expecting {name} to be a string or a list of strings");
+                Reject($"Expecting {name} to be a string or a list of strings");
                 return [];
         }
     }
@@ -60,7 +60,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
         var value = Take(name);
         if (value is not (null or bool))
         {
-            Refuse($"Expecting {name} to be a boolean");
+            Reject($"Expecting {name} to be a boolean");
         }
 
         return value is true;
@@ -76,7 +76,7 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
             case IReadOnlyDictionary<string, object?> values:
                 return new WatchParameters(values);
             default:
-                Refuse($"Expecting {name} to be a map");
+                Reject($"Expecting {name} to be a map");
                 return null;
         }
     }
@@ -85,14 +85,14 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
     public IReadOnlyList<string> Names => [.. _rest.Keys];
 
     /// <summary>Records an error, unless there already is one.</summary>
-    public void Refuse(string fault) => Fault ??= fault;
+    public void Reject(string fault) => Fault ??= fault;
 
     /// <summary>Records an error if any parameter was not read.</summary>
     public void End()
     {
         if (_rest.Count > 0)
         {
-            Refuse($"Invalid parameters: [{string.Join(' ', _rest.Keys)}]");
+            Reject($"Invalid parameters: [{string.Join(' ', _rest.Keys)}]");
         }
     }
 

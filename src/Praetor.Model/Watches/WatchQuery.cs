@@ -45,12 +45,12 @@ public sealed record WatchQuery
         var type = parameters.Text("type");
         if (type.Length == 0)
         {
-            parameters.Refuse("Watch type must be specified");
+            parameters.Reject("Watch type must be specified");
         }
 
         if (Read(type, parameters) is not { } query)
         {
-            parameters.Refuse($"Unsupported watch type: {type}");
+            parameters.Reject($"Unsupported watch type: {type}");
             return null;
         }
 
@@ -88,7 +88,7 @@ public sealed record WatchQuery
         var (service, state) = (read.Text("service"), read.Text("state"));
         if (service.Length > 0 && state.Length > 0)
         {
-            read.Refuse("Cannot specify service and state");
+            read.Reject("Cannot specify service and state");
         }
 
         return query with

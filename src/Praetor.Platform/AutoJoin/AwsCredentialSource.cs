@@ -75,15 +75,15 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             // The file has changed since the SDK first read it. The SDK quotes the line, which may have a secret.
             InvalidDataException malformed when malformed.Message.StartsWith("Line ", StringComparison.Ordinal) =>
                 "a file in ~/.aws has a line that the SDK for .NET does not read; write each setting as `name = value`",
-            _ when failure is AmazonServiceException { ErrorCode.Length: > 0 } refusal =>
-                $"{service} responded with {refusal.ErrorCode}: {refusal.Message}",
+            _ when failure is AmazonServiceException { ErrorCode.Length: > 0 } rejection =>
+                $"{service} responded with {rejection.ErrorCode}: {rejection.Message}",
             var cause when cause == failure => cause.Message,
             var cause => $"{failure.Message}: {cause.Message}",
         };
 
     private static async Task<AWSCredentials> MachineAsync()
     {
-        RefuseHttps(EC2InstanceMetadata.ServiceEndpoint);
+        RejectHttps(EC2InstanceMetadata.ServiceEndpoint);
         // InstanceProfileAWSCredentials also needs iam/info, which proxies of the metadata service do not serve.
         var roles = await EC2InstanceMetadata.GetIAMSecurityCredentialsAsync();
         return roles?.Values.FirstOrDefault() is { AccessKeyId.Length: > 0, SecretAccessKey.Length: > 0 } role
@@ -95,7 +95,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     /// Allows only plain HTTP. The SDK accepts no handler for these services, so it would decide by itself which
     /// certificates to trust.
     /// </summary>
-    private static void RefuseHttps(string? url)
+    private static void RejectHttps(string? url)
     {
         if (url is not null && new Uri(url).Scheme != "http")
         {
@@ -142,7 +142,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         {
             // The role's source may be the instance. The SDK then calls the metadata service as soon as it has read the
             // profile.
-            RefuseHttps(EC2InstanceMetadata.ServiceEndpoint);
+            RejectHttps(EC2InstanceMetadata.ServiceEndpoint);
         }
 
         // An incomplete profile is an error, because continuing would use the instance's role instead.
@@ -178,7 +178,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
                 var caller = await ResolveAsync(role.SourceCredentials, cancellationToken);
                 return await tokens.AssumeAsync(role, caller, cancellationToken);
             case GenericContainerCredentials:
-                RefuseHttps(Variable("AWS_CONTAINER_CREDENTIALS_FULL_URI"));
+                RejectHttps(Variable("AWS_CONTAINER_CREDENTIALS_FULL_URI"));
                 return source;
             default:
                 return source;

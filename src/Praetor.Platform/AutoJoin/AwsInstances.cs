@@ -11,7 +11,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
     // https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/instancedata-data-retrieval.html
     private const string Metadata = "http://169.254.169.254/latest/";
 
-    public string? FaultOf(JoinQuery query) =>
+    public string? Validate(JoinQuery query) =>
         query.Value("service") is { Length: > 0 } service and not "ec2"
             ? $"discover-aws: this version does not support service={service}"
             : null;

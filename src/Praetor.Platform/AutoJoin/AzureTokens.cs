@@ -23,9 +23,9 @@ internal sealed class AzureTokens(HttpMessageInvoker network)
             var scopes = new TokenRequestContext([api + "/.default"]);
             return (await CredentialOf(query, transport).GetTokenAsync(scopes, cancellationToken)).Token;
         }
-        catch (Exception refusal) when (refusal is AuthenticationFailedException or ArgumentException)
+        catch (Exception rejection) when (rejection is AuthenticationFailedException or ArgumentException)
         {
-            throw new AutoJoinException($"discover-azure: {CloudApi.Beginning(refusal.Message)}", refusal);
+            throw new AutoJoinException($"discover-azure: {CloudApi.Beginning(rejection.Message)}", rejection);
         }
     }
 

@@ -12,5 +12,5 @@ public interface IJoinProvider
     /// <summary>
     /// Which feature of the query Praetor does not support; null if it supports all of them. It sends no request.
     /// </summary>
-    string? FaultOf(JoinQuery query) => null;
+    string? Validate(JoinQuery query) => null;
 }

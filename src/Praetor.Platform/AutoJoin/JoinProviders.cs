@@ -32,7 +32,7 @@ public sealed class JoinProviders
     public async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
         var query = JoinQuery.Parse(entry);
-        if (FaultOf(query) is { } fault)
+        if (Validate(query) is { } fault)
         {
             throw new AutoJoinException(fault);
         }
@@ -49,11 +49,11 @@ public sealed class JoinProviders
     }
 
     /// <summary>Why an entry can never find an address; null if Praetor supports it. It sends no request.</summary>
-    public string? FaultOf(string entry)
+    public string? Validate(string entry)
     {
         try
         {
-            return FaultOf(JoinQuery.Parse(entry));
+            return Validate(JoinQuery.Parse(entry));
         }
         catch (AutoJoinException malformed)
         {
@@ -61,8 +61,8 @@ public sealed class JoinProviders
         }
     }
 
-    private string? FaultOf(JoinQuery query) =>
+    private string? Validate(JoinQuery query) =>
         _providers.TryGetValue(query.Provider, out var provider)
-            ? provider.FaultOf(query)
+            ? provider.Validate(query)
             : $"discover: unknown provider {query.Provider}; this version knows {string.Join(", ", _providers.Keys)}";
 }

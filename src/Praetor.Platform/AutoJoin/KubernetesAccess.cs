@@ -15,7 +15,7 @@ namespace Praetor.Platform.AutoJoin;
 internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
 {
     // https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/
-    private const string AccountFolder = "/var/run/secrets/kubernetes.io/serviceaccount";
+    private const string AccountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     /// <summary>
     /// Reads the file that <c>kubeconfig</c> or the environment names, or else the account of the pod in which the
@@ -56,13 +56,13 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
             throw new AutoJoinException("discover-k8s: no kubeconfig is given, and the agent does not run in a pod");
         }
 
-        var tls = new TlsClient { Trust = TrustOf(File.ReadAllText(AccountFolder + "/ca.crt")) };
+        var tls = new TlsClient { Trust = TrustOf(File.ReadAllText(AccountDirectory + "/ca.crt")) };
         var server = new UriBuilder(
             Uri.UriSchemeHttps,
             host,
             int.Parse(port, System.Globalization.CultureInfo.InvariantCulture)
         ).Uri;
-        return new KubernetesAccess(server, tls, File.ReadAllText(AccountFolder + "/token").Trim());
+        return new KubernetesAccess(server, tls, File.ReadAllText(AccountDirectory + "/token").Trim());
     }
 
     /// <summary>

@@ -20,7 +20,7 @@ public sealed class ConfigFiles : IConfigFiles
                 File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path
             );
             reason = "";
-            return attributes.HasFlag(FileAttributes.Directory) ? ConfigPathKind.Folder : ConfigPathKind.File;
+            return attributes.HasFlag(FileAttributes.Directory) ? ConfigPathKind.DirectoryPath : ConfigPathKind.File;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -30,7 +30,7 @@ public sealed class ConfigFiles : IConfigFiles
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<string>? List(string folder, out string reason)
+    public IReadOnlyList<string>? List(string directory, out string reason)
     {
         try
         {
@@ -38,7 +38,7 @@ public sealed class ConfigFiles : IConfigFiles
             return
             [
                 .. Directory
-                    .EnumerateFileSystemEntries(folder)
+                    .EnumerateFileSystemEntries(directory)
                     .Where(path => Examine(path, out _) == ConfigPathKind.File),
             ];
         }

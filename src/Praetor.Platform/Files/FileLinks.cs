@@ -37,9 +37,9 @@ public static partial class FileLinks
         if (OperatingSystem.IsWindows())
         {
             var full = Path.GetFullPath(path);
-            return Path.GetDirectoryName(full) is not { } folder ? full
+            return Path.GetDirectoryName(full) is not { } directory ? full
                 : File.ResolveLinkTarget(full, returnFinalTarget: false) is { } target ? Resolve(target.FullName)
-                : Path.Combine(Resolve(folder), Path.GetFileName(full));
+                : Path.Combine(Resolve(directory), Path.GetFileName(full));
         }
 
         var resolved = new byte[PathBytesMax];

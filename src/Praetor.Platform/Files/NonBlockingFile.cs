@@ -11,7 +11,7 @@ public static partial class NonBlockingFile
 {
     private const int NoEntry = 2;
     private const int AccessDenied = 13;
-    private const int NoFolder = 20;
+    private const int NoDirectory = 20;
 
     // O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC.
     private static readonly int Flags = OperatingSystem.IsMacOS() ? 0x4 | 0x20000 | 0x1000000 : 0x800 | 0x100 | 0x80000;
@@ -99,7 +99,7 @@ public static partial class NonBlockingFile
     private static Exception FailureOf(int error) =>
         error switch
         {
-            NoEntry or NoFolder => new FileNotFoundException(Marshal.GetPInvokeErrorMessage(error)),
+            NoEntry or NoDirectory => new FileNotFoundException(Marshal.GetPInvokeErrorMessage(error)),
             AccessDenied => new UnauthorizedAccessException(Marshal.GetPInvokeErrorMessage(error)),
             _ => new IOException(Marshal.GetPInvokeErrorMessage(error), error),
         };

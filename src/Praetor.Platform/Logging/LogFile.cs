@@ -17,7 +17,7 @@ public sealed class LogFile : IDisposable
     private readonly LogFileSettings _settings;
     private readonly TimeProvider _time;
     private readonly string _current;
-    private readonly string _folder;
+    private readonly string _directory;
     private readonly string _stem;
     private readonly string _extension;
     private FileStream _file;
@@ -35,7 +35,7 @@ public sealed class LogFile : IDisposable
         var path = _current = Path.GetFullPath(
             settings.Path.EndsWith('/') ? settings.Path + DefaultName : settings.Path
         );
-        _folder = Path.GetDirectoryName(path) ?? "/"; // Only the root has no folder.
+        _directory = Path.GetDirectoryName(path) ?? "/"; // Only the root has no parent.
         _stem = Path.GetFileNameWithoutExtension(path);
         _extension = Path.GetExtension(path) is { Length: > 0 } extension ? extension : settings.DefaultExtension;
         _file = Open();
@@ -81,9 +81,9 @@ public sealed class LogFile : IDisposable
     {
         try
         {
-            if (_settings.CreatesFolder)
+            if (_settings.CreatesDirectory)
             {
-                Directory.CreateDirectory(_folder);
+                Directory.CreateDirectory(_directory);
             }
 
             var options = new FileStreamOptions
@@ -162,7 +162,7 @@ public sealed class LogFile : IDisposable
 
     private void Replace()
     {
-        var times = Directory.EnumerateFiles(_folder).Select(TimeOf).OfType<long>().Order().ToList();
+        var times = Directory.EnumerateFiles(_directory).Select(TimeOf).OfType<long>().Order().ToList();
         // The timestamp must be the latest even after the clock was set back. Otherwise the newest file would be
         // deleted first.
         times.Add(Math.Max((_time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100, times.LastOrDefault() + 1));
@@ -178,7 +178,7 @@ public sealed class LogFile : IDisposable
     }
 
     private string OldPath(long nanoseconds) =>
-        Path.Combine(_folder, string.Create(CultureInfo.InvariantCulture, $"{_stem}-{nanoseconds:D19}{_extension}"));
+        Path.Combine(_directory, string.Create(CultureInfo.InvariantCulture, $"{_stem}-{nanoseconds:D19}{_extension}"));
 
     /// <summary>The time in the name of a rotated file; null for other files, such as <c>consul-2.log</c>.</summary>
     private long? TimeOf(string path) =>

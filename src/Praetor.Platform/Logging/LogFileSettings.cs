@@ -20,7 +20,7 @@ public sealed record LogFileSettings
     public UnixFileMode Mode { get; init; } = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
 
     /// <summary>Whether a missing directory is created; otherwise it is an error.</summary>
-    public bool CreatesFolder { get; init; }
+    public bool CreatesDirectory { get; init; }
 
     /// <summary>The size in bytes at which the file is rotated. 0 means no limit.</summary>
     public long SizeMax { get; init; }

@@ -24,11 +24,11 @@ internal static class KernelFile
     /// Lists the paths in a directory. The list is empty if it cannot be read, for example after its process has
     /// exited.
     /// </summary>
-    public static string[] Entries(string folder)
+    public static string[] Entries(string directory)
     {
         try
         {
-            return OperatingSystem.IsLinux() ? Directory.GetFileSystemEntries(folder) : [];
+            return OperatingSystem.IsLinux() ? Directory.GetFileSystemEntries(directory) : [];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

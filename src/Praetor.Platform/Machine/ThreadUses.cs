@@ -14,7 +14,7 @@ public static class ThreadUses
         [
             .. KernelFile
                 .Entries("/proc/self/task")
-                .Select(static folder => Parse(KernelFile.Text(folder + "/stat")))
+                .Select(static directory => Parse(KernelFile.Text(directory + "/stat")))
                 .OfType<ThreadUse>()
                 .OrderBy(static thread => thread.Id),
         ];

@@ -33,9 +33,9 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         {
             _socket = await DialAsync(cancellationToken);
         }
-        catch (SocketException refused)
+        catch (SocketException rejected)
         {
-            throw new IOException($"dial {address}: {SocketErrors.Describe(refused)}", refused);
+            throw new IOException($"dial {address}: {SocketErrors.Describe(rejected)}", rejected);
         }
         catch (ArgumentException invalid)
         {

@@ -9,5 +9,5 @@ namespace Praetor.Platform.ObjectStores;
 public static class BackupStores
 {
     public static IBackupStore Of(BackupPlace place) =>
-        place.Bucket.Length > 0 ? new S3Store(place) : new FolderStore(place.Folder);
+        place.Bucket.Length > 0 ? new S3Store(place) : new DirectoryStore(place.DirectoryPath);
 }

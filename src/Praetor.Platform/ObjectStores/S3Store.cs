@@ -32,7 +32,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
                 var request = new ListObjectsV2Request
                 {
                     BucketName = place.Bucket,
-                    Prefix = place.KeyOf(""),
+                    Prefix = place.GetKey(""),
                     Delimiter = "/",
                 };
                 var files = new List<StoredFile>();
@@ -56,7 +56,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         WithClientAsync(
             async s3 =>
             {
-                await new S3Upload(s3, place, place.KeyOf(name)).RunAsync(write, cancellationToken);
+                await new S3Upload(s3, place, place.GetKey(name)).RunAsync(write, cancellationToken);
                 return name;
             },
             cancellationToken
@@ -66,7 +66,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         WithClientAsync(
             async s3 =>
             {
-                using var response = await s3.GetObjectAsync(place.Bucket, place.KeyOf(name), cancellationToken);
+                using var response = await s3.GetObjectAsync(place.Bucket, place.GetKey(name), cancellationToken);
                 return await read(response.ResponseStream);
             },
             cancellationToken
@@ -74,7 +74,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
 
     public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
         WithClientAsync(
-            s3 => s3.DeleteObjectAsync(place.Bucket, place.KeyOf(name), cancellationToken),
+            s3 => s3.DeleteObjectAsync(place.Bucket, place.GetKey(name), cancellationToken),
             cancellationToken
         );
 
@@ -83,7 +83,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         WithClientAsync(
             async s3 =>
             {
-                var prefix = place.KeyOf("");
+                var prefix = place.GetKey("");
                 var found = await s3.ListMultipartUploadsAsync(place.Bucket, prefix, cancellationToken);
                 foreach (var upload in found.MultipartUploads ?? [])
                 {
@@ -116,11 +116,11 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
             using var s3 = new AmazonS3Client(credentials, ConfigOf(handler));
             return await work(s3);
         }
-        catch (AmazonServiceException refusal) when (refusal.StatusCode != default(HttpStatusCode))
+        catch (AmazonServiceException rejection) when (rejection.StatusCode != default(HttpStatusCode))
         {
             throw new IOException(
-                $"S3 responded with {(int)refusal.StatusCode} {refusal.ErrorCode}: {refusal.Message}",
-                refusal
+                $"S3 responded with {(int)rejection.StatusCode} {rejection.ErrorCode}: {rejection.Message}",
+                rejection
             );
         }
         catch (Exception failure) when (IsOfSdk(failure) && !cancellationToken.IsCancellationRequested)

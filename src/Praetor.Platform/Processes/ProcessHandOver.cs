@@ -57,10 +57,10 @@ public static partial class ProcessHandOver
 
     private static int RunChild(Func<string, IReadOnlyList<string>> commandOf, byte[] content)
     {
-        var folder = Directory.CreateTempSubdirectory("praetor-");
+        var directory = Directory.CreateTempSubdirectory("praetor-");
         try
         {
-            var path = Path.Combine(folder.FullName, "bootstrap.json");
+            var path = Path.Combine(directory.FullName, "bootstrap.json");
             File.WriteAllBytes(path, content);
             var command = commandOf(path);
 
@@ -73,7 +73,7 @@ public static partial class ProcessHandOver
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 

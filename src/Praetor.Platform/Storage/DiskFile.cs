@@ -35,7 +35,7 @@ internal sealed class DiskFile : IDiskFile
         }
         catch (Exception failure) when (IsFailedWrite(failure))
         {
-            throw DiskFailure.Of("writing to", _fullPath, failure);
+            throw DiskFailure.Create("writing to", _fullPath, failure);
         }
 
         Volatile.Write(ref _length, _length + bytes.Length);
@@ -55,7 +55,7 @@ internal sealed class DiskFile : IDiskFile
         catch (Exception failure) when (IsFailedWrite(failure))
         {
             // A full disk is reported by the append that needs the space.
-            if (DiskFailure.Of("writing to", _fullPath, failure) is { IsFull: false } broken)
+            if (DiskFailure.Create("writing to", _fullPath, failure) is { IsFull: false } broken)
             {
                 throw broken;
             }
@@ -84,7 +84,7 @@ internal sealed class DiskFile : IDiskFile
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw DiskFailure.Of("reading", _fullPath, failure);
+            throw DiskFailure.Create("reading", _fullPath, failure);
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed class DiskFile : IDiskFile
         }
         catch (Exception failure) when (IsFailedWrite(failure))
         {
-            throw DiskFailure.Of("truncating", _fullPath, failure);
+            throw DiskFailure.Create("truncating", _fullPath, failure);
         }
 
         _reserved = 0;
@@ -113,7 +113,7 @@ internal sealed class DiskFile : IDiskFile
         }
         catch (IOException failure)
         {
-            throw DiskFailure.Of("syncing", _fullPath, failure);
+            throw DiskFailure.Create("syncing", _fullPath, failure);
         }
 
         return ValueTask.CompletedTask;
@@ -168,7 +168,7 @@ internal static class DiskFailure
             : WouldBlockOnLinux
         );
 
-    public static StorageException Of(string what, string fullPath, Exception failure) =>
+    public static StorageException Create(string what, string fullPath, Exception failure) =>
         new($"{what} {fullPath}: {failure.Message}", failure)
         {
             IsMissing = failure is FileNotFoundException or DirectoryNotFoundException,

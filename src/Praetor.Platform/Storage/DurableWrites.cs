@@ -18,7 +18,7 @@ public static partial class DurableWrites
 
     // GENERIC_WRITE, which flushing needs, and FILE_FLAG_BACKUP_SEMANTICS, which opening a directory needs.
     private const uint WriteOnWindows = 0x40000000;
-    private const uint FolderOnWindows = 0x02000000;
+    private const uint DirectoryOnWindows = 0x02000000;
 
     // O_RDONLY | O_CLOEXEC.
     private static readonly int OpenReadOnlyCloseOnExec = OperatingSystem.IsMacOS() ? 0x1000000 : 0x80000;
@@ -37,7 +37,7 @@ public static partial class DurableWrites
                 FileShare.ReadWrite | FileShare.Delete,
                 security: 0,
                 FileMode.Open,
-                FolderOnWindows,
+                DirectoryOnWindows,
                 template: 0
             )
             : OpenDirectory(fullPath, OpenReadOnlyCloseOnExec);

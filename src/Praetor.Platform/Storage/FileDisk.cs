@@ -65,7 +65,7 @@ public sealed class FileDisk : IDisk
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw DiskFailure.Of(what, full, failure);
+            throw DiskFailure.Create(what, full, failure);
         }
     }
 
@@ -105,13 +105,13 @@ public sealed class FileDisk : IDisk
 
     private static string[] ListNames(string full)
     {
-        var folder = new DirectoryInfo(full);
-        if (!folder.Exists)
+        var directory = new DirectoryInfo(full);
+        if (!directory.Exists)
         {
             return [];
         }
 
-        var names = folder.EnumerateFileSystemInfos().Select(entry => entry.Name).ToArray();
+        var names = directory.EnumerateFileSystemInfos().Select(entry => entry.Name).ToArray();
         Array.Sort(names, string.CompareOrdinal);
         return names;
     }

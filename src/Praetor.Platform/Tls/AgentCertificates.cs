@@ -29,7 +29,7 @@ public sealed partial class AgentCertificates(
 
     // Used only by CheckFiles: the fingerprints of the files from the last round, and of the last unusable files.
     private string _seen = profiles.Fingerprint;
-    private string _refused = "";
+    private string _rejected = "";
 
     // Only for Report: the files that it has reported on, and when it has last logged each state of a certificate.
     private string _reported = "";
@@ -79,7 +79,7 @@ public sealed partial class AgentCertificates(
         _seen = files.Fingerprint;
         if (isSettled && files.Fingerprint != current.Fingerprint)
         {
-            _refused = TryReplace(current, files) ? "" : files.Fingerprint;
+            _rejected = TryReplace(current, files) ? "" : files.Fingerprint;
         }
     }
 
@@ -141,7 +141,7 @@ public sealed partial class AgentCertificates(
         }
         catch (TlsFileException unusable)
         {
-            if (files.Fingerprint != _refused)
+            if (files.Fingerprint != _rejected)
             {
                 LogNotReloaded(logger, unusable.Message);
             }
@@ -153,13 +153,13 @@ public sealed partial class AgentCertificates(
     private TlsProfiles Load(TlsSettings settings, TlsFiles files)
     {
         var (current, next) = (Current, TlsProfiles.Load(settings, files, Current.Mesh));
-        RefuseIfWorse(current.Rpc.Expiry, next.Rpc.Expiry);
-        RefuseIfWorse(current.Https.Expiry, next.Https.Expiry);
-        RefuseIfWorse(current.Grpc.Expiry, next.Grpc.Expiry);
+        RejectIfWorse(current.Rpc.Expiry, next.Rpc.Expiry);
+        RejectIfWorse(current.Https.Expiry, next.Https.Expiry);
+        RejectIfWorse(current.Grpc.Expiry, next.Grpc.Expiry);
         return next;
     }
 
-    private void RefuseIfWorse(ChainExpiry? current, ChainExpiry? next)
+    private void RejectIfWorse(ChainExpiry? current, ChainExpiry? next)
     {
         var now = time.GetUtcNow();
         if (next?.AgeAt(now) is CertificateAge.NotValid && current?.AgeAt(now) is not CertificateAge.NotValid)

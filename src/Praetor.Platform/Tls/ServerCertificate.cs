@@ -82,7 +82,7 @@ public sealed partial class ServerCertificate(
                 || CertificateTrust.FromPem(ca.Certificate.ExportCertificatePem()) is not { } trust
                 || names
                     .Concat(Addresses.Select(TextOf))
-                    .Any(name => trust.FaultOf(present, [], CertificatePurpose.Server, name, now) is not null);
+                    .Any(name => trust.Validate(present, [], CertificatePurpose.Server, name, now) is not null);
         }
         catch (Exception unusable) when (unusable is FileNotFoundException or CryptographicException)
         {

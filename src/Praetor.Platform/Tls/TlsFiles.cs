@@ -17,7 +17,7 @@ internal sealed class TlsFiles
 
     private readonly SortedDictionary<string, string> _texts = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _errors = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, IReadOnlyList<string>> _folders = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, IReadOnlyList<string>> _directories = new(StringComparer.Ordinal);
 
     private TlsFiles() { }
 
@@ -33,7 +33,7 @@ internal sealed class TlsFiles
             files.ReadFile(protocol.CertificateFile);
             files.ReadFile(protocol.KeyFile);
             files.ReadFile(protocol.CAFile);
-            files.ReadFolder(protocol.CADirectory);
+            files.ReadDirectory(protocol.CADirectory);
         }
 
         files.Fingerprint = files.ComputeFingerprint();
@@ -47,8 +47,8 @@ internal sealed class TlsFiles
 
     /// <summary>Lists the files in a directory and its subdirectories, sorted by path.</summary>
     /// <exception cref="TlsFileException">It could not be read.</exception>
-    public IReadOnlyList<string> FilesOf(string folder) =>
-        _folders.TryGetValue(folder, out var files) ? files : throw new TlsFileException(_errors[folder]);
+    public IReadOnlyList<string> FilesOf(string directory) =>
+        _directories.TryGetValue(directory, out var files) ? files : throw new TlsFileException(_errors[directory]);
 
     private void ReadFile(string path)
     {
@@ -73,9 +73,9 @@ internal sealed class TlsFiles
         }
     }
 
-    private void ReadFolder(string path)
+    private void ReadDirectory(string path)
     {
-        if (path.Length == 0 || _folders.ContainsKey(path))
+        if (path.Length == 0 || _directories.ContainsKey(path))
         {
             return;
         }
@@ -83,7 +83,7 @@ internal sealed class TlsFiles
         try
         {
             var files = CAFiles.Under(path);
-            _folders[path] = files;
+            _directories[path] = files;
             foreach (var file in files)
             {
                 ReadFile(file);

@@ -30,7 +30,7 @@ public sealed class TlsProfile
     /// <exception cref="TlsFileException">A required file is missing, invalid or not configured.</exception>
     internal TlsProfile(TlsProtocolSettings settings, TlsFiles files, MeshTls mesh)
     {
-        if (FaultOf(settings) is { } fault)
+        if (Validate(settings) is { } fault)
         {
             throw new TlsFileException(fault);
         }
@@ -234,16 +234,16 @@ public sealed class TlsProfile
 
     /// <summary>Returns the server options for a library that performs the handshake itself.</summary>
     /// <param name="protocols">What the client may choose by ALPN; null leaves it to the library.</param>
-    /// <param name="refused">Called with the reason when a client's certificate is not accepted.</param>
+    /// <param name="rejected">Called with the reason when a client's certificate is not accepted.</param>
     /// <exception cref="AuthenticationException">No certificate is configured.</exception>
     public SslServerAuthenticationOptions ServerOptions(
         IReadOnlyList<SslApplicationProtocol>? protocols,
-        Action<string> refused
-    ) => ServerOptions(protocols, refused, Settings.VerifiesIncoming);
+        Action<string> rejected
+    ) => ServerOptions(protocols, rejected, Settings.VerifiesIncoming);
 
     private SslServerAuthenticationOptions ServerOptions(
         IReadOnlyList<SslApplicationProtocol>? protocols,
-        Action<string> refused,
+        Action<string> rejected,
         bool verifiesClient,
         Func<CertificateTrust?>? furtherTrust = null
     )
@@ -254,7 +254,7 @@ public sealed class TlsProfile
             ClientTrust = verifiesClient ? CACertificates : null,
             FurtherTrust = furtherTrust,
         };
-        var options = server.Options(refusal => refused(refusal.Details));
+        var options = server.Options(rejection => rejected(rejection.Details));
         options.ApplicationProtocols = protocols is null ? null : [.. protocols];
         options.EnabledSslProtocols = Settings.Versions;
         options.CipherSuitesPolicy = _suites;
@@ -270,13 +270,13 @@ public sealed class TlsProfile
         catch (Exception failure)
         {
             await tls.DisposeAsync();
-            if (failure is not AuthenticationException refused)
+            if (failure is not AuthenticationException rejected)
             {
                 throw;
             }
 
-            var reason = fault() ?? (refused as UntrustedPeerException)?.Details ?? TlsFailure.ReasonOf(refused);
-            throw new IOException($"TLS handshake failed: {reason}", refused);
+            var reason = fault() ?? (rejected as UntrustedPeerException)?.Details ?? TlsFailure.FindReason(rejected);
+            throw new IOException($"TLS handshake failed: {reason}", rejected);
         }
     }
 
@@ -284,7 +284,7 @@ public sealed class TlsProfile
     /// Returns Consul's error if a verification setting lacks its files, or null. Verification always requires CA
     /// certificates.
     /// </summary>
-    private static string? FaultOf(TlsProtocolSettings settings) =>
+    private static string? Validate(TlsProtocolSettings settings) =>
         settings switch
         {
             { VerifiesIncoming: true, HasCACertificates: false } =>

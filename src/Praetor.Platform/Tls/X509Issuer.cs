@@ -34,24 +34,24 @@ public sealed class X509Issuer : ICertificateIssuer
     /// <inheritdoc/>
     public SigningRequest RequestOf(string request)
     {
-        var loaded = PemText.FaultOf(request) is { } fault
+        var loaded = PemText.Validate(request) is { } fault
             ? throw new CryptographicException(fault)
             : MeshCertificates.RequestFromPem(request);
         return new SigningRequest(KeyOf(loaded.PublicKey), NamesIn(loaded.CertificateExtensions));
     }
 
     /// <inheritdoc/>
-    public CertificateDetails DetailsOf(string certificate)
+    public CertificateDetails GetDetails(string certificate)
     {
         using var loaded = MeshCertificates.FromPem(certificate);
         var serial = new BigInteger(loaded.SerialNumberBytes.Span, isUnsigned: true, isBigEndian: true);
         var issuer = loaded.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
         return new CertificateDetails
         {
-            Fingerprint = ColonHex.Of(loaded.GetCertHash()),
+            Fingerprint = ColonHex.Format(loaded.GetCertHash()),
             Key = KeyOf(loaded.PublicKey),
-            KeyId = ColonHex.Of(MeshCertificates.KeyIdOf(loaded)),
-            AuthorityKeyId = ColonHex.Of(issuer.GetValueOrDefault().Span),
+            KeyId = ColonHex.Format(MeshCertificates.GetKeyId(loaded)),
+            AuthorityKeyId = ColonHex.Format(issuer.GetValueOrDefault().Span),
             IsCA = loaded.Extensions.Any(static it =>
                 it is X509BasicConstraintsExtension { CertificateAuthority: true }
             ),
@@ -75,7 +75,7 @@ public sealed class X509Issuer : ICertificateIssuer
             .. plan.Role == CertificateRole.Leaf
                 ? MeshCertificates.ForLeaf()
                 : MeshCertificates.ForCA(signsOnlyLeaves: plan.Role == CertificateRole.Intermediate),
-            new X509SubjectKeyIdentifierExtension(MeshCertificates.KeyIdOf(subject), critical: false),
+            new X509SubjectKeyIdentifierExtension(MeshCertificates.GetKeyId(subject), critical: false),
             ExtensionOf(plan.Names),
         ];
         return Issue(new(SubjectOf(plan.Names), subject, digest), extensions, plan.Terms, key, signer.Certificate);
@@ -91,13 +91,13 @@ public sealed class X509Issuer : ICertificateIssuer
     }
 
     /// <inheritdoc/>
-    public string? FaultOfChain(string certificate, string root, DateTimeOffset now)
+    public string? ValidateChain(string certificate, string root, DateTimeOffset now)
     {
         using var loaded = MeshCertificates.FromPem(certificate);
         var trust =
             CertificateTrust.FromPem(root)
             ?? throw new CryptographicException("the root certificate is not a valid certificate");
-        return trust.FaultOf(loaded, [], CertificatePurpose.Server, host: null, now);
+        return trust.Validate(loaded, [], CertificatePurpose.Server, host: null, now);
     }
 
     private static string Issue(
@@ -114,7 +114,7 @@ public sealed class X509Issuer : ICertificateIssuer
         }
 
         using var issuer = issuerPem is null ? null : MeshCertificates.FromPem(issuerPem);
-        var issuerKey = issuer is null ? MeshCertificates.KeyIdOf(request.PublicKey) : MeshCertificates.KeyIdOf(issuer);
+        var issuerKey = issuer is null ? MeshCertificates.GetKeyId(request.PublicKey) : MeshCertificates.GetKeyId(issuer);
         foreach (var extension in extensions)
         {
             request.CertificateExtensions.Add(extension);

@@ -47,9 +47,9 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
             var ended = await _client.Exec.InspectContainerExecAsync(id, cancellationToken);
             return int.CreateSaturating(ended?.ExitCode ?? throw Missing("ExitCode"));
         }
-        catch (DockerApiException refused)
+        catch (DockerApiException failure)
         {
-            throw RefusalOf(refused.ResponseBody ?? "");
+            throw GetRejection(failure.ResponseBody ?? "");
         }
         catch (JsonException)
         {
@@ -78,14 +78,14 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         }
     }
 
-    private static IOException RefusalOf(string body)
+    private static IOException GetRejection(string body)
     {
         try
         {
-            using var refusal = JsonDocument.Parse(body);
+            using var rejection = JsonDocument.Parse(body);
             return
-                refusal.RootElement.ValueKind == JsonValueKind.Object
-                && refusal.RootElement.TryGetProperty("message", out var message)
+                rejection.RootElement.ValueKind == JsonValueKind.Object
+                && rejection.RootElement.TryGetProperty("message", out var message)
                 && message.ValueKind == JsonValueKind.String
                 ? new IOException(message.GetString())
                 : Missing("message");

@@ -20,7 +20,7 @@ public sealed class DockerProbe(TimeProvider time, string host) : ICheckProbe
     /// <inheritdoc/>
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
     {
-        var timeout = TimeLimit.Of(request.Type.Timeout, TimeLimit.Command);
+        var timeout = TimeLimit.Choose(request.Type.Timeout, TimeLimit.Command);
         using var limit = new CancellationTokenSource(timeout.ToTimeSpan(), time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         CommandResult result;
@@ -34,7 +34,7 @@ public sealed class DockerProbe(TimeProvider time, string host) : ICheckProbe
         }
         catch (Exception broken) when (broken is HttpRequestException or IOException or SocketException)
         {
-            result = CommandResult.Failed(Reasons.Of(broken));
+            result = CommandResult.Failed(Reasons.Describe(broken));
         }
 
         return result.ToProbeResult();

@@ -6,18 +6,18 @@ namespace Praetor.Probes.OSServices;
 /// <summary>
 /// Queries a service's status through its System V init script, which compatible init systems also provide.
 /// </summary>
-/// <param name="folder">The directory that contains the scripts.</param>
+/// <param name="directory">The directory that contains the scripts.</param>
 /// <remarks>
 /// https://refspecs.linuxfoundation.org/LSB_5.0.0/LSB-Core-generic/LSB-Core-generic/iniscrptact.html: exit code 0 means
 /// that the service runs.
 /// </remarks>
-internal sealed class InitScripts(string folder) : InitSystem
+internal sealed class InitScripts(string directory) : InitSystem
 {
     private const int NotRunningCode = 3;
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> StatusCommand(string service) =>
-        [Path.Join(folder, Path.GetFileName(service)), "status"];
+        [Path.Join(directory, Path.GetFileName(service)), "status"];
 
     /// <inheritdoc/>
     public override ProbeResult ResultOf(string service, int exitCode, string output) =>

@@ -8,21 +8,21 @@ namespace Praetor.Probes.OSServices;
 internal abstract class InitSystem
 {
     // https://www.freedesktop.org/software/systemd/man/latest/sd_booted.html
-    private const string SystemdFolder = "/run/systemd/system";
-    private const string ScriptFolder = "/etc/init.d";
+    private const string SystemdDirectory = "/run/systemd/system";
+    private const string ScriptDirectory = "/etc/init.d";
 
     /// <summary>Detects this host's init system. Returns null if none is recognized.</summary>
     public static InitSystem? OfThisMachine()
     {
-        if (Directory.Exists(SystemdFolder))
+        if (Directory.Exists(SystemdDirectory))
         {
             return new Systemd("systemctl");
         }
 
         // Containers often have the scripts, but not the process that runs them.
-        if (Directory.Exists(ScriptFolder) && File.ReadAllText("/proc/1/comm").Trim() == "init")
+        if (Directory.Exists(ScriptDirectory) && File.ReadAllText("/proc/1/comm").Trim() == "init")
         {
-            return new InitScripts(ScriptFolder);
+            return new InitScripts(ScriptDirectory);
         }
 
         return null;

@@ -30,7 +30,7 @@ public sealed class OSServiceProbe : ICheckProbe
         var service = request.Type.OSService;
         var result = await ChildCommand.RunAsync(
             _system.StatusCommand(service),
-            TimeLimit.Of(request.Type.Timeout, TimeLimit.Command),
+            TimeLimit.Choose(request.Type.Timeout, TimeLimit.Command),
             request.OutputMax,
             _time,
             cancellationToken

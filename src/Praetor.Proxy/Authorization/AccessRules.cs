@@ -28,18 +28,18 @@ internal sealed class AccessRules
     private readonly Rule _policies;
     private readonly ConcurrentDictionary<string, Condition> _byCaller = new(StringComparer.Ordinal);
 
-    /// <exception cref="RefusedResourceException">A rule is invalid.</exception>
+    /// <exception cref="RejectedResourceException">A rule is invalid.</exception>
     public AccessRules(RBAC rules)
     {
         _allowsMatches = rules.Action switch
         {
             RBAC.Types.Action.Allow => true,
             RBAC.Types.Action.Deny => false,
-            var other => throw RefusedResourceException.Unsupported($"the RBAC action {other}"),
+            var other => throw RejectedResourceException.Unsupported($"the RBAC action {other}"),
         };
         _policies = Any(
             rules.Policies.Values.Select(static it =>
-                All([Any(it.Principals.Select(Of)), Any(it.Permissions.Select(Of))])
+                All([Any(it.Principals.Select(Compile)), Any(it.Permissions.Select(Compile))])
             )
         );
     }
@@ -51,7 +51,7 @@ internal sealed class AccessRules
     /// <summary>Why the traffic is denied, for the log; null if it is allowed.</summary>
     /// <param name="destination">The service that is called.</param>
     /// <param name="request"><see cref="RequestAttributes.None"/> for a connection.</param>
-    public string? DenialOf(DownstreamIdentity caller, string destination, RequestAttributes request)
+    public string? Authorize(DownstreamIdentity caller, string destination, RequestAttributes request)
     {
         if (!_byCaller.TryGetValue(caller.Uri, out var matches))
         {
@@ -84,42 +84,42 @@ internal sealed class AccessRules
             : $"denied by intention {caller.Service} => {destination}";
     }
 
-    private static Rule Of(Principal principal) =>
+    private static Rule Compile(Principal principal) =>
         principal switch
         {
             { Any: true } => Fixed(Always),
-            { AndIds: { } all } => All(all.Ids.Select(Of)),
-            { OrIds: { } any } => Any(any.Ids.Select(Of)),
-            { NotId: { } other } => Not(Of(other)),
+            { AndIds: { } all } => All(all.Ids.Select(Compile)),
+            { OrIds: { } any } => Any(any.Ids.Select(Compile)),
+            { NotId: { } other } => Not(Compile(other)),
             { Authenticated: { } identity } => Identified(
-                identity.PrincipalName is { } name ? CompiledMatchers.Of(name) : static (_, _) => true
+                identity.PrincipalName is { } name ? CompiledMatchers.Compile(name) : static (_, _) => true
             ),
-            { Header: { } header } => Fixed(CompiledMatchers.Of(header)),
+            { Header: { } header } => Fixed(CompiledMatchers.Compile(header)),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
-            _ => throw new RefusedResourceException("a principal is empty"),
+            _ => throw new RejectedResourceException("a principal is empty"),
         };
 
-    private static Rule Of(Permission permission) =>
+    private static Rule Compile(Permission permission) =>
         permission switch
         {
             { Any: true } => Fixed(Always),
-            { AndRules: { } all } => All(all.Rules.Select(Of)),
-            { OrRules: { } any } => Any(any.Rules.Select(Of)),
-            { NotRule: { } other } => Not(Of(other)),
-            { UrlPath: { } path } => AtPath(CompiledMatchers.Of(path.Path)),
-            { Header: { } header } => Fixed(CompiledMatchers.Of(header)),
+            { AndRules: { } all } => All(all.Rules.Select(Compile)),
+            { OrRules: { } any } => Any(any.Rules.Select(Compile)),
+            { NotRule: { } other } => Not(Compile(other)),
+            { UrlPath: { } path } => AtPath(CompiledMatchers.Compile(path.Path)),
+            { Header: { } header } => Fixed(CompiledMatchers.Compile(header)),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
-            _ => throw new RefusedResourceException("a permission is empty"),
+            _ => throw new RejectedResourceException("a permission is empty"),
         };
 
     private static Condition ClaimOf(MetadataMatcher matcher)
     {
         if (matcher is not { Filter: JwtFilter, Path: [var provider, ..] })
         {
-            throw RefusedResourceException.Unsupported($"a rule on the metadata of {matcher.Filter}");
+            throw RejectedResourceException.Unsupported($"a rule on the metadata of {matcher.Filter}");
         }
 
-        var matches = CompiledMatchers.Of(matcher.Value?.StringMatch);
+        var matches = CompiledMatchers.Compile(matcher.Value?.StringMatch);
         string[] path = [.. matcher.Path.Skip(1).Select(static it => it.Key)];
         return request =>
             matcher.Invert

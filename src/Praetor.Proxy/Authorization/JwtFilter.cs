@@ -14,11 +14,11 @@ internal sealed class JwtFilter : IRequestFilter
     private readonly Dictionary<string, JwtVerifier> _verifiers;
     private readonly List<(Func<RequestAttributes, bool> Applies, Requirement IsMet)> _rules;
 
-    /// <exception cref="RefusedResourceException">A provider or a rule is invalid.</exception>
+    /// <exception cref="RejectedResourceException">A provider or a rule is invalid.</exception>
     public JwtFilter(JwtAuthentication settings, TableContext context)
     {
         _verifiers = settings.Providers.ToDictionary(static it => it.Key, it => new JwtVerifier(it.Value, context));
-        _rules = [.. settings.Rules.Select(rule => (CompiledMatchers.Of(rule.Match), Of(rule.Requires)))];
+        _rules = [.. settings.Rules.Select(rule => (CompiledMatchers.Compile(rule.Match), Of(rule.Requires)))];
     }
 
     private delegate Task<bool> Requirement(HttpCall call, List<string> verified);
@@ -48,7 +48,7 @@ internal sealed class JwtFilter : IRequestFilter
         {
             { HasProviderName: true } => Verified(
                 _verifiers.GetValueOrDefault(requirement.ProviderName)
-                    ?? throw new RefusedResourceException($"there is no JWT provider {requirement.ProviderName}")
+                    ?? throw new RejectedResourceException($"there is no JWT provider {requirement.ProviderName}")
             ),
             { RequiresAny: { } any } => Until([.. any.Requirements.Select(Of)], decisive: true),
             { RequiresAll: { } all } => Until([.. all.Requirements.Select(Of)], decisive: false),
@@ -58,7 +58,7 @@ internal sealed class JwtFilter : IRequestFilter
     private static Requirement Verified(JwtVerifier verifier) =>
         async (call, verified) =>
         {
-            var fault = await verifier.FaultOfAsync(call.Request, verified, call.Aborted);
+            var fault = await verifier.ValidateAsync(call.Request, verified, call.Aborted);
             call.JwtFault ??= fault;
             return fault is null;
         };

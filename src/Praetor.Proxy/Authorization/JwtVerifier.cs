@@ -19,7 +19,7 @@ internal sealed class JwtVerifier
     private readonly IReadOnlyList<JwtHeader> _headers;
     private readonly IReadOnlyList<string> _parameters;
 
-    /// <exception cref="RefusedResourceException">The provider has no usable source of keys.</exception>
+    /// <exception cref="RejectedResourceException">The provider has no usable source of keys.</exception>
     public JwtVerifier(JwtProvider provider, TableContext context)
     {
         (_provider, _context) = (provider, context);
@@ -33,7 +33,7 @@ internal sealed class JwtVerifier
             var url =
                 Uri.TryCreate(source.Uri, UriKind.Absolute, out var given) && given.Scheme is "http" or "https"
                     ? given
-                    : throw new RefusedResourceException("the URI of a JWT provider's keys is neither http nor https");
+                    : throw new RejectedResourceException("the URI of a JWT provider's keys is neither http nor https");
             _remoteKeys = new(() => FetchAsync(url, source.Cluster), context.Services.Time, context.Services.Logger)
             {
                 AgeMax = remote.CacheDuration.Or(TimeSpan.FromMinutes(10)),
@@ -44,12 +44,12 @@ internal sealed class JwtVerifier
         try
         {
             _localKeys = VerificationKey.SetOf(
-                ForeignJson.Read(Encoding.UTF8.GetBytes(EnvoyValues.TextOf(provider.LocalJwks)))
+                ForeignJson.Read(Encoding.UTF8.GetBytes(EnvoyValues.ReadText(provider.LocalJwks)))
             );
         }
         catch (AuthMethodException malformed)
         {
-            throw new RefusedResourceException($"the keys of a JWT provider cannot be used: {malformed.Message}");
+            throw new RejectedResourceException($"the keys of a JWT provider cannot be used: {malformed.Message}");
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class JwtVerifier
     /// Verifies the request's JWT, and adds its claims to the request. Returns an error, or null on success.
     /// </summary>
     /// <param name="verified">Receives the name of the token's header if that header must not be forwarded.</param>
-    public async Task<string?> FaultOfAsync(
+    public async Task<string?> ValidateAsync(
         RequestAttributes request,
         List<string> verified,
         CancellationToken cancellationToken
@@ -77,7 +77,7 @@ internal sealed class JwtVerifier
         {
             var token = SignedToken.Parse(text);
             var claims = ForeignJson.Read(token.Payload);
-            if (FaultOf(claims) is { } fault)
+            if (Validate(claims) is { } fault)
             {
                 return fault;
             }
@@ -137,7 +137,7 @@ internal sealed class JwtVerifier
             : null;
     }
 
-    private string? FaultOf(ForeignJson claims)
+    private string? Validate(ForeignJson claims)
     {
         var now = (_context.Services.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
         var skew = _provider.ClockSkewSeconds > 0 ? _provider.ClockSkewSeconds : 60;

@@ -61,7 +61,7 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
         catch (Exception failure) when (failure is SocketException or IOException or AuthenticationException)
         {
             var reason =
-                failure is WrongUpstreamException ? failure.Message : TlsFailure.ReasonOf(failure) ?? failure.Message;
+                failure is WrongUpstreamException ? failure.Message : TlsFailure.FindReason(failure) ?? failure.Message;
             throw new DialException(reason, hasTimedOut: false);
         }
         finally

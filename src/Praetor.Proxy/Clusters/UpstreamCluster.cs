@@ -31,7 +31,7 @@ internal sealed class UpstreamCluster
     private int _factorPercent = FactorPercentDefault;
     private volatile HostLevels? _levels;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public UpstreamCluster(Cluster settings, TableContext context)
     {
         (_settings, _context, _began) = (settings, context, context.Services.Time.GetTimestamp());
@@ -51,7 +51,7 @@ internal sealed class UpstreamCluster
         {
             _targets = ResourceReader.Unpack(custom.TypedConfig) is ClusterConfig aggregate
                 ? [.. aggregate.Clusters]
-                : throw RefusedResourceException.Unsupported(custom.Name);
+                : throw RejectedResourceException.Unsupported(custom.Name);
         }
         else if (settings.Type == DiscoveryType.Eds)
         {
@@ -86,7 +86,7 @@ internal sealed class UpstreamCluster
             : (_http?.ExplicitHttpConfig?.Http2ProtocolOptions ?? _settings.Http2ProtocolOptions) is not null;
 
     /// <summary>Replaces the hosts; null leaves none.</summary>
-    /// <exception cref="RefusedResourceException">An address is invalid.</exception>
+    /// <exception cref="RejectedResourceException">An address is invalid.</exception>
     public void Assign(ClusterLoadAssignment? assignment)
     {
         var listed = (

@@ -34,7 +34,7 @@ internal abstract class Authorizer
     private readonly TableContext _context;
 
     /// <param name="ownHeaders">The headers that the configuration adds to each call.</param>
-    /// <exception cref="RefusedResourceException">A header or the timeout is invalid.</exception>
+    /// <exception cref="RejectedResourceException">A header or the timeout is invalid.</exception>
     protected Authorizer(string cluster, Duration? timeout, IList<HeaderValue> ownHeaders, TableContext context)
     {
         _cluster = cluster;

@@ -21,7 +21,7 @@ internal sealed class ConnectionAuthorizer(ExtAuthz settings, TableContext conte
 
     /// <summary>Returns why the connection is denied, or null if the service allows it.</summary>
     /// <exception cref="OperationCanceledException">The proxy has closed the connection.</exception>
-    public async Task<LocalReply?> DenialOfAsync(Traffic traffic)
+    public async Task<LocalReply?> AuthorizeAsync(Traffic traffic)
     {
         try
         {

@@ -29,14 +29,14 @@ internal sealed class ExtAuthzFilter : IRequestFilter
     private readonly Authorizer _authorizer;
     private readonly LocalReply _failure;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public ExtAuthzFilter(ExtAuthz settings, TableContext context)
     {
         _settings = settings;
         _context = context;
         if (settings.WithRequestBody?.MaxRequestBytes is 0 or > BodyLengthMax)
         {
-            throw new RefusedResourceException(
+            throw new RejectedResourceException(
                 $"the MaxRequestBytes of an authorization service must be between 1 and {BodyLengthMax}"
             );
         }
@@ -44,7 +44,7 @@ internal sealed class ExtAuthzFilter : IRequestFilter
         var status = (int?)settings.StatusOnError?.Code ?? StatusCodes.Status403Forbidden;
         _failure = status is >= 200 and < 600
             ? new LocalReply(status, "", Authorizer.DenialFlag)
-            : throw new RefusedResourceException($"the StatusOnError {status} of an authorization service is invalid");
+            : throw new RejectedResourceException($"the StatusOnError {status} of an authorization service is invalid");
         var requests = new CheckRequests
         {
             IncludesCertificate = settings.IncludePeerCertificate,

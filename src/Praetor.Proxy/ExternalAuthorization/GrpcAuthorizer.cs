@@ -20,11 +20,11 @@ internal sealed class GrpcAuthorizer : Authorizer
     private readonly CheckRequests _requests;
     private readonly Lazy<AuthorizationClient> _client;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public GrpcAuthorizer(GrpcService? settings, CheckRequests requests, TableContext context)
         : base(
             settings?.EnvoyGrpc?.ClusterName
-                ?? throw new RefusedResourceException("an ext_authz filter names no authorization service"),
+                ?? throw new RejectedResourceException("an ext_authz filter names no authorization service"),
             settings.Timeout,
             settings.InitialMetadata,
             context
@@ -34,7 +34,7 @@ internal sealed class GrpcAuthorizer : Authorizer
         var authority = AuthorityOf(settings.EnvoyGrpc);
         if (settings.InitialMetadata.FirstOrDefault(static it => !IsTextKey(it.Key)) is { } invalid)
         {
-            throw new RefusedResourceException($"the InitialMetadata key {invalid.Key} is not valid for a text value");
+            throw new RejectedResourceException($"the InitialMetadata key {invalid.Key} is not valid for a text value");
         }
 
         // The channel owns no connection, so it needs no disposal when a newer listener replaces this filter.
@@ -86,7 +86,7 @@ internal sealed class GrpcAuthorizer : Authorizer
 
         return IsHost(settings.Authority)
             ? settings.Authority
-            : throw new RefusedResourceException("the Authority of an authorization service is not a valid host");
+            : throw new RejectedResourceException("the Authority of an authorization service is not a valid host");
 
         static bool IsHost(string text)
         {
@@ -151,12 +151,12 @@ internal sealed class GrpcAuthorizer : Authorizer
             .Headers.Where(static it => it.Append != true)
             .Select(NameOf)
             .Concat(allowed.HeadersToRemove)
-            .Select(HeaderEdit.CanonicalNameOf)
+            .Select(HeaderEdit.ToCanonicalName)
             .ToHashSet();
         return
         [
             .. from name in request.Headers.Keys
-            where replaced.Contains(HeaderEdit.CanonicalNameOf(name))
+            where replaced.Contains(HeaderEdit.ToCanonicalName(name))
             select new HeaderEdit(HeaderAction.Remove, name),
             .. from header in allowed.Headers
             let action = header.Append == true ? HeaderAction.Append : HeaderAction.Set

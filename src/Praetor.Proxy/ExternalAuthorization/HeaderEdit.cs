@@ -46,7 +46,7 @@ internal sealed record HeaderEdit(HeaderAction Action, string Name, StringValues
     /// <summary>
     /// CGI and many frameworks give an application <c>x_user</c>, <c>x.user</c> and <c>x-user</c> under one name.
     /// </summary>
-    public static string CanonicalNameOf(string name) =>
+    public static string ToCanonicalName(string name) =>
         string.Concat(name.Select(static it => char.IsAsciiLetterOrDigit(it) ? char.ToLowerInvariant(it) : '-'));
 
     public void ApplyToResponse(IHeaderDictionary headers)

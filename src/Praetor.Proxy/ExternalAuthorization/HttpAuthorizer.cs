@@ -29,7 +29,7 @@ internal sealed class HttpAuthorizer : Authorizer
     private readonly TextCondition _goesToAllowedClient;
     private readonly TextCondition _goesToDeniedClient;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public HttpAuthorizer(HttpService settings, TableContext context)
         : base(
             settings.ServerUri?.Cluster ?? "",
@@ -41,21 +41,21 @@ internal sealed class HttpAuthorizer : Authorizer
         _pathPrefix = settings.PathPrefix;
         if (_pathPrefix is not ([] or ['/', ..]) || _pathPrefix.AsSpan().ContainsAnyExceptInRange('!', '~'))
         {
-            throw new RefusedResourceException(
+            throw new RejectedResourceException(
                 "the PathPrefix of an authorization service must start with a slash, and must be percent-encoded"
             );
         }
 
         var response = settings.AuthorizationResponse ?? new();
         _host = settings.AuthorizationRequest?.HeadersToAdd.LastOrDefault(IsHost)?.Value;
-        _goesToService = ConditionOf(settings.AuthorizationRequest?.AllowedHeaders, "authorization");
-        _setsRequestHeader = ConditionOf(response.AllowedUpstreamHeaders);
-        _setsCanonicalHeader = ConditionOf(CanonicalOf(response.AllowedUpstreamHeaders));
-        _appendsRequestHeader = ConditionOf(response.AllowedUpstreamHeadersToAppend);
-        _goesToAllowedClient = ConditionOf(response.AllowedClientHeadersOnSuccess);
+        _goesToService = CreateCondition(settings.AuthorizationRequest?.AllowedHeaders, "authorization");
+        _setsRequestHeader = CreateCondition(response.AllowedUpstreamHeaders);
+        _setsCanonicalHeader = CreateCondition(CanonicalOf(response.AllowedUpstreamHeaders));
+        _appendsRequestHeader = CreateCondition(response.AllowedUpstreamHeadersToAppend);
+        _goesToAllowedClient = CreateCondition(response.AllowedClientHeadersOnSuccess);
         _goesToDeniedClient = response.AllowedClientHeaders is null
             ? static (_, _) => true
-            : ConditionOf(response.AllowedClientHeaders, "www-authenticate", "location");
+            : CreateCondition(response.AllowedClientHeaders, "www-authenticate", "location");
     }
 
     protected override async Task<Verdict> CallAsync(
@@ -112,11 +112,11 @@ internal sealed class HttpAuthorizer : Authorizer
 
     /// <summary>Header names have no case, so a pattern such as <c>X-User</c> matches too.</summary>
     /// <param name="always">The names that match in any case.</param>
-    private static TextCondition ConditionOf(ListStringMatcher? list, params string[] always)
+    private static TextCondition CreateCondition(ListStringMatcher? list, params string[] always)
     {
         TextCondition[] patterns =
         [
-            .. list?.Patterns.Select(static it => CompiledMatchers.Of(new StringMatcher(it) { IgnoreCase = true }))
+            .. list?.Patterns.Select(static it => CompiledMatchers.Compile(new StringMatcher(it) { IgnoreCase = true }))
                 ?? [],
         ];
         return (name, request) => always.Contains(name) || patterns.Any(matches => matches(name, request));
@@ -129,10 +129,10 @@ internal sealed class HttpAuthorizer : Authorizer
     private static StringMatcher CanonicalOf(StringMatcher pattern) =>
         pattern switch
         {
-            { HasExact: true } => new() { Exact = HeaderEdit.CanonicalNameOf(pattern.Exact) },
-            { HasPrefix: true } => new() { Prefix = HeaderEdit.CanonicalNameOf(pattern.Prefix) },
-            { HasSuffix: true } => new() { Suffix = HeaderEdit.CanonicalNameOf(pattern.Suffix) },
-            { HasContains: true } => new() { Contains = HeaderEdit.CanonicalNameOf(pattern.Contains) },
+            { HasExact: true } => new() { Exact = HeaderEdit.ToCanonicalName(pattern.Exact) },
+            { HasPrefix: true } => new() { Prefix = HeaderEdit.ToCanonicalName(pattern.Prefix) },
+            { HasSuffix: true } => new() { Suffix = HeaderEdit.ToCanonicalName(pattern.Suffix) },
+            { HasContains: true } => new() { Contains = HeaderEdit.ToCanonicalName(pattern.Contains) },
             _ => pattern,
         };
 
@@ -206,15 +206,15 @@ internal sealed class HttpAuthorizer : Authorizer
             name.ToLowerInvariant() is not ("x-forwarded-client-cert" or "x-forwarded-proto" or "x-request-id")
             && (
                 _setsRequestHeader(name.ToLowerInvariant(), request)
-                || _setsCanonicalHeader(HeaderEdit.CanonicalNameOf(name), request)
+                || _setsCanonicalHeader(HeaderEdit.ToCanonicalName(name), request)
             )
         );
         var unwanted = response[RemovalHeader]
             .ToString()
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         response.Remove(RemovalHeader);
-        var canonical = unwanted.Select(HeaderEdit.CanonicalNameOf).ToHashSet();
-        var spellings = request.Headers.Keys.Where(name => canonical.Contains(HeaderEdit.CanonicalNameOf(name)));
+        var canonical = unwanted.Select(HeaderEdit.ToCanonicalName).ToHashSet();
+        var spellings = request.Headers.Keys.Where(name => canonical.Contains(HeaderEdit.ToCanonicalName(name)));
         return
         [
             .. forged.Select(static name => new HeaderEdit(HeaderAction.Remove, name)),

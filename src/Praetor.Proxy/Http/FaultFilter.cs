@@ -13,7 +13,7 @@ internal sealed class FaultFilter(HTTPFault settings, TimeProvider time) : IRequ
         null => null,
         { HasGrpcStatus: true } abort => new(200, "fault filter abort", "FI") { GrpcStatus = abort.GrpcStatus },
         { HttpStatus: >= 200 and < 600 } abort => new((int)abort.HttpStatus, "fault filter abort", "FI"),
-        _ => throw new RefusedResourceException("an injected fault has no valid status"),
+        _ => throw new RejectedResourceException("an injected fault has no valid status"),
     };
 
     public async ValueTask<LocalReply?> ApplyAsync(HttpCall call)

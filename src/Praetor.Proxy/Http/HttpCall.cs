@@ -87,7 +87,7 @@ internal sealed class HttpCall(
         var rules = (newer.Http?.Filters ?? []).Select(static it => it.Filter).OfType<RbacFilter>();
         if (
             Authorized is { } request
-            && rules.Select(it => it.DenialOf(this, request.WithAllSteps())).OfType<string>().FirstOrDefault()
+            && rules.Select(it => it.Authorize(this, request.WithAllSteps())).OfType<string>().FirstOrDefault()
                 is { } denial
         )
         {

@@ -12,7 +12,7 @@ internal sealed class HttpTable
     private const int HeadersKiBDefault = 60;
     private const int HeadersKiBMax = 8192;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public HttpTable(HttpConnectionManager settings, TableContext context)
     {
         Settings = settings;

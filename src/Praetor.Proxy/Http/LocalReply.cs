@@ -63,11 +63,11 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
             Cause = $"cannot connect to {host.Cluster.Destination.Description} at {host.Name}: {failure.Message}",
         };
 
-    /// <exception cref="RefusedResourceException">The route has no action, or an invalid status.</exception>
+    /// <exception cref="RejectedResourceException">The route has no action, or an invalid status.</exception>
     public static LocalReply Direct(DirectResponseAction? action) =>
         action is { Status: >= 200 and < 600 }
-            ? new((int)action.Status, EnvoyValues.TextOf(action.Body), "")
-            : throw new RefusedResourceException("a route has no valid action");
+            ? new((int)action.Status, EnvoyValues.ReadText(action.Body), "")
+            : throw new RejectedResourceException("a route has no valid action");
 
     public LocalReply Because(string cause) => this with { Cause = cause };
 

@@ -10,7 +10,7 @@ namespace Praetor.Proxy.Http;
 /// </summary>
 internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time) : IRequestFilter
 {
-    private static readonly LocalReply Refusal = LocalReply.RateLimited.Because("a request is over the rate limit");
+    private static readonly LocalReply Rejection = LocalReply.RateLimited.Because("a request is over the rate limit");
 
     private readonly double _enforcedShare =
         EnvoyValues.ShareOf(settings.FilterEnabled?.DefaultValue)
@@ -25,6 +25,6 @@ internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time
 
     public ValueTask<LocalReply?> ApplyAsync(HttpCall call) =>
         ValueTask.FromResult(
-            _bucket?.TryTake() == false && Random.Shared.NextDouble() < _enforcedShare ? Refusal : null
+            _bucket?.TryTake() == false && Random.Shared.NextDouble() < _enforcedShare ? Rejection : null
         );
 }

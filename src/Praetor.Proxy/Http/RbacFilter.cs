@@ -14,13 +14,13 @@ internal sealed class RbacFilter(RBAC? settings) : IRequestFilter
     {
         call.Authorized = call.Request.Frozen();
         return ValueTask.FromResult(
-            DenialOf(call, call.Request) is not { } denial
+            Authorize(call, call.Request) is not { } denial
                 ? null
                 : LocalReply.Denied.Because(call.JwtFault is { } fault ? $"{denial} ({fault})" : denial)
         );
     }
 
     /// <summary>Why the request is denied; null if it is allowed.</summary>
-    public string? DenialOf(HttpCall call, RequestAttributes request) =>
-        _rules?.DenialOf(call.Downstream.Identity, call.Chain.Service, request);
+    public string? Authorize(HttpCall call, RequestAttributes request) =>
+        _rules?.Authorize(call.Downstream.Identity, call.Chain.Service, request);
 }

@@ -20,7 +20,7 @@ internal interface IRequestFilter
 }
 
 /// <summary>
-/// Creates the Envoy HTTP filters that the proxy supports. Each method throws <see cref="RefusedResourceException"/>
+/// Creates the Envoy HTTP filters that the proxy supports. Each method throws <see cref="RejectedResourceException"/>
 /// for any other filter.
 /// </summary>
 internal static class RequestFilters
@@ -39,7 +39,7 @@ internal static class RequestFilters
             JwtAuthentication jwt => new JwtFilter(jwt, context),
             LocalRateLimit limit => new RateLimitFilter(limit, context.Services.Time),
             HTTPFault fault => new FaultFilter(fault, context.Services.Time),
-            var other => throw RefusedResourceException.Unsupported($"{other.Descriptor.FullName} as an HTTP filter"),
+            var other => throw RejectedResourceException.Unsupported($"{other.Descriptor.FullName} as an HTTP filter"),
         };
 
     /// <summary>Creates a route's override of one of the listener's filters.</summary>
@@ -48,6 +48,6 @@ internal static class RequestFilters
         {
             RBACPerRoute rbac => new RbacFilter(rbac.Rbac),
             LocalRateLimit limit => new RateLimitFilter(limit, context.Services.Time),
-            var other => throw RefusedResourceException.Unsupported($"{other.Descriptor.FullName} on a route"),
+            var other => throw RejectedResourceException.Unsupported($"{other.Descriptor.FullName} on a route"),
         };
 }

@@ -83,15 +83,15 @@ internal sealed class RequestHandler(
         {
             var malformed = IncomingRequest.Prepare(call);
             call.Trace = Spans is null ? null : RequestTrace.Begin(Spans, call);
-            var refusal = malformed ?? await FilterAsync(call);
+            var rejection = malformed ?? await FilterAsync(call);
             if (call.Request.HasUsedRegex)
             {
                 call.Table.UsesRegex = true;
             }
 
-            if (refusal is not null)
+            if (rejection is not null)
             {
-                return refusal;
+                return rejection;
             }
 
             if (call.Route is not { Reply: null } route)

@@ -44,9 +44,9 @@ internal sealed class ConnectionHandler(
 
         downstream.IsInbound = listener.IsInbound;
         var traffic = new Traffic(downstream, time);
-        if (await AdmitAsync(listener, traffic) is { } refusal)
+        if (await AdmitAsync(listener, traffic) is { } rejection)
         {
-            traffic.Failure = refusal;
+            traffic.Failure = rejection;
             reports.Ended(traffic, downstream.Chain?.Logs ?? listener.Logs);
         }
         else if (downstream.Chain is { ConnectionsMax: { } limit } limited)
@@ -107,7 +107,7 @@ internal sealed class ConnectionHandler(
         {
             return HandshakeFailed(
                 downstream,
-                TlsFailure.ReasonOf(failure) is { } reason and not TlsFailure.NotTls ? reason : failure.Message
+                TlsFailure.FindReason(failure) is { } reason and not TlsFailure.NotTls ? reason : failure.Message
             );
         }
         catch (OperationCanceledException) when (timeout.IsOver)
@@ -154,7 +154,7 @@ internal sealed class ConnectionHandler(
         var downstream = traffic.Downstream;
         foreach (var authorizer in chain.Authorizers)
         {
-            if ((traffic.Failure = await authorizer.DenialOfAsync(traffic)) is not null)
+            if ((traffic.Failure = await authorizer.AuthorizeAsync(traffic)) is not null)
             {
                 reports.Ended(traffic, chain.Logs);
                 return;

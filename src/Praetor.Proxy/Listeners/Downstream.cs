@@ -113,7 +113,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                     call.Reauthorize(chain);
                 }
 
-                return chain.DenialOf(Identity);
+                return chain.Authorize(Identity);
             }
 
             // Without a compatible chain, later intentions could not deny this connection, so a guarded connection must

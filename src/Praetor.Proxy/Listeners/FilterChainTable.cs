@@ -27,7 +27,7 @@ internal sealed class FilterChainTable
     private readonly List<AccessRules> _rules = [];
     private readonly List<ConnectionAuthorizer> _authorizers = [];
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public FilterChainTable(FilterChain chain, TableContext context)
     {
         var match = chain.FilterChainMatch ?? new FilterChainMatch();
@@ -42,7 +42,7 @@ internal sealed class FilterChainTable
             switch (filter)
             {
                 case not null when Tcp is not null || Http is not null:
-                    throw new RefusedResourceException(
+                    throw new RejectedResourceException(
                         $"{filter.Descriptor.Name} comes after the terminal filter of its chain"
                     );
                 case RBAC { Rules: var rules }:
@@ -64,7 +64,7 @@ internal sealed class FilterChainTable
                     Http = new HttpTable(manager, context);
                     break;
                 default:
-                    throw RefusedResourceException.Unsupported($"{filter?.Descriptor.Name} as a network filter");
+                    throw RejectedResourceException.Unsupported($"{filter?.Descriptor.Name} as a network filter");
             }
         }
     }
@@ -108,16 +108,16 @@ internal sealed class FilterChainTable
     public string Service => Tls?.OwnService ?? "";
 
     /// <summary>Why the client's connection is denied; null if it is allowed.</summary>
-    public string? DenialOf(DownstreamIdentity caller) =>
+    public string? Authorize(DownstreamIdentity caller) =>
         caller == DownstreamIdentity.Anonymous && Tls?.RequiresCertificate == true
             ? "denied: the client presented no certificate"
             : _rules
-                .Select(it => it.DenialOf(caller, Service, RequestAttributes.None))
+                .Select(it => it.Authorize(caller, Service, RequestAttributes.None))
                 .OfType<string>()
                 .FirstOrDefault();
 
     private static IPNetwork NetworkOf(CidrRange range) =>
         IPNetwork.TryParse($"{range.AddressPrefix}/{range.PrefixLen ?? 0}", out var network)
             ? network
-            : throw new RefusedResourceException($"the range {range} is invalid");
+            : throw new RejectedResourceException($"the range {range} is invalid");
 }

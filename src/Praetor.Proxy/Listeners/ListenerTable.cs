@@ -22,12 +22,12 @@ internal sealed class ListenerTable
     private readonly FilterChainTable? _default;
     private readonly bool _inspectsTls;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public ListenerTable(Listener listener, TableContext context)
     {
         Address = EnvoyValues.EndPointOf(listener.Address) is not DnsEndPoint and var address
             ? address
-            : throw new RefusedResourceException("a listener's address is not an IP address");
+            : throw new RejectedResourceException("a listener's address is not an IP address");
         SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
         var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
 
@@ -35,7 +35,7 @@ internal sealed class ListenerTable
         // and that field is rejected.
         if (filters.Find(static it => it is not (OriginalDst or TlsInspector or HttpInspector)) is { } foreign)
         {
-            throw RefusedResourceException.Unsupported($"{foreign.Descriptor.Name} as a listener filter");
+            throw RejectedResourceException.Unsupported($"{foreign.Descriptor.Name} as a listener filter");
         }
 
         RestoresDestination = filters.Exists(static it => it is OriginalDst);
@@ -76,10 +76,10 @@ internal sealed class ListenerTable
     /// <param name="serverName">The SNI in lower case. Empty for TLS without SNI, and null if no TLS was seen.</param>
     public FilterChainTable? ChainOf(EndPoint? destination, string? serverName, EndPoint? source)
     {
-        var byName = Best(At(destination), chain => FitOf(chain.ServerNames, name => FitOf(name, serverName ?? "")));
+        var byName = Best(At(destination), chain => ScoreMatch(chain.ServerNames, name => ScoreMatch(name, serverName ?? "")));
         var transport = serverName is null ? "raw_buffer" : "tls";
-        var byTransport = Best(byName, chain => FitOf(chain.Transports, it => it == transport ? 1 : NoFit));
-        return Best(byTransport, chain => FitOf(chain.Sources, it => FitOf(it, source))) is [var first, ..]
+        var byTransport = Best(byName, chain => ScoreMatch(chain.Transports, it => it == transport ? 1 : NoFit));
+        return Best(byTransport, chain => ScoreMatch(chain.Sources, it => ScoreMatch(it, source))) is [var first, ..]
             ? first
             : _default;
     }
@@ -94,7 +94,7 @@ internal sealed class ListenerTable
                 : chain.Port == ip?.Port ? 1
                 : NoFit
         );
-        return Best(byPort, chain => FitOf(chain.Networks, it => FitOf(it, destination)));
+        return Best(byPort, chain => ScoreMatch(chain.Networks, it => ScoreMatch(it, destination)));
     }
 
     /// <summary>
@@ -123,7 +123,7 @@ internal sealed class ListenerTable
     }
 
     /// <summary>A chain with a matching condition ranks above a chain without conditions.</summary>
-    private static int FitOf<T>(IReadOnlyList<T> conditions, Func<T, int> fitOf)
+    private static int ScoreMatch<T>(IReadOnlyList<T> conditions, Func<T, int> fitOf)
     {
         var best = conditions.Count == 0 ? 0 : NoFit;
         for (var at = 0; at < conditions.Count; at++)
@@ -134,10 +134,10 @@ internal sealed class ListenerTable
         return best;
     }
 
-    private static int FitOf(IPNetwork network, EndPoint? address) =>
+    private static int ScoreMatch(IPNetwork network, EndPoint? address) =>
         address is IPEndPoint ip && network.Contains(ip.Address) ? network.PrefixLength + 1 : NoFit;
 
-    private static int FitOf(string pattern, string serverName) =>
+    private static int ScoreMatch(string pattern, string serverName) =>
         pattern == serverName ? int.MaxValue
         : pattern is ['*', '.', ..]
         && serverName.Length >= pattern.Length

@@ -15,31 +15,31 @@ internal delegate bool TextCondition(string text, RequestAttributes? request);
 
 /// <summary>
 /// Compiles Envoy's matchers, which routes and intentions share, into delegates. Each method throws
-/// <see cref="RefusedResourceException"/> for an invalid matcher.
+/// <see cref="RejectedResourceException"/> for an invalid matcher.
 /// </summary>
 internal static class CompiledMatchers
 {
-    public static Func<RequestAttributes, bool> Of(RouteMatch? match)
+    public static Func<RequestAttributes, bool> Compile(RouteMatch? match)
     {
         var ignoresCase = match?.CaseSensitive == false;
-        var path = Of(
+        var path = Compile(
             match switch
             {
                 { HasPrefix: true } => new StringMatcher { Prefix = match.Prefix, IgnoreCase = ignoresCase },
                 { HasPath: true } => new StringMatcher { Exact = match.Path, IgnoreCase = ignoresCase },
                 { SafeRegex: { } pattern } => new StringMatcher { SafeRegex = pattern },
-                _ => throw new RefusedResourceException("a route has no path"),
+                _ => throw new RejectedResourceException("a route has no path"),
             }
         );
         return All([
             request => path(request.Path, request),
-            .. match.Headers.Select(Of),
-            .. match.QueryParameters.Select(Of),
+            .. match.Headers.Select(Compile),
+            .. match.QueryParameters.Select(Compile),
         ]);
     }
 
     /// <summary>By default, a missing header fails every condition on its value, even an inverted one.</summary>
-    public static Func<RequestAttributes, bool> Of(HeaderMatcher header)
+    public static Func<RequestAttributes, bool> Compile(HeaderMatcher header)
     {
         var (name, inverts) = (header.Name.ToLowerInvariant(), header.InvertMatch);
         if (header.HeaderMatchSpecifierCase is HeaderCase.PresentMatch or HeaderCase.None)
@@ -48,7 +48,7 @@ internal static class CompiledMatchers
             return request => request.Header(name) is not null == wantsIt;
         }
 
-        var matches = Of(
+        var matches = Compile(
             header.HeaderMatchSpecifierCase switch
             {
                 HeaderCase.ExactMatch when header.ExactMatch.Length == 0 => new StringMatcher { Prefix = "" },
@@ -65,7 +65,7 @@ internal static class CompiledMatchers
     }
 
     /// <summary>A regular expression must match the whole text.</summary>
-    public static TextCondition Of(StringMatcher? matcher)
+    public static TextCondition Compile(StringMatcher? matcher)
     {
         var comparison = matcher?.IgnoreCase == true ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
         switch (matcher?.MatchPatternCase)
@@ -84,13 +84,13 @@ internal static class CompiledMatchers
                 var whole = PatternOf($"^(?:{matcher.SafeRegex.Regex})$");
                 return (text, request) => request is null ? whole.IsMatch(text) : whole.IsMatch(text, request.Steps);
             default:
-                throw new RefusedResourceException("a string matcher is empty");
+                throw new RejectedResourceException("a string matcher is empty");
         }
     }
 
     /// <summary>Compiles a pattern in RE2 syntax, which matches in linear time.</summary>
     public static GoPattern PatternOf(string regex) =>
-        GoPattern.TryRead(regex, out var pattern, out var fault) ? pattern : throw new RefusedResourceException(fault);
+        GoPattern.TryRead(regex, out var pattern, out var fault) ? pattern : throw new RejectedResourceException(fault);
 
     public static Func<RequestAttributes, bool> All(Func<RequestAttributes, bool>[] conditions) =>
         Until(conditions, decisive: false);
@@ -114,9 +114,9 @@ internal static class CompiledMatchers
                 return !decisive;
             };
 
-    private static Func<RequestAttributes, bool> Of(QueryParameterMatcher parameter)
+    private static Func<RequestAttributes, bool> Compile(QueryParameterMatcher parameter)
     {
-        var matches = parameter.StringMatch is { } text ? Of(text) : static (_, _) => true;
+        var matches = parameter.StringMatch is { } text ? Compile(text) : static (_, _) => true;
         return request => request.Parameter(parameter.Name) is { } value && matches(value, request);
     }
 }

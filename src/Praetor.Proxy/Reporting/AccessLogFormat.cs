@@ -29,7 +29,7 @@ internal sealed class AccessLogFormat
             FileAccessLog file => (file.Path, file.LogFormat),
             StdoutAccessLog output => (AccessLogWriter.StandardOutput, output.LogFormat),
             StderrAccessLog error => (AccessLogWriter.StandardError, error.LogFormat),
-            var other => throw RefusedResourceException.Unsupported($"{other.Descriptor.Name} as an access log"),
+            var other => throw RejectedResourceException.Unsupported($"{other.Descriptor.Name} as an access log"),
         };
         _flags = log.Filter?.ResponseFlagFilter?.Flags.ToArray();
         if (format?.JsonFormat is { } json)
@@ -41,7 +41,7 @@ internal sealed class AccessLogFormat
 
         var text = new TrafficFormat(
             format is { HasTextFormat: true } ? format.TextFormat
-            : format?.TextFormatSource is { } source ? EnvoyValues.TextOf(source)
+            : format?.TextFormatSource is { } source ? EnvoyValues.ReadText(source)
             : DefaultText
         );
         _lineOf = traffic => text.Of(traffic, missing: "-");
@@ -50,7 +50,7 @@ internal sealed class AccessLogFormat
     /// <summary>The path of a file, or one of the two streams that <see cref="AccessLogWriter"/> names.</summary>
     public string Sink { get; }
 
-    /// <exception cref="RefusedResourceException">A log has an unsupported type.</exception>
+    /// <exception cref="RejectedResourceException">A log has an unsupported type.</exception>
     public static IReadOnlyList<AccessLogFormat> AllOf(IEnumerable<AccessLog> logs) =>
         [.. logs.Select(static it => new AccessLogFormat(it))];
 

@@ -20,7 +20,7 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
             return RespondAsync(context, 404, "");
         }
 
-        if (proxies.Select(static it => it.FaultOf()).OfType<string>().ToList() is { Count: > 0 } faults)
+        if (proxies.Select(static it => it.Validate()).OfType<string>().ToList() is { Count: > 0 } faults)
         {
             return RespondAsync(context, 503, string.Join('\n', faults) + "\n");
         }

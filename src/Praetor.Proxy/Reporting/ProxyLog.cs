@@ -75,7 +75,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
         }
     }
 
-    public void Refused(string resource, string reason) => LogRefused(logger, resource, reason, proxy);
+    public void Rejected(string resource, string reason) => LogRejected(logger, resource, reason, proxy);
 
     public void Listening(EndPoint address) => LogListening(logger, address, proxy);
 
@@ -117,7 +117,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
         Level = LogLevel.Error,
         Message = "Rejected {Resource}, so its traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
     )]
-    private static partial void LogRefused(ILogger logger, string resource, string reason, string proxy);
+    private static partial void LogRejected(ILogger logger, string resource, string reason, string proxy);
 
     [LoggerMessage(
         EventId = 22005,

@@ -80,7 +80,7 @@ internal sealed partial class TrafficFormat
             "BYTES_RECEIVED" => static it => it.BytesReceived,
             "BYTES_SENT" => static it => it.BytesSent,
             "RESPONSE_FLAGS" => static it => it.Failure is { Flag: { Length: > 0 } flag } ? flag : "-",
-            "RESPONSE_CODE" => static it => it is HttpCall call ? (long)TrafficReports.StatusOf(call) : 0L,
+            "RESPONSE_CODE" => static it => it is HttpCall call ? (long)TrafficReports.GetStatus(call) : 0L,
             "RESPONSE_CODE_DETAILS" => static it =>
                 it.Failure is { } failure ? failure.Cause
                 : it is HttpCall ? "via_upstream"

@@ -46,7 +46,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
 
         traffic.IsCounted = true;
         var (caller, tls) = (traffic.Downstream.Identity, traffic.Downstream.Chain?.Tls);
-        var outcome = traffic is HttpCall call && StatusOf(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
+        var outcome = traffic is HttpCall call && GetStatus(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
         var duration = traffic is HttpCall ? traffic.Duration : TimeSpan.Zero;
         var error = outcome == CallCount.Failed ? traffic.Failure?.Cause ?? "" : "";
         if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
@@ -73,7 +73,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     }
 
     /// <summary>The status that the client received; 0 if it disconnected first.</summary>
-    public static int StatusOf(HttpCall call) =>
+    public static int GetStatus(HttpCall call) =>
         !call.Context.Response.HasStarted && call.Failure is null && call.IsAborted
             ? 0
             : call.Context.Response.StatusCode;
@@ -88,7 +88,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         return new(
             direction,
             (source, destination),
-            traffic is HttpCall call ? StatusOf(call) : null,
+            traffic is HttpCall call ? GetStatus(call) : null,
             OutcomeOf(traffic)
         );
     }
@@ -96,7 +96,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     private static string OutcomeOf(Traffic traffic) =>
         traffic.Failure switch
         {
-            null when traffic is HttpCall call && StatusOf(call) == 0 => CallCount.Cancelled,
+            null when traffic is HttpCall call && GetStatus(call) == 0 => CallCount.Cancelled,
             null or { Cause: "" } => CallCount.Passed,
             { Status: 401 or 403 } or { Flag: Authorizer.DenialFlag } => CallCount.Denied,
             _ => CallCount.Failed,

@@ -9,7 +9,7 @@ using Praetor.Platform.Files;
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// Converts Envoy's common value types. The methods throw <see cref="RefusedResourceException"/> for invalid values.
+/// Converts Envoy's common value types. The methods throw <see cref="RejectedResourceException"/> for invalid values.
 /// </summary>
 internal static class EnvoyValues
 {
@@ -22,7 +22,7 @@ internal static class EnvoyValues
         {
             null => fallback,
             { Seconds: < 0 } or { Nanos: < 0 or >= Duration.NanosecondsPerSecond } =>
-                throw new RefusedResourceException("a duration is negative or malformed"),
+                throw new RejectedResourceException("a duration is negative or malformed"),
             { Seconds: > SecondsMax } => TimeSpan.FromSeconds(SecondsMax),
             _ => duration.ToTimeSpan(),
         };
@@ -45,7 +45,7 @@ internal static class EnvoyValues
         };
 
     /// <summary>The text of a source, read now if it is a file; empty if it is not set.</summary>
-    public static string TextOf(DataSource? source)
+    public static string ReadText(DataSource? source)
     {
         try
         {
@@ -57,13 +57,13 @@ internal static class EnvoyValues
                 DataSource.SpecifierOneofCase.InlineBytes => source.InlineBytes.ToStringUtf8(),
                 DataSource.SpecifierOneofCase.EnvironmentVariable => Environment.GetEnvironmentVariable(
                     source.EnvironmentVariable
-                ) ?? throw new RefusedResourceException($"the variable {source.EnvironmentVariable} is not set"),
+                ) ?? throw new RejectedResourceException($"the variable {source.EnvironmentVariable} is not set"),
                 _ => source?.InlineString ?? "",
             };
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new RefusedResourceException($"cannot read a file, {source?.Filename}: {failure.Message}");
+            throw new RejectedResourceException($"cannot read a file, {source?.Filename}: {failure.Message}");
         }
     }
 
@@ -82,12 +82,12 @@ internal static class EnvoyValues
                 { SocketAddress: { } socket } => IPAddress.TryParse(socket.Address, out var ip)
                     ? new IPEndPoint(ip, (int)socket.PortValue)
                     : new DnsEndPoint(socket.Address, (int)socket.PortValue),
-                _ => throw new RefusedResourceException("an address is missing"),
+                _ => throw new RejectedResourceException("an address is missing"),
             };
         }
         catch (ArgumentException)
         {
-            throw new RefusedResourceException($"the address {address} is invalid");
+            throw new RejectedResourceException($"the address {address} is invalid");
         }
     }
 }

@@ -58,19 +58,19 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     /// </summary>
     public Task Changed => _changed.Task;
 
-    public UpstreamCluster? ClusterOf(string name) => _clusters.GetValueOrDefault(name);
+    public UpstreamCluster? FindCluster(string name) => _clusters.GetValueOrDefault(name);
 
     /// <summary>
     /// Finds a cluster, and waits briefly for its endpoints if it is new. Returns null if it does not exist.
     /// </summary>
     public async ValueTask<UpstreamCluster?> FindClusterAsync(string name, CancellationToken cancellationToken)
     {
-        if (ClusterOf(name) is { IsWarm: false })
+        if (FindCluster(name) is { IsWarm: false })
         {
-            await WarmAsync(name, it => ClusterOf(it) is not { IsWarm: false }, cancellationToken);
+            await WarmAsync(name, it => FindCluster(it) is not { IsWarm: false }, cancellationToken);
         }
 
-        return ClusterOf(name);
+        return FindCluster(name);
     }
 
     /// <summary>
@@ -100,7 +100,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     public List<string> Apply(string type, IEnumerable<Resource> resources, IEnumerable<string> removed)
     {
         var (faults, held) = (new List<string>(), _held.ToBuilder());
-        var context = new TableContext(services, log, new TlsMaterials(), ClusterOf);
+        var context = new TableContext(services, log, new TlsMaterials(), FindCluster);
         foreach (var name in removed)
         {
             held.Remove((type, name));
@@ -116,19 +116,19 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
                 Put(type, name, message, context);
                 held[(type, name)] = new HeldResource(resource.Version, message, null);
             }
-            catch (Exception refused)
+            catch (Exception failure)
             {
                 // This is the boundary of a message. The owners of other services control parts of it, and a bug here
                 // must not let them crash the process.
-                if (refused is not RefusedResourceException)
+                if (failure is not RejectedResourceException)
                 {
-                    log.Unexpected(refused);
+                    log.Unexpected(failure);
                 }
 
                 Remove(type, name);
-                held[(type, name)] = new HeldResource("", null, refused.Message);
-                faults.Add($"{name}: {refused.Message}");
-                log.Refused(name, refused.Message);
+                held[(type, name)] = new HeldResource("", null, failure.Message);
+                faults.Add($"{name}: {failure.Message}");
+                log.Rejected(name, failure.Message);
             }
         }
 
@@ -162,7 +162,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
                 _routes[name] = new RouteTable(routes, context);
                 break;
             default:
-                throw new RefusedResourceException($"a {message.Descriptor.Name} is not of the type {type}");
+                throw new RejectedResourceException($"a {message.Descriptor.Name} is not of the type {type}");
         }
     }
 

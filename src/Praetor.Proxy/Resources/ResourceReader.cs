@@ -51,7 +51,7 @@ internal sealed class ResourceReader(Action<string> ignored)
         );
 
     /// <summary>The message in a typed configuration.</summary>
-    /// <exception cref="RefusedResourceException">
+    /// <exception cref="RejectedResourceException">
     /// It is missing or malformed, or its type or one of its fields is unknown.
     /// </exception>
     public static IMessage Unpack(Any? packed)
@@ -59,7 +59,7 @@ internal sealed class ResourceReader(Action<string> ignored)
         var name = Any.GetTypeName(packed?.TypeUrl ?? "");
         if (packed is null || Types.Find(name) is not { Parser: { } parser })
         {
-            throw RefusedResourceException.Unsupported(name.Length > 0 ? name : "a filter without a typed_config");
+            throw RejectedResourceException.Unsupported(name.Length > 0 ? name : "a filter without a typed_config");
         }
 
         try
@@ -67,16 +67,16 @@ internal sealed class ResourceReader(Action<string> ignored)
             var message = parser.WithDiscardUnknownFields(true).ParseFrom(packed.Value);
             return message.CalculateSize() == parser.ParseFrom(packed.Value).CalculateSize()
                 ? message
-                : throw RefusedResourceException.Unsupported($"a field of a newer Envoy in {name}");
+                : throw RejectedResourceException.Unsupported($"a field of a newer Envoy in {name}");
         }
         catch (Exception malformed) when (malformed is InvalidProtocolBufferException or InvalidOperationException)
         {
-            throw new RefusedResourceException($"{name} is malformed: {malformed.Message}");
+            throw new RejectedResourceException($"{name} is malformed: {malformed.Message}");
         }
     }
 
     /// <summary>Decodes a resource, and validates all of its fields.</summary>
-    /// <exception cref="RefusedResourceException">The resource is malformed or unsupported.</exception>
+    /// <exception cref="RejectedResourceException">The resource is malformed or unsupported.</exception>
     public IMessage Accept(Any? resource)
     {
         var message = Unpack(resource);
@@ -89,7 +89,7 @@ internal sealed class ResourceReader(Action<string> ignored)
         switch (value)
         {
             case not null when depth > DepthMax:
-                throw new RefusedResourceException("the resource is nested too deeply");
+                throw new RejectedResourceException("the resource is nested too deeply");
             case Any packed:
                 Visit(Unpack(packed), depth + 1);
                 break;
@@ -112,7 +112,7 @@ internal sealed class ResourceReader(Action<string> ignored)
     private void VisitFields(IMessage message, int depth)
     {
         var type = message.Descriptor;
-        var supported = SupportedFields.Of(type.FullName) ?? throw RefusedResourceException.Unsupported(type.FullName);
+        var supported = SupportedFields.Of(type.FullName) ?? throw RejectedResourceException.Unsupported(type.FullName);
         if (supported.Contains("*"))
         {
             return;
@@ -133,7 +133,7 @@ internal sealed class ResourceReader(Action<string> ignored)
             }
             else
             {
-                throw RefusedResourceException.Unsupported($"{type.Name}.{field.Name}");
+                throw RejectedResourceException.Unsupported($"{type.Name}.{field.Name}");
             }
         }
     }

@@ -77,7 +77,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     private static Addition[] Checked(Addition[] additions) =>
         additions.Sum(static it => it.Value.OperatorCount) <= OperatorsMax
             ? additions
-            : throw new RefusedResourceException($"the changes of headers have more than {OperatorsMax} operators");
+            : throw new RejectedResourceException($"the changes of headers have more than {OperatorsMax} operators");
 
     /// <summary>
     /// Rejects changes of <c>Host</c>, as Envoy does. Changes of the framing headers would let the two sides disagree
@@ -86,7 +86,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     private static string Checked(string name) =>
         HeaderSyntax.IsName(name) && name.ToLowerInvariant() is not ("host" or "content-length" or "transfer-encoding")
             ? name
-            : throw new RefusedResourceException($"a route may not change the header {GoQuote.Quote(name)}");
+            : throw new RejectedResourceException($"a route may not change the header {GoQuote.Quote(name)}");
 
     /// <summary>
     /// Converts text to one character per UTF-8 byte, which is how headers are written. Control characters become

@@ -74,7 +74,7 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
 
         if ((cookie.Name + cookie.Path).AsSpan().ContainsAnyExceptInRange(' ', '~'))
         {
-            throw new RefusedResourceException("a cookie contains a character that is not allowed in a header");
+            throw new RejectedResourceException("a cookie contains a character that is not allowed in a header");
         }
 
         var maxAge = time.Seconds > 0 ? $"; Max-Age={time.Seconds}" : "";

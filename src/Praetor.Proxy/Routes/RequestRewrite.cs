@@ -31,7 +31,7 @@ internal sealed class RequestRewrite(RouteMatch match, RouteAction action)
     // A space or a line break could smuggle another request to the upstream.
     private static string Checked(string text) =>
         text.AsSpan().ContainsAnyExceptInRange('!', '~')
-            ? throw new RefusedResourceException(
+            ? throw new RejectedResourceException(
                 $"the rewrite {GoQuote.Quote(text)} contains a character that is not allowed in a URL"
             )
             : text;

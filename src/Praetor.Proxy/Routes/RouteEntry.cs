@@ -21,7 +21,7 @@ internal sealed class RouteEntry
     private RouteEntry(Route route, VirtualHost host, TableContext context)
     {
         var action = route.Route_ ?? new RouteAction();
-        (Name, Matches) = (route.Name, CompiledMatchers.Of(route.Match));
+        (Name, Matches) = (route.Name, CompiledMatchers.Compile(route.Match));
         Filters = route.TypedPerFilterConfig.ToDictionary(
             static it => it.Key,
             it => RequestFilters.ForRoute(it.Value, context)
@@ -56,7 +56,7 @@ internal sealed class RouteEntry
             ];
         _weightsTotal = _splits.Sum(static it => it.Weight) is > 0 and var total
             ? total
-            : throw new RefusedResourceException("the weights of a route are all 0");
+            : throw new RejectedResourceException("the weights of a route are all 0");
     }
 
     public string Name { get; }
@@ -92,16 +92,16 @@ internal sealed class RouteEntry
         {
             return new RouteEntry(route, host, context);
         }
-        catch (RefusedResourceException refused)
+        catch (RejectedResourceException failure)
         {
-            context.Log.Refused($"a route of {host.Name}", refused.Message);
+            context.Log.Rejected($"a route of {host.Name}", failure.Message);
         }
 
         try
         {
             return Failing(route.Match);
         }
-        catch (RefusedResourceException)
+        catch (RejectedResourceException)
         {
             // The match is invalid, which has already been logged.
             return Failing(new RouteMatch { Prefix = "/" });

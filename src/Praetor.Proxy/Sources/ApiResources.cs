@@ -128,7 +128,7 @@ internal sealed class ApiResources
         {
             var address =
                 upstream.LocalBindPort > 0
-                    ? AddressOf(
+                    ? CreateAddress(
                         upstream.LocalBindAddress is "" ? Loopback : upstream.LocalBindAddress,
                         upstream.LocalBindPort
                     )
@@ -209,7 +209,7 @@ internal sealed class ApiResources
             : _sidecar.Port;
         return new Listener
         {
-            Address = AddressOf(host, port),
+            Address = CreateAddress(host, port),
             TrafficDirection = TrafficDirection.Inbound,
             FilterChains = { chain },
         };
@@ -223,7 +223,7 @@ internal sealed class ApiResources
             && int.TryParse(both.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
         )
         {
-            return AddressOf(colon == 0 ? Loopback : both[..colon].Trim('[', ']'), port);
+            return CreateAddress(colon == 0 ? Loopback : both[..colon].Trim('[', ']'), port);
         }
 
         if (_proxy.LocalServiceSocketPath.Length > 0)
@@ -231,7 +231,7 @@ internal sealed class ApiResources
             return new Address { Pipe = new() { Path = _proxy.LocalServiceSocketPath } };
         }
 
-        return AddressOf(
+        return CreateAddress(
             _proxy.LocalServiceAddress is "" ? Loopback : _proxy.LocalServiceAddress,
             _proxy.LocalServicePort
         );
@@ -247,7 +247,7 @@ internal sealed class ApiResources
         var tls = _tls.Clone();
         tls.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = expected.ToString() });
         var addresses = found.Instances.Select(static it =>
-            AddressOf(it.Service?.Address is { Length: > 0 } own ? own : it.Node?.Address ?? "", it.Service?.Port ?? 0)
+            CreateAddress(it.Service?.Address is { Length: > 0 } own ? own : it.Node?.Address ?? "", it.Service?.Port ?? 0)
         );
         var cluster = ClusterOf(NameOf(upstream), addresses, TimeoutOf(upstream.Config, "connect_timeout_ms", 10_000));
         var sni = $"{expected.Service}.default.{expected.Datacenter}.internal.{expected.Host}";
@@ -284,7 +284,7 @@ internal sealed class ApiResources
 
     private static Filter To(string cluster) => new() { TypedConfig = Any.Pack(new TcpProxy { Cluster = cluster }) };
 
-    private static Address AddressOf(string host, int port) =>
+    private static Address CreateAddress(string host, int port) =>
         new()
         {
             SocketAddress = new() { Address = host, PortValue = (uint)port },

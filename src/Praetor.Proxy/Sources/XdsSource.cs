@@ -98,7 +98,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         catch (RpcException ended)
         {
             return ended.Status.DebugException is { } cause
-                ? TlsFailure.ReasonOf(cause) ?? cause.GetBaseException().Message
+                ? TlsFailure.FindReason(cause) ?? cause.GetBaseException().Message
                 : $"{ended.StatusCode}: {ended.Status.Detail}";
         }
     }

@@ -19,7 +19,7 @@ internal sealed class DownstreamTls
     private readonly CipherSuitesPolicy? _suites;
     private readonly List<SslApplicationProtocol>? _protocols;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public DownstreamTls(TransportSocket socket, TlsMaterials materials)
     {
         if (
@@ -27,23 +27,23 @@ internal sealed class DownstreamTls
             is not DownstreamTlsContext { CommonTlsContext: { } common } context
         )
         {
-            throw new RefusedResourceException("the transport socket of a listener is not a DownstreamTlsContext");
+            throw new RejectedResourceException("the transport socket of a listener is not a DownstreamTlsContext");
         }
 
         if (common.ValidationContext is { MatchSubjectAltNames.Count: > 0 } or { MatchTypedSubjectAltNames.Count: > 0 })
         {
-            throw RefusedResourceException.Unsupported("matching the subject alternative names of clients");
+            throw RejectedResourceException.Unsupported("matching the subject alternative names of clients");
         }
 
         var own =
-            materials.IdentityOf(common) ?? throw new RefusedResourceException("a TLS listener has no certificate");
+            materials.IdentityOf(common) ?? throw new RejectedResourceException("a TLS listener has no certificate");
         var domains = materials.DomainsOf(common);
         var trust =
             context.RequireClientCertificate != true
                 ? null
                 : materials.TrustOf(common)
                     ?? domains?.Values.FirstOrDefault()
-                    ?? throw new RefusedResourceException("an mTLS listener has no root certificates");
+                    ?? throw new RejectedResourceException("an mTLS listener has no root certificates");
         _server = new TlsServer
         {
             Certificate = own.Certificate,
@@ -84,7 +84,7 @@ internal sealed class DownstreamTls
     public async Task<DownstreamIdentity> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
     {
         UntrustedPeerException? untrusted = null;
-        var options = _server.Options(refusal => untrusted = refusal);
+        var options = _server.Options(rejection => untrusted = rejection);
         (options.EnabledSslProtocols, options.CipherSuitesPolicy) = (_versions, _suites);
         options.ApplicationProtocols = _protocols;
         try
@@ -101,7 +101,7 @@ internal sealed class DownstreamTls
             return DownstreamIdentity.Anonymous;
         }
 
-        if (stream.RemoteCertificate is X509Certificate2 shown && CertificateTrust.UrisOf(shown) is [var uri])
+        if (stream.RemoteCertificate is X509Certificate2 shown && CertificateTrust.GetUris(shown) is [var uri])
         {
             return new DownstreamIdentity(uri, shown);
         }
@@ -116,7 +116,7 @@ internal sealed class DownstreamTls
         Dictionary<string, CertificateTrust> domains,
         X509Certificate2 shown
     ) =>
-        CertificateTrust.UrisOf(shown) is [var uri] && SpiffeUri.TryParse(uri, out var id, out _)
+        CertificateTrust.GetUris(shown) is [var uri] && SpiffeUri.TryParse(uri, out var id, out _)
             ? domains.GetValueOrDefault(id.Host)
             : null;
 }

@@ -16,7 +16,7 @@ internal sealed record OwnIdentity(OwnCertificate Certificate, string Uri);
 
 /// <summary>
 /// Parses the TLS settings that listeners and clusters have in common. The clusters of one xDS response repeat the same
-/// certificates, which are parsed only once. Invalid settings cause a <see cref="RefusedResourceException"/>.
+/// certificates, which are parsed only once. Invalid settings cause a <see cref="RejectedResourceException"/>.
 /// </summary>
 internal sealed class TlsMaterials
 {
@@ -30,24 +30,24 @@ internal sealed class TlsMaterials
         {
             return context.TlsCertificates.Count == 0
                 ? null
-                : throw RefusedResourceException.Unsupported("more than one certificate in a TLS context");
+                : throw RejectedResourceException.Unsupported("more than one certificate in a TLS context");
         }
 
-        var pem = (Chain: EnvoyValues.TextOf(only.CertificateChain), Key: EnvoyValues.TextOf(only.PrivateKey));
+        var pem = (Chain: EnvoyValues.ReadText(only.CertificateChain), Key: EnvoyValues.ReadText(only.PrivateKey));
         try
         {
             if (!_identities.TryGetValue(pem, out var identity))
             {
                 var own = OwnCertificate.FromPem(pem.Chain, pem.Key);
                 using var first = X509Certificate2.CreateFromPem(pem.Chain);
-                _identities[pem] = identity = new(own, CertificateTrust.UrisOf(first) is [var uri] ? uri : "");
+                _identities[pem] = identity = new(own, CertificateTrust.GetUris(first) is [var uri] ? uri : "");
             }
 
             return identity;
         }
         catch (CryptographicException unusable)
         {
-            throw new RefusedResourceException($"the certificate cannot be used: {unusable.Message}");
+            throw new RejectedResourceException($"the certificate cannot be used: {unusable.Message}");
         }
     }
 
@@ -61,7 +61,7 @@ internal sealed class TlsMaterials
 
         if (ResourceReader.Unpack(validator.TypedConfig) is not SPIFFECertValidatorConfig spiffe)
         {
-            throw RefusedResourceException.Unsupported(validator.Name);
+            throw RejectedResourceException.Unsupported(validator.Name);
         }
 
         // Envoy rejects a domain that is named twice, and agents never send such a list.
@@ -76,11 +76,11 @@ internal sealed class TlsMaterials
 
     private CertificateTrust TrustOf(Envoy.Config.Core.V3.DataSource? source)
     {
-        var pem = EnvoyValues.TextOf(source);
+        var pem = EnvoyValues.ReadText(source);
         if (!_trusts.TryGetValue(pem, out var trust))
         {
             _trusts[pem] = trust =
-                CertificateTrust.FromPem(pem) ?? throw new RefusedResourceException("trusted_ca has no certificate");
+                CertificateTrust.FromPem(pem) ?? throw new RejectedResourceException("trusted_ca has no certificate");
         }
 
         return trust;
@@ -92,7 +92,7 @@ internal sealed class TlsMaterials
         (parameters?.TlsMinimumProtocolVersion, parameters?.TlsMaximumProtocolVersion) switch
         {
             (_, TlsParameters.Types.TlsProtocol.Tlsv10 or TlsParameters.Types.TlsProtocol.Tlsv11) =>
-                throw RefusedResourceException.Unsupported("TLS before 1.2"),
+                throw RejectedResourceException.Unsupported("TLS before 1.2"),
             (TlsParameters.Types.TlsProtocol.Tlsv13, _) => SslProtocols.Tls13,
             (_, TlsParameters.Types.TlsProtocol.Tlsv12) => SslProtocols.Tls12,
             _ => SslProtocols.Tls12 | SslProtocols.Tls13,
@@ -109,7 +109,7 @@ internal sealed class TlsMaterials
 
         if (OperatingSystem.IsWindows())
         {
-            throw RefusedResourceException.Unsupported("a choice of cipher suites on Windows");
+            throw RejectedResourceException.Unsupported("a choice of cipher suites on Windows");
         }
 
         return TlsProfile.PolicyOf([.. parameters.CipherSuites.Select(SuiteOf)]);
@@ -128,9 +128,9 @@ internal sealed class TlsMaterials
             return [.. context.AlpnProtocols.Select(static it => new SslApplicationProtocol(it))];
         }
 
-        throw new RefusedResourceException("a protocol for ALPN is empty or too long");
+        throw new RejectedResourceException("a protocol for ALPN is empty or too long");
     }
 
     private static TlsCipherSuite SuiteOf(string name) =>
-        CipherSuiteNames.SuiteOf(name) ?? throw RefusedResourceException.Unsupported($"the cipher suite {name}");
+        CipherSuiteNames.SuiteOf(name) ?? throw RejectedResourceException.Unsupported($"the cipher suite {name}");
 }

@@ -19,19 +19,19 @@ internal sealed class UpstreamTls
     private readonly CipherSuitesPolicy? _suites;
     private readonly List<SslApplicationProtocol>? _protocols;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public UpstreamTls(TransportSocket socket, TlsMaterials materials)
     {
         if (ResourceReader.Unpack(socket.TypedConfig) is not UpstreamTlsContext context)
         {
-            throw new RefusedResourceException("the transport socket of a cluster is not an UpstreamTlsContext");
+            throw new RejectedResourceException("the transport socket of a cluster is not an UpstreamTlsContext");
         }
 
         var common = context.CommonTlsContext ?? new CommonTlsContext();
         var validation = common.ValidationContext ?? new CertificateValidationContext();
         if (validation.CustomValidatorConfig is not null)
         {
-            throw RefusedResourceException.Unsupported("custom_validator_config in a cluster");
+            throw RejectedResourceException.Unsupported("custom_validator_config in a cluster");
         }
 
         _client = new TlsClient
@@ -47,14 +47,14 @@ internal sealed class UpstreamTls
                 .Select(static it =>
                     it is { HasExact: true }
                         ? it.Exact
-                        : throw RefusedResourceException.Unsupported(
+                        : throw RejectedResourceException.Unsupported(
                             "a pattern for the subject alternative names of an upstream"
                         )
                 ),
         ];
         if (_expected.Length > 0 && _client.Trust is null)
         {
-            throw new RefusedResourceException(
+            throw new RejectedResourceException(
                 "a cluster matches subject alternative names, but has no root certificates to verify them with"
             );
         }
@@ -62,7 +62,7 @@ internal sealed class UpstreamTls
         // RFC 1035, section 2.3.4, which .NET enforces.
         _serverName = context.Sni.Split('.').All(static label => label.Length <= 63)
             ? context.Sni
-            : throw new RefusedResourceException(
+            : throw new RejectedResourceException(
                 "a label of the SNI has more than 63 characters: shorten the name of the service or subset"
             );
         (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
@@ -90,7 +90,7 @@ internal sealed class UpstreamTls
             throw new AuthenticationException($"the SNI {_serverName} is not a valid host name", invalid);
         }
 
-        var uris = stream.RemoteCertificate is X509Certificate2 shown ? CertificateTrust.UrisOf(shown) : [];
+        var uris = stream.RemoteCertificate is X509Certificate2 shown ? CertificateTrust.GetUris(shown) : [];
 
         // Compare an expected SPIFFE ID only with URIs, because the mesh's CA signs any DNS name that a service
         // requests.

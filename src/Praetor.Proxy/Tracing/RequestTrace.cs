@@ -72,7 +72,7 @@ internal sealed class RequestTrace
     /// <summary>Ends both spans. The response has its status, and the request still has its headers.</summary>
     public void End()
     {
-        var status = TrafficReports.StatusOf(_call);
+        var status = TrafficReports.GetStatus(_call);
         if (_client is { } client)
         {
             Describe(client, status, errorStatusMin: StatusCodes.Status400BadRequest);

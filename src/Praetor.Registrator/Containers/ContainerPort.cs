@@ -27,20 +27,20 @@ internal sealed record ContainerPort(int Number, bool IsUdp)
         return
         [
             .. from name in exposed.Members.Select(static port => port.Name).Union(forwarded)
-            let number = NumberOf(name.Split('/')[0])
+            let number = ParseNumber(name.Split('/')[0])
             where number is not null
             let binding = bindings[name].Items.FirstOrDefault()
             orderby number, name
             select new ContainerPort(number.Value, name.EndsWith("/udp", StringComparison.Ordinal))
             {
                 IsDirect = !forwarded.Contains(name),
-                HostPort = NumberOf(binding["HostPort"].Text),
+                HostPort = ParseNumber(binding["HostPort"].Text),
                 HostAddress = binding["HostIp"].Text is not ("0.0.0.0" or "::") and var address ? address : "",
             },
         ];
     }
 
     /// <summary>Null if the text is not the number of a port.</summary>
-    public static int? NumberOf(string text) =>
+    public static int? ParseNumber(string text) =>
         ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -125,6 +125,6 @@ internal sealed class KnownContainers
                 "WINCH" => 28,
                 "PWR" => 30,
                 "RTMIN+3" => 37,
-                var other => ContainerPort.NumberOf(other),
+                var other => ContainerPort.ParseNumber(other),
             };
 }

@@ -44,7 +44,7 @@ internal sealed record Comparison
         [
             .. from held in Services.Values
             where !wanted.ById.ContainsKey(held.ID) && IsToRemove(held)
-            select new ServiceChange.Deregister(held.ID, Container.Shorten(ServiceMark.Of(held)?.Container ?? "-")),
+            select new ServiceChange.Deregister(held.ID, Container.Shorten(ServiceMark.Find(held)?.Container ?? "-")),
         ];
         foreach (var service in wanted.ById.Values)
         {
@@ -64,7 +64,7 @@ internal sealed record Comparison
 
     private bool IsToRemove(AgentService held)
     {
-        if (ServiceMark.Of(held) is not { } mark)
+        if (ServiceMark.Find(held) is not { } mark)
         {
             return TakesOver && Ownership.IsLeftBehind(held) && !Keeps(null);
         }
@@ -85,7 +85,7 @@ internal sealed record Comparison
     private IEnumerable<ServiceChange> ChangesOf(WantedService service, AgentService? held)
     {
         var check = held is null ? null : Checks.GetValueOrDefault(ServiceChange.CheckIdOf(service.Id));
-        var mark = held is null ? null : ServiceMark.Of(held);
+        var mark = held is null ? null : ServiceMark.Find(held);
         var isSame = held is not null && service.IsSameAs(held) && (service.Check is null || check is not null);
         if (!isSame)
         {

@@ -23,7 +23,7 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
     /// <summary>Returns the IDs of the containers that these services refer to.</summary>
     public static SortedSet<string> ContainersNamedBy(IEnumerable<AgentService> services) =>
         new(
-            services.Select(static it => ServiceMark.Of(it)?.Container ?? ContainerOfOldHost(it)).OfType<string>(),
+            services.Select(static it => ServiceMark.Find(it)?.Container ?? ContainerOfOldHost(it)).OfType<string>(),
             StringComparer.Ordinal
         );
 
@@ -40,7 +40,7 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
     /// container of this engine.
     /// </summary>
     public bool IsLeftBehind(AgentService service) =>
-        ServiceMark.Of(service) is null
+        ServiceMark.Find(service) is null
         && OldHostOf(service) is { } host
         && (
             host == machine.HostName
@@ -54,7 +54,7 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
     /// </summary>
     /// <param name="takesOver">Whether this round takes over the services of gliderlabs/registrator.</param>
     public bool MayReplace(AgentService held, WantedService wanted, bool takesOver) =>
-        ServiceMark.Of(held) is { } mark
+        ServiceMark.Find(held) is { } mark
             ? Owns(mark)
             : IsLeftBehind(held) || (takesOver && held.Service == wanted.Name && held.Port == wanted.Endpoint.Port);
 

@@ -16,7 +16,7 @@ internal sealed partial class PortSettings
         var settings =
             from setting in container.Settings
             let parts = setting.Name.Split('_', 2)
-            let number = parts.Length == 2 ? ContainerPort.NumberOf(parts[0]) : null
+            let number = parts.Length == 2 ? ContainerPort.ParseNumber(parts[0]) : null
             where number is null || number == port
             orderby number is not null
             select (Name: number is null ? setting.Name : parts[1], setting.Value, IsOwn: number is not null);

@@ -24,7 +24,7 @@ internal sealed record ServiceMark(string Container, string CheckDigest, string 
         new(container.Id, check is null ? NoCheck : DigestOf(check.Definition.ToJsonString()), owner);
 
     /// <summary>Null if the service has no mark.</summary>
-    public static ServiceMark? Of(AgentService service) =>
+    public static ServiceMark? Find(AgentService service) =>
         service.Meta?.GetValueOrDefault(Key)?.Split(' ', 3) is [{ Length: > 0 } container, var digest, var owner]
         && container.All(char.IsAsciiHexDigitLower)
             ? new ServiceMark(container, digest, owner)

@@ -121,7 +121,7 @@ internal sealed class WantedServices
         {
             var other = container.NetworkMode[SharedNetwork.Length..];
             var lender = _containers.Find(other) ?? _containers.Running.FirstOrDefault(it => it.Name == other);
-            return lender is null ? null : OwnAddressOf(lender, settings);
+            return lender is null ? null : FindOwnAddress(lender, settings);
         }
 
         if (container.Labels.GetValueOrDefault(_options.AddressLabel) is { Length: > 0 } label)
@@ -131,10 +131,10 @@ internal sealed class WantedServices
 
         if (_options.IsInternal)
         {
-            return OwnAddressOf(container, settings);
+            return FindOwnAddress(container, settings);
         }
 
-        if (port.IsDirect && OwnAddressOf(container, settings) is null)
+        if (port.IsDirect && FindOwnAddress(container, settings) is null)
         {
             return null;
         }
@@ -146,7 +146,7 @@ internal sealed class WantedServices
 
         if (port.IsDirect)
         {
-            return OwnAddressOf(container, settings);
+            return FindOwnAddress(container, settings);
         }
 
         if (port.HostAddress.Length > 0)
@@ -157,7 +157,7 @@ internal sealed class WantedServices
         return _hostAddress;
     }
 
-    private string? OwnAddressOf(Container container, PortSettings settings) =>
+    private string? FindOwnAddress(Container container, PortSettings settings) =>
         container.NetworkMode == "host"
             ? (_options.Address.Length > 0 ? _options.Address : _hostAddress)
             : container

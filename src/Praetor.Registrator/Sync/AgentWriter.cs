@@ -39,7 +39,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
                 continue;
             }
 
-            var fault = await FaultOfAsync(change, stopping);
+            var fault = await ValidateAsync(change, stopping);
             if (fault is not null || change is ServiceChange.Register)
             {
                 var note = fault ?? (last is { IsAccepted: true } ? NotKept(change) : null);
@@ -67,7 +67,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
         }
     }
 
-    private async Task<string?> FaultOfAsync(ServiceChange change, CancellationToken stopping)
+    private async Task<string?> ValidateAsync(ServiceChange change, CancellationToken stopping)
     {
         try
         {
@@ -78,7 +78,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
 
             return null;
         }
-        catch (ApiException refusal) when (refusal.Status is not null)
+        catch (ApiException rejection) when (rejection.Status is not null)
         {
             var verb = change switch
             {
@@ -86,7 +86,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
                 ServiceChange.Deregister => "deregister",
                 _ => "report",
             };
-            return $"{verb} failed: {change.Container} {change.Id}: {refusal.Message}";
+            return $"{verb} failed: {change.Container} {change.Id}: {rejection.Message}";
         }
     }
 

@@ -133,7 +133,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         var reason =
             failure is OperationCanceledException ? "the request timed out"
             : failure.InnerException is DialException dial ? dial.Message
-            : TlsFailure.ReasonOf(failure) ?? failure.GetBaseException().Message;
+            : TlsFailure.FindReason(failure) ?? failure.GetBaseException().Message;
         return new IOException($"GET {path}: {reason}", failure);
     }
 }

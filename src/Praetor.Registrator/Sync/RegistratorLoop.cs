@@ -190,7 +190,7 @@ internal sealed class RegistratorLoop(
             var self = await _writer.RequestAsync(agent.SelfAsync, stopping);
             return machine with { NodeAddress = self.Member?.Addr ?? machine.NodeAddress };
         }
-        catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Forbidden)
+        catch (ApiException rejection) when (rejection.Status == HttpStatusCode.Forbidden)
         {
             // The ACL token may lack agent:read. Checks then use loopback, which works if the agent runs on the
             // container host.

@@ -54,7 +54,7 @@ internal static class CatalogFunctions
             ServerKind.Consul,
             "/v1/catalog/services",
             static json =>
-                ListOf(
+                ToList(
                     ConsulTypes.Services,
                     json.Members()
                         .OrderBy(static it => it.Name, ByteOrder)
@@ -108,7 +108,7 @@ internal static class CatalogFunctions
                     .Body;
                 return (skipsUnreachable ? await ReachableAsync(servers, all, cancellationToken) : all, PollInterval);
             },
-            static json => GoValues.ListOf(json.Items().Select(JsonRecords.Text).Order(ByteOrder))
+            static json => GoValues.ToList(json.Items().Select(JsonRecords.Text).Order(ByteOrder))
         )
         {
             IsShared = true,

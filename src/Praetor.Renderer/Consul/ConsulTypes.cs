@@ -23,7 +23,7 @@ internal static class ConsulTypes
             ]
         );
 
-    public static GoType Pairs { get; } = GoType.ListOf(Pair);
+    public static GoType Pairs { get; } = GoType.CreateList(Pair);
 
     private static GoType Definition { get; } =
         Struct(
@@ -31,7 +31,7 @@ internal static class ConsulTypes
             [
                 .. Fields(Duration, "Interval Timeout DeregisterCriticalServiceAfter"),
                 .. Strings("HTTP"),
-                ("Header", GoType.MapOf(GoType.String, GoType.StringList)),
+                ("Header", GoType.CreateMap(GoType.String, GoType.StringList)),
                 .. Strings("Method Body TLSServerName"),
                 ("TLSSkipVerify", GoType.Bool),
                 .. Strings("TCP"),
@@ -56,7 +56,7 @@ internal static class ConsulTypes
 
     public static GoType Checks { get; } =
         GoType
-            .ListOf(Check)
+            .CreateList(Check)
             .Named(
                 "api.HealthChecks",
                 new FunctionSet().Add(
@@ -73,7 +73,7 @@ internal static class ConsulTypes
                 .. Strings("Address"),
                 (
                     "ServiceTaggedAddresses",
-                    GoType.MapOf(
+                    GoType.CreateMap(
                         GoType.String,
                         Struct("api.ServiceAddress", ("Address", GoType.String), ("Port", GoType.Int))
                     )
@@ -87,12 +87,12 @@ internal static class ConsulTypes
             ]
         );
 
-    public static GoType Instances { get; } = GoType.ListOf(Instance);
+    public static GoType Instances { get; } = GoType.CreateList(Instance);
 
     public static GoType Service { get; } =
         Struct("*dependency.CatalogSnippet", ("Name", GoType.String), ("Tags", Tags));
 
-    public static GoType Services { get; } = GoType.ListOf(Service);
+    public static GoType Services { get; } = GoType.CreateList(Service);
 
     public static GoType Node { get; } =
         Struct(
@@ -100,10 +100,10 @@ internal static class ConsulTypes
             [.. Strings("ID Node Address Datacenter"), .. Fields(StringMap, "TaggedAddresses Meta")]
         );
 
-    public static GoType Nodes { get; } = GoType.ListOf(Node);
+    public static GoType Nodes { get; } = GoType.CreateList(Node);
 
     public static GoType NodeServices { get; } =
-        GoType.ListOf(
+        GoType.CreateList(
             Struct(
                 "*dependency.CatalogNodeService",
                 [
@@ -123,7 +123,7 @@ internal static class ConsulTypes
     public static GoType Root { get; } =
         Struct("*api.CARoot", [.. Strings("ID Name RootCertPEM"), ("Active", GoType.Bool), .. Indexes]);
 
-    public static GoType Roots { get; } = GoType.ListOf(Root);
+    public static GoType Roots { get; } = GoType.CreateList(Root);
 
     public static GoType Leaf { get; } =
         Struct(
@@ -157,10 +157,10 @@ internal static class ConsulTypes
             ]
         );
 
-    public static GoType Peerings { get; } = GoType.ListOf(Peering);
+    public static GoType Peerings { get; } = GoType.CreateList(Peering);
 
     public static GoType ExportedServices { get; } =
-        GoType.ListOf(
+        GoType.CreateList(
             Struct(
                 "dependency.ExportedService",
                 [
@@ -174,7 +174,7 @@ internal static class ConsulTypes
         );
 
     public static GoType Partitions { get; } =
-        GoType.ListOf(Struct("*dependency.Partition", [.. Strings("Name Description")]));
+        GoType.CreateList(Struct("*dependency.Partition", [.. Strings("Name Description")]));
 
     /// <summary>
     /// <c>maintenance</c> if one of the checks is a maintenance check, otherwise their worst status; <c>passing</c>

@@ -102,7 +102,7 @@ internal static class HealthFunctions
             .Items()
             .Select(InstanceOf)
             .Where(it => states.Contains("any") || states.Contains(it.Field<string>("Status")));
-        return JsonRecords.ListOf(
+        return JsonRecords.ToList(
             ConsulTypes.Instances,
             keepsOrder
                 ? instances

@@ -18,7 +18,7 @@ internal static class KeyFunctions
         object? ValueOf(string text, bool needsValue) =>
             text.Length == 0 ? null : queries.Fetch(KeyQuery(text, needsValue));
 
-        GoList PairsOf(string text, bool isFlat, bool isSafe)
+        GoList GetPairs(string text, bool isFlat, bool isSafe)
         {
             if (text.Length == 0 || ListQuery(text) is var query && queries.Fetch(query) is not GoList all)
             {
@@ -26,7 +26,7 @@ internal static class KeyFunctions
             }
 
             var pairs = isFlat
-                ? JsonRecords.ListOf(
+                ? JsonRecords.ToList(
                     ConsulTypes.Pairs,
                     all.Items.OfType<GoStruct>()
                         .Where(static it => !it.Field<string>("Key").Contains('/', StringComparison.Ordinal))
@@ -48,10 +48,10 @@ internal static class KeyFunctions
                 (string text, string fallback) =>
                     ValueOf(text, needsValue: false) is string { Length: > 0 } value ? value : fallback
             )
-            .Add("tree", (string text) => PairsOf(text, isFlat: false, isSafe: false))
-            .Add("ls", (string text) => PairsOf(text, isFlat: true, isSafe: false))
-            .Add("safeTree", (string text) => PairsOf(text, isFlat: false, isSafe: true))
-            .Add("safeLs", (string text) => PairsOf(text, isFlat: true, isSafe: true));
+            .Add("tree", (string text) => GetPairs(text, isFlat: false, isSafe: false))
+            .Add("ls", (string text) => GetPairs(text, isFlat: true, isSafe: false))
+            .Add("safeTree", (string text) => GetPairs(text, isFlat: false, isSafe: true))
+            .Add("safeLs", (string text) => GetPairs(text, isFlat: true, isSafe: true));
     }
 
     /// <summary>The escaped path of a key's requests.</summary>
@@ -82,7 +82,7 @@ internal static class KeyFunctions
     {
         var text = new QueryText("kv.list", QueryText.Key, argument);
         var prefix = text["name"];
-        return new PrefixQuery($"kv.list({prefix}{text.Scope})", prefix, json => PairsOf(json, prefix))
+        return new PrefixQuery($"kv.list({prefix}{text.Scope})", prefix, json => GetPairs(json, prefix))
         {
             Parameters = [.. text.Parameters, ("recurse", "true")],
             Permission = $"key:read on every key below {GoQuote.Quote(prefix)}",
@@ -91,8 +91,8 @@ internal static class KeyFunctions
         };
     }
 
-    private static GoList PairsOf(JsonElement entries, string prefix) =>
-        JsonRecords.ListOf(
+    private static GoList GetPairs(JsonElement entries, string prefix) =>
+        JsonRecords.ToList(
             ConsulTypes.Pairs,
             from entry in entries.Items()
             let path = entry.At("Key").Text()

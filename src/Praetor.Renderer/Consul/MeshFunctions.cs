@@ -40,7 +40,7 @@ internal static class MeshFunctions
             );
 
     private static GoList RootsOf(JsonElement json) =>
-        ListOf(
+        ToList(
             ConsulTypes.Roots,
             json.At("Roots")
                 .Items()
@@ -68,7 +68,7 @@ internal static class MeshFunctions
     }
 
     private static GoList PeeringsOf(JsonElement json) =>
-        ListOf(
+        ToList(
             ConsulTypes.Peerings,
             json.Items()
                 .OrderBy(static it => it.At("State").Text(), ByteOrder)

@@ -139,9 +139,9 @@ internal static class EffectFunctions
         {
             var (bits, owner) = (Setting.ModeOf(mode), FileOwner.Named(user, group));
             var appends = string.Concat(flags).Contains("append", StringComparison.Ordinal);
-            if (!appends && Path.GetDirectoryName(path) is { Length: > 0 } folder)
+            if (!appends && Path.GetDirectoryName(path) is { Length: > 0 } directory)
             {
-                DestinationFile.CreateFolder(folder);
+                DestinationFile.CreateParentDirectory(directory);
             }
 
             using var file = OpenUnlessLink(path, appends ? FileMode.Append : FileMode.OpenOrCreate);

@@ -17,12 +17,12 @@ internal static class GroupingFunctions
     /// <param name="explodeMap">The library's function of that name.</param>
     public static FunctionSet AddTo(FunctionSet functions, TemplateFunction explodeMap) =>
         functions
-            .Add(new TemplateFunction("byKey", [ConsulTypes.Pairs], static (_, all) => ByKey(RecordsOf(all[0]))))
+            .Add(new TemplateFunction("byKey", [ConsulTypes.Pairs], static (_, all) => ByKey(GetRecords(all[0]))))
             .Add(
                 new TemplateFunction(
                     "explode",
                     [ConsulTypes.Pairs],
-                    (run, all) => Explode(RecordsOf(all[0]), explodeMap, run)
+                    (run, all) => Explode(GetRecords(all[0]), explodeMap, run)
                 )
             )
             .Add(
@@ -33,7 +33,7 @@ internal static class GroupingFunctions
                         Grouped(
                             GoType.String,
                             ConsulTypes.Instances,
-                            RecordsOf(all[1]),
+                            GetRecords(all[1]),
                             instance => [GroupOf(instance, all[0] as string ?? "")]
                         )
                 )
@@ -44,7 +44,7 @@ internal static class GroupingFunctions
                     Grouped(
                         GoType.String,
                         GoType.AnyList,
-                        RecordsOf(
+                        GetRecords(
                             "byTag",
                             list,
                             [ConsulTypes.Instances, ConsulTypes.Services, NomadTypes.Instances, NomadTypes.Services]
@@ -58,17 +58,17 @@ internal static class GroupingFunctions
                     Grouped(
                         GoType.Int,
                         GoType.AnyList,
-                        RecordsOf("byPort", list, [ConsulTypes.Instances, NomadTypes.Instances]),
+                        GetRecords("byPort", list, [ConsulTypes.Instances, NomadTypes.Instances]),
                         static record => [record.Field<nint>("Port")]
                     )
             );
 
-    private static IEnumerable<GoStruct> RecordsOf(object? list) => (list as GoList)?.Items.OfType<GoStruct>() ?? [];
+    private static IEnumerable<GoStruct> GetRecords(object? list) => (list as GoList)?.Items.OfType<GoStruct>() ?? [];
 
-    private static IEnumerable<GoStruct> RecordsOf(string function, object? list, GoType[] accepted) =>
-        list is null || accepted.Contains(GoValues.TypeOf(list))
-            ? RecordsOf(list)
-            : throw new TemplateException($"{function}: wrong argument type {GoValues.TypeOf(list)}");
+    private static IEnumerable<GoStruct> GetRecords(string function, object? list, GoType[] accepted) =>
+        list is null || accepted.Contains(GoValues.GetGoType(list))
+            ? GetRecords(list)
+            : throw new TemplateException($"{function}: wrong argument type {GoValues.GetGoType(list)}");
 
     private static GoMap Grouped(
         GoType keyType,
@@ -77,26 +77,26 @@ internal static class GroupingFunctions
         Func<GoStruct, IEnumerable<object>> keysOf
     ) =>
         new(
-            GoType.MapOf(keyType, listType),
+            GoType.CreateMap(keyType, listType),
             from record in records
             from key in keysOf(record)
             group record by key into alike
-            select (alike.Key, (object?)JsonRecords.ListOf(listType, alike))
+            select (alike.Key, (object?)JsonRecords.ToList(listType, alike))
         );
 
     private static GoMap ByKey(IEnumerable<GoStruct> pairs)
     {
-        var inner = GoType.MapOf(GoType.String, ConsulTypes.Pair);
+        var inner = GoType.CreateMap(GoType.String, ConsulTypes.Pair);
         return new GoMap(
-            GoType.MapOf(GoType.String, inner),
+            GoType.CreateMap(GoType.String, inner),
             from pair in pairs
             let parts = pair.Field<string>("Key").Split('/', 2)
             where parts.Length == 2
             group (
                 (object)parts[1],
                 (object?)new GoStruct(pair.Type, [pair.Values[0], parts[1], .. pair.Values.Skip(2)])
-            ) by parts[0] into folder
-            select ((object)folder.Key, (object?)new GoMap(inner, folder))
+            ) by parts[0] into directory
+            select ((object)directory.Key, (object?)new GoMap(inner, directory))
         );
     }
 

@@ -66,7 +66,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
         };
 
     private static GoList ServicesOf(JsonElement namespaces) =>
-        ListOf(
+        ToList(
             NomadTypes.Services,
             namespaces
                 .Items()
@@ -97,7 +97,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
     }
 
     private static GoList InstancesOf(JsonElement json, string tag) =>
-        ListOf(
+        ToList(
             NomadTypes.Instances,
             json.Items()
                 .Where(it => tag.Length == 0 || it.At("Tags").Items().Any(own => own.Text() == tag))
@@ -131,7 +131,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             $"nomad.var.list({argument})",
             ServerKind.Nomad,
             "/v1/vars",
-            static json => ListOf(NomadTypes.MetadataList, json.Items().Select(NomadTypes.MetadataOf))
+            static json => ToList(NomadTypes.MetadataList, json.Items().Select(NomadTypes.MetadataOf))
         )
         {
             Parameters = [.. PlaceOf(text), ("prefix", text["name"].TrimStart('/'))],

@@ -23,7 +23,7 @@ internal static class NomadTypes
     public static GoType Service { get; } =
         Struct("*dependency.NomadServicesSnippet", ("Name", GoType.String), ("Tags", Tags));
 
-    public static GoType Services { get; } = GoType.ListOf(Service);
+    public static GoType Services { get; } = GoType.CreateList(Service);
 
     public static GoType Instance { get; } =
         Struct(
@@ -37,7 +37,7 @@ internal static class NomadTypes
             ]
         );
 
-    public static GoType Instances { get; } = GoType.ListOf(Instance);
+    public static GoType Instances { get; } = GoType.CreateList(Instance);
 
     private static GoType Metadata { get; } =
         Struct("*dependency.NomadVarMeta", MetadataFields) with
@@ -45,7 +45,7 @@ internal static class NomadTypes
             Methods = PrintedAs("Path"),
         };
 
-    public static GoType MetadataList { get; } = GoType.ListOf(Metadata);
+    public static GoType MetadataList { get; } = GoType.CreateList(Metadata);
 
     private static GoType Item { get; } =
         Struct("dependency.NomadVarItem", [.. Strings("Key Value")]) with
@@ -58,23 +58,23 @@ internal static class NomadTypes
 
     private static GoType Items { get; } =
         GoType
-            .MapOf(GoType.String, Item)
+            .CreateMap(GoType.String, Item)
             .Named(
                 "dependency.NomadVarItems",
                 new FunctionSet()
-                    .Add(Method<GoMap>("Keys", static map => GoValues.ListOf(PairsOf(map).Select(static it => it.Key))))
+                    .Add(Method<GoMap>("Keys", static map => GoValues.ToList(PairsOf(map).Select(static it => it.Key))))
                     .Add(
                         Method<GoMap>(
                             "Values",
-                            static map => GoValues.ListOf(PairsOf(map).Select(static it => it.Value))
+                            static map => GoValues.ToList(PairsOf(map).Select(static it => it.Value))
                         )
                     )
                     .Add(
                         Method<GoMap>(
                             "Tuples",
                             static map =>
-                                ListOf(
-                                    GoType.ListOf(Tuple),
+                                ToList(
+                                    GoType.CreateList(Tuple),
                                     PairsOf(map).Select(static it => new GoStruct(Tuple, [it.Key, it.Value]))
                                 )
                         )
@@ -130,7 +130,7 @@ internal static class NomadTypes
     }
 
     private static GoNamed TimeOf(JsonElement nanoseconds) =>
-        TimeValues.Of(
+        TimeValues.From(
             DateTimeOffset.UnixEpoch.AddTicks(
                 nanoseconds.IsAbsent() ? 0 : nanoseconds.GetInt64() / TimeSpan.NanosecondsPerTick
             )

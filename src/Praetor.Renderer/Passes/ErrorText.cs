@@ -93,7 +93,7 @@ internal static partial class ErrorText
     }
 
     private static IEnumerable<string> TextsOf(object? value) =>
-        GoValues.ScalarOf(value) switch
+        GoValues.ToScalar(value) switch
         {
             string text => [text],
             GoList list => list.Items.SelectMany(TextsOf),

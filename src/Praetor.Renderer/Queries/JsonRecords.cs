@@ -22,7 +22,7 @@ internal static class JsonRecords
     /// <summary>A time, or a nil pointer where there is none.</summary>
     public static readonly GoType OptionalTime = Struct("*time.Time");
 
-    public static readonly GoType StringMap = GoType.MapOf(GoType.String, GoType.String);
+    public static readonly GoType StringMap = GoType.CreateMap(GoType.String, GoType.String);
 
     /// <summary>The order of Go's strings, by bytes.</summary>
     public static readonly IComparer<string> ByteOrder = Comparer<string>.Create(GoString.Compare);
@@ -116,11 +116,11 @@ internal static class JsonRecords
     }
 
     /// <summary>A list that is never nil.</summary>
-    public static GoList ListOf(GoType listType, IEnumerable<object?> items) => new(listType, items.ToArray());
+    public static GoList ToList(GoType listType, IEnumerable<object?> items) => new(listType, items.ToArray());
 
     /// <summary>A list of the JSON's elements that is never nil.</summary>
     public static GoList ReadList(GoType listType, IEnumerable<JsonElement> items) =>
-        ListOf(listType, items.Select(item => Read(listType.Element ?? GoType.Any, item)));
+        ToList(listType, items.Select(item => Read(listType.Element ?? GoType.Any, item)));
 
     public static object? Read(GoType type, JsonElement json)
     {
@@ -143,9 +143,9 @@ internal static class JsonRecords
     private static object? Build(GoType type, JsonElement json) =>
         type.Kind switch
         {
-            _ when type == Tags => ListOf(Tags, json.Items().Select(Text).Order(ByteOrder)),
+            _ when type == Tags => ToList(Tags, json.Items().Select(Text).Order(ByteOrder)),
             _ when type == Duration => new GoNamed(Duration, json.IsAbsent() ? "0s" : json.ToString()),
-            _ when type == TimeValues.TimeType => TimeValues.Of(json.IsAbsent() ? default : json.GetDateTimeOffset()),
+            _ when type == TimeValues.TimeType => TimeValues.From(json.IsAbsent() ? default : json.GetDateTimeOffset()),
             GoKind.Struct => Record(type, json),
             _ when json.IsAbsent() => type.Zero,
             _ when type == OptionalTime => Build(TimeValues.TimeType, json),

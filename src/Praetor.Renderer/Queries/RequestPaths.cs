@@ -14,15 +14,15 @@ internal static class RequestPaths
     /// It has the segment <c>..</c>, for which a server redirects the request, with its token, to another path.
     /// </exception>
     public static string Of(string name) =>
-        name.Split('/').Contains("..") ? throw Refusal(name, "..") : GoUrl.Path(GoString.ToBytes(name));
+        name.Split('/').Contains("..") ? throw Rejection(name, "..") : GoUrl.Path(GoString.ToBytes(name));
 
     /// <summary>
     /// Escapes the name of a node or a service. Unlike a KV key, such a name may not have a <c>.</c> segment, which a
     /// path would read as the current directory.
     /// </summary>
     /// <exception cref="TemplateException">It has the segment <c>.</c> or <c>..</c>.</exception>
-    public static string OfName(string name) => name.Split('/').Contains(".") ? throw Refusal(name, ".") : Of(name);
+    public static string OfName(string name) => name.Split('/').Contains(".") ? throw Rejection(name, ".") : Of(name);
 
-    private static TemplateException Refusal(string name, string segment) =>
+    private static TemplateException Rejection(string name, string segment) =>
         new($"{GoQuote.Quote(name)} has the segment \"{segment}\", which would lead to another path");
 }

@@ -84,8 +84,8 @@ internal static partial class RendererEvents
     )]
     public static partial void LogManyQueries(this ILogger logger, int count);
 
-    [LoggerMessage(EventId = 21012, Level = LogLevel.Warning, Message = "(vault) the token is not renewed: {Answer}")]
-    public static partial void LogTokenNotRenewed(this ILogger logger, string answer);
+    [LoggerMessage(EventId = 21012, Level = LogLevel.Warning, Message = "(vault) the token is not renewed: {Response}")]
+    public static partial void LogTokenNotRenewed(this ILogger logger, string response);
 
     [LoggerMessage(
         EventId = 21013,

@@ -61,10 +61,10 @@ internal sealed class SignalInbox : IDisposable
                 );
             }
         }
-        catch (IOException refused)
+        catch (IOException failure)
         {
             throw new RendererException(
-                $"signal {number} cannot be caught: {refused.Message}",
+                $"signal {number} cannot be caught: {failure.Message}",
                 ExitCode.BadConfiguration
             );
         }

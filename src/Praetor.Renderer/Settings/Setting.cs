@@ -74,7 +74,7 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
             SettingKind.Boolean => Checked("ParseBool", text, GoNumber.ParseBool(text, out var truth), truth),
             SettingKind.Integer => Checked("ParseInt", text, GoNumber.ParseInteger(text, out var whole), whole),
             SettingKind.Fraction => Checked("ParseFloat", text, GoNumber.ParseFloat(text, out var share), share),
-            SettingKind.Duration => DurationOf(text),
+            SettingKind.Duration => ParseDuration(text),
             SettingKind.Signal => SignalNames.NumberOf(text),
             SettingKind.Mode => ModeOf(text),
             SettingKind.List or SettingKind.Command => new[] { text },
@@ -83,7 +83,7 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
         };
 
     /// <exception cref="FormatException">The text is not a Go duration.</exception>
-    public static TimeSpan DurationOf(string text)
+    public static TimeSpan ParseDuration(string text)
     {
         if (!GoDuration.TryParse(text, out var duration, out var error))
         {

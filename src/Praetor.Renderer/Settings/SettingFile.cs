@@ -64,7 +64,7 @@ internal sealed class SettingFile
         }
         else if (key == "template" && values.Declared == SettingTable.Global)
         {
-            foreach (var block in BlocksOf(node))
+            foreach (var block in ReadBlocks(node))
             {
                 values.Templates.Add(new SettingValues(SettingTable.OfTemplate));
                 ReadBlock(block, values.Templates[^1], prefix: "", $"template[{values.Templates.Count - 1}]");
@@ -72,7 +72,7 @@ internal sealed class SettingFile
         }
         else if (values.Declared.Any(it => it.Key.StartsWith($"{key}.", StringComparison.Ordinal)))
         {
-            ReadBlock(BlocksOf(node).LastOrDefault(ObjectNode.Empty), values, $"{key}.", place);
+            ReadBlock(ReadBlocks(node).LastOrDefault(ObjectNode.Empty), values, $"{key}.", place);
         }
         else
         {
@@ -85,11 +85,11 @@ internal sealed class SettingFile
     private static string? OldKeyOf(Setting setting) =>
         setting.OldName.Length == 0 ? null : setting.Key[..(setting.Key.LastIndexOf('.') + 1)] + setting.OldName;
 
-    private static IEnumerable<ObjectNode> BlocksOf(ValueNode node) =>
+    private static IEnumerable<ObjectNode> ReadBlocks(ValueNode node) =>
         node switch
         {
             ObjectNode block => [block],
-            ListNode list => list.Items.SelectMany(BlocksOf),
+            ListNode list => list.Items.SelectMany(ReadBlocks),
             _ => throw new FormatException($"expected a map, got '{node.GoKind}'"),
         };
 
@@ -106,9 +106,9 @@ internal sealed class SettingFile
             (SettingKind.Integer, _) => throw Mismatch("int", node),
             (SettingKind.Fraction, _) => throw Mismatch("float64", node),
             (SettingKind.List, TextNode text) => text.Text.Split(',', StringSplitOptions.RemoveEmptyEntries),
-            (SettingKind.List or SettingKind.Command, ListNode list) => list.Items.Select(TextOf).ToArray(),
-            (SettingKind.Wait, ListNode or ObjectNode) => WaitOf(BlocksOf(node).LastOrDefault(ObjectNode.Empty)),
-            _ => setting.Parse(TextOf(node)),
+            (SettingKind.List or SettingKind.Command, ListNode list) => list.Items.Select(ReadText).ToArray(),
+            (SettingKind.Wait, ListNode or ObjectNode) => WaitOf(ReadBlocks(node).LastOrDefault(ObjectNode.Empty)),
+            _ => setting.Parse(ReadText(node)),
         };
 
     private static WaitRange WaitOf(ObjectNode block)
@@ -120,10 +120,10 @@ internal sealed class SettingFile
 
         return block.Find("enabled") is TruthNode { Value: false } || block.Find("min") is not { } min
             ? default
-            : WaitRange.Parse(block.Find("max") is { } max ? $"{TextOf(min)}:{TextOf(max)}" : TextOf(min));
+            : WaitRange.Parse(block.Find("max") is { } max ? $"{ReadText(min)}:{ReadText(max)}" : ReadText(min));
     }
 
-    private static string TextOf(ValueNode node) => node is TextNode text ? text.Text : throw Mismatch("string", node);
+    private static string ReadText(ValueNode node) => node is TextNode text ? text.Text : throw Mismatch("string", node);
 
     private static FormatException Mismatch(string type, ValueNode node) =>
         new($"expected type '{type}', got unconvertible type '{node.GoType}', value: '{GoValue.Show(node)}'");

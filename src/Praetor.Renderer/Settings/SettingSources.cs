@@ -83,7 +83,7 @@ internal static class SettingSources
             return new ConfigFiles().Examine(path, out var reason) switch
             {
                 ConfigPathKind.File => [path],
-                ConfigPathKind.Folder =>
+                ConfigPathKind.DirectoryPath =>
                 [
                     .. Directory
                         .GetFiles(path, "*", SearchOption.AllDirectories)

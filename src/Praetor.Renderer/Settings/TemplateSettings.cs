@@ -24,7 +24,7 @@ internal sealed class TemplateSettings
             MissingKey = own.Truth("error_on_missing_key") ? MissingKey.Error : MissingKey.Zero,
         };
         Destination = own.Text("destination");
-        CreatesFolders = own.Truth("create_dest_dirs");
+        CreatesDirectories = own.Truth("create_dest_dirs");
         Mode = own.Get<UnixFileMode>("perms") is not UnixFileMode.None and var mode ? mode : null;
         (User, Group) = (own.Text("user"), own.Text("group"));
         KeepsBackup = own.Truth("backup");
@@ -54,7 +54,7 @@ internal sealed class TemplateSettings
 
     public string Destination { get; }
 
-    public bool CreatesFolders { get; }
+    public bool CreatesDirectories { get; }
 
     /// <summary>Null keeps the mode of the old file.</summary>
     public UnixFileMode? Mode { get; }

@@ -16,8 +16,8 @@ internal readonly record struct WaitRange(TimeSpan Min, TimeSpan Max)
             var parts when parts.Any(static part => part.StartsWith('-')) => throw new FormatException(
                 "wait: cannot be negative"
             ),
-            [var min] => new WaitRange(Setting.DurationOf(min), Setting.DurationOf(min) * 4),
-            [var min, var max] => new WaitRange(Setting.DurationOf(min), Setting.DurationOf(max)),
+            [var min] => new WaitRange(Setting.ParseDuration(min), Setting.ParseDuration(min) * 4),
+            [var min, var max] => new WaitRange(Setting.ParseDuration(min), Setting.ParseDuration(max)),
             _ => throw new FormatException("wait: invalid format"),
         };
         return range.Min <= range.Max ? range : throw new FormatException("wait: min must be less than max");

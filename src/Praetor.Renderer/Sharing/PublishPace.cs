@@ -15,13 +15,13 @@ internal sealed class PublishPace
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
     // The other processes run the queries themselves meanwhile, so these pauses delay no file.
-    private static readonly Backoff Refusals = new(TimeSpan.FromSeconds(15), TimeSpan.FromMinutes(10));
+    private static readonly Backoff Rejections = new(TimeSpan.FromSeconds(15), TimeSpan.FromMinutes(10));
 
     private (string Name, byte[] Body)[]? _last;
-    private int _refusals;
+    private int _rejections;
 
     /// <summary>Whether the last value was too large, so that the entry has no responses.</summary>
-    public bool IsRefused => _refusals > 0;
+    public bool IsRejected => _rejections > 0;
 
     /// <summary>
     /// Stores the responses, and returns whether they differ from the previous ones. Bodies are compared by reference,
@@ -36,10 +36,10 @@ internal sealed class PublishPace
     /// <summary>Notes that a value was written, and gives the pause.</summary>
     public TimeSpan AfterWrite(TimeSpan encoding)
     {
-        _refusals = 0;
+        _rejections = 0;
         return encoding * PausePerEncodingTime is var pause && pause < PauseMax ? pause : PauseMax;
     }
 
     /// <summary>Notes that a value was too large, and gives the pause.</summary>
-    public TimeSpan AfterRefusal() => Refusals.After(++_refusals);
+    public TimeSpan AfterRejection() => Rejections.After(++_rejections);
 }

@@ -161,8 +161,8 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
             // Publish an empty set, so that each process runs its own queries. With the old responses they would never
             // see a change.
             log.LogResponsesTooLarge(_key, value.Length);
-            return pace.IsRefused || await held.WriteAsync(SharedResponses.Encode([]), cancellationToken)
-                ? pace.AfterRefusal()
+            return pace.IsRejected || await held.WriteAsync(SharedResponses.Encode([]), cancellationToken)
+                ? pace.AfterRejection()
                 : null;
         }
     }

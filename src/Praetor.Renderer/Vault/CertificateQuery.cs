@@ -33,19 +33,19 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
     {
         TimeSpan RestOf(string pem) =>
-            PemBundle.Of(pem).Certificates is [var leaf, ..]
+            PemBundle.Parse(pem).Certificates is [var leaf, ..]
                 ? servers.Vault.Times.UntilReplacement(leaf.NotBefore, leaf.NotAfter, servers.Time.GetUtcNow())
                 : TimeSpan.Zero;
 
-        _pem ??= WrittenText() is var text && PemBundle.Of(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
+        _pem ??= WrittenText() is var text && PemBundle.Parse(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
         if (RestOf(_pem) <= TimeSpan.Zero)
         {
             var issued = Parse(
-                VaultAccess.BodyOf(await servers.Vault.SendAsync(path, pairs, token: null, cancellationToken), path),
+                VaultAccess.GetBody(await servers.Vault.SendAsync(path, pairs, token: null, cancellationToken), path),
                 PemOf
             );
             _pem =
-                PemBundle.Of(issued).Certificates.Count > 0
+                PemBundle.Parse(issued).Certificates.Count > 0
                     ? issued
                     : throw new ApiException($"/v1/{path} returned no certificate");
             _isIssued = true;
@@ -60,7 +60,7 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     /// </summary>
     public override object? Decode(byte[] body)
     {
-        var bundle = PemBundle.Of(Encoding.UTF8.GetString(body));
+        var bundle = PemBundle.Parse(Encoding.UTF8.GetString(body));
         var chain = bundle.Certificates.Skip(1).Select(static it => it.Pem).ToList();
         var absent = _isIssued ? "" : null;
         object?[] parts =
@@ -68,7 +68,7 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
             bundle.Certificates[0].Pem,
             bundle.Key ?? absent,
             chain.FirstOrDefault() ?? absent,
-            _isIssued || chain.Count > 0 ? GoValues.ListOf(chain) : null,
+            _isIssued || chain.Count > 0 ? GoValues.ToList(chain) : null,
         ];
         return new GoStruct(Result, [.. parts, new GoStruct(Parts, parts)]);
     }

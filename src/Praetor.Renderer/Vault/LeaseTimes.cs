@@ -16,11 +16,11 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     private static readonly TimeSpan PauseMax = TimeSpan.FromDays(48);
 
     /// <summary>The lease duration of a response, or of the token in it. Zero if there is no lease.</summary>
-    public static TimeSpan LeaseOf(JsonElement secret) => SecondsOf(HolderOf(secret).At("lease_duration"));
+    public static TimeSpan GetLease(JsonElement secret) => SecondsOf(HolderOf(secret).At("lease_duration"));
 
     /// <summary>Whether the response's lease, or the token in it, can be renewed.</summary>
     public static bool IsRenewable(JsonElement secret) =>
-        HolderOf(secret).At("renewable").ValueKind == JsonValueKind.True && LeaseOf(secret) > TimeSpan.Zero;
+        HolderOf(secret).At("renewable").ValueKind == JsonValueKind.True && GetLease(secret) > TimeSpan.Zero;
 
     /// <summary>
     /// Whether Vault granted less than the requested duration, which means that the lease is near its maximum TTL.
@@ -36,7 +36,7 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     /// <summary>The time until a secret that is not renewed is read again.</summary>
     public TimeSpan UntilReading(JsonElement secret, DateTimeOffset now, double chance)
     {
-        var (fields, lease) = (secret.At("data"), LeaseOf(secret));
+        var (fields, lease) = (secret.At("data"), GetLease(secret));
         if (secret.At("lease_id").Text().Length == 0)
         {
             if (

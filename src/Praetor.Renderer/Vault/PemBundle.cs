@@ -14,7 +14,7 @@ namespace Praetor.Renderer.Vault;
 /// <param name="Key">Null if there is none.</param>
 internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Certificates, string? Key)
 {
-    public static PemBundle Of(string text)
+    public static PemBundle Parse(string text)
     {
         try
         {

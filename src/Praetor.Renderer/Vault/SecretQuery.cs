@@ -64,17 +64,17 @@ internal sealed class SecretQuery : Query
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(pairs.ToJsonString())), 0, 8);
 
     /// <summary>
-    /// Converts a path for KV version 2 by inserting <c>folder</c> after the mount. The path is unchanged if it already
+    /// Converts a path for KV version 2 by inserting <c>directory</c> after the mount. The path is unchanged if it already
     /// has <c>data</c>, <c>metadata</c> or <c>subkeys</c> there.
     /// </summary>
-    public static string VersionedPath(string path, string mount, string folder)
+    public static string VersionedPath(string path, string mount, string directory)
     {
         var rest = (path + "/").StartsWith(mount, StringComparison.Ordinal)
             ? path[Math.Min(mount.Length, path.Length)..]
             : null;
-        return rest is null || rest.Split('/') is ["data" or "metadata" or "subkeys", _, ..] || rest == folder
+        return rest is null || rest.Split('/') is ["data" or "metadata" or "subkeys", _, ..] || rest == directory
             ? path
-            : $"{mount}{folder}/{rest}";
+            : $"{mount}{directory}/{rest}";
     }
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
@@ -95,7 +95,7 @@ internal sealed class SecretQuery : Query
                     ? new Lease(
                         json.At("lease_id").Text(),
                         json.At("auth").At("client_token").Text(),
-                        LeaseTimes.LeaseOf(json)
+                        LeaseTimes.GetLease(json)
                     )
                     : null
         );
@@ -126,7 +126,7 @@ internal sealed class SecretQuery : Query
             isToken ? lease.Token : null,
             cancellationToken
         );
-        return response.Status == HttpStatusCode.OK ? Parse(response.Body, LeaseTimes.LeaseOf) : TimeSpan.Zero;
+        return response.Status == HttpStatusCode.OK ? Parse(response.Body, LeaseTimes.GetLease) : TimeSpan.Zero;
     }
 
     private async Task<byte[]> FetchAsync(VaultAccess vault, CancellationToken cancellationToken)
@@ -137,7 +137,7 @@ internal sealed class SecretQuery : Query
         var response = await vault.SendAsync(path, body, token: null, cancellationToken);
         return body is null && response.Status == HttpStatusCode.NotFound
             ? throw new ApiException($"no secret exists at {path}")
-            : VaultAccess.BodyOf(response, path);
+            : VaultAccess.GetBody(response, path);
     }
 
     /// <summary>Vault's JSON has the names of the fields in snake case.</summary>

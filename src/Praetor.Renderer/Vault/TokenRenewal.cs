@@ -17,7 +17,7 @@ internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKin
     // A token that cannot be renewed may be replaced in its file by one that can.
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(15);
 
-    private string _refused = "";
+    private string _rejected = "";
     private TimeSpan _lease;
     private bool _logsInAgain;
 
@@ -30,7 +30,7 @@ internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKin
         var vault = servers.Vault;
         var token = await vault.TokenAsync(_logsInAgain, cancellationToken);
         (_lease, _logsInAgain) = (_logsInAgain ? TimeSpan.Zero : _lease, false);
-        if (token.Length == 0 || token == _refused)
+        if (token.Length == 0 || token == _rejected)
         {
             return new Reading(null, index + 1, LookInterval);
         }
@@ -40,11 +40,11 @@ internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKin
         {
             // The queries report it if the token does not work either.
             log.LogTokenNotRenewed(response.Text.Trim());
-            (_refused, _logsInAgain) = (token, vault.LogsIn);
+            (_rejected, _logsInAgain) = (token, vault.LogsIn);
             return new Reading(null, index + 1, LookInterval);
         }
 
-        var granted = JsonRecords.Parse(VaultAccess.BodyOf(response, Path), LeaseTimes.LeaseOf);
+        var granted = JsonRecords.Parse(VaultAccess.GetBody(response, Path), LeaseTimes.GetLease);
         (_logsInAgain, _lease) = (vault.LogsIn && LeaseTimes.IsEnding(_lease, granted), granted);
         return new Reading(null, index + 1, granted > TimeSpan.Zero ? LeaseTimes.UntilRenewal(granted) : LookInterval);
     }

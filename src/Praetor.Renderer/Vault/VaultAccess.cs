@@ -37,7 +37,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     private string Role => values.Text("vault.k8s_auth_role_name");
 
     /// <summary>Returns the body of a successful response, and throws for any other status.</summary>
-    public static byte[] BodyOf(ApiResponse response, string path) =>
+    public static byte[] GetBody(ApiResponse response, string path) =>
         response.Status is HttpStatusCode.OK or HttpStatusCode.NoContent
             ? response.Body
             : throw new ApiException(
@@ -167,7 +167,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     // The query that started the exchange cannot cancel it, because all other queries need the token too.
     private async Task<string> ExchangeAsync(string path, JsonObject body, string token) =>
         JsonRecords.Parse(
-            BodyOf(await SendAsync(path, body, token, CancellationToken.None), path),
+            GetBody(await SendAsync(path, body, token, CancellationToken.None), path),
             static json => json.At("auth").At("client_token").Text()
         )
             is { Length: > 0 } usable

@@ -27,7 +27,7 @@ internal static class VaultFunctions
                 "secrets",
                 (string path) =>
                     path.Length == 0
-                        ? GoValues.ListOf([])
+                        ? GoValues.ToList([])
                         : queries.FetchList(ListQuery(PathOf("vault.list", path)), GoType.StringList)
             )
             .Add(
@@ -73,12 +73,12 @@ internal static class VaultFunctions
                     cancellationToken
                 );
                 return (
-                    response.Status == HttpStatusCode.NotFound ? [] : VaultAccess.BodyOf(response, listed),
+                    response.Status == HttpStatusCode.NotFound ? [] : VaultAccess.GetBody(response, listed),
                     LeaseTimes.Bounded(servers.Vault.Times.DefaultLease)
                 );
             },
             static json =>
-                GoValues.ListOf(
+                GoValues.ToList(
                     json.At("data").At("keys").Items().Select(JsonRecords.Text).Order(JsonRecords.ByteOrder)
                 )
         );

@@ -16,7 +16,7 @@ namespace Praetor.Renderer.Writing;
 internal sealed class DestinationFile(TemplateSettings settings)
 {
     private const UnixFileMode DefaultMode = FileModes.Private | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
-    private const UnixFileMode FolderMode =
+    private const UnixFileMode DirectoryMode =
         DefaultMode | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     // Otherwise the directory's owner could link to a set-ID file, and obtain a new set-ID file that belongs to another
@@ -29,7 +29,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
     private string Target => settings.Destination;
 
-    private string Folder => Path.GetDirectoryName(Path.GetFullPath(Target)) ?? "/"; // Only the root has no folder.
+    private string DirectoryPath => Path.GetDirectoryName(Path.GetFullPath(Target)) ?? "/"; // Only the root has no parent.
 
     /// <summary>
     /// Where the old file is kept until the new one is validated. The name is deterministic, so that a later process
@@ -37,13 +37,13 @@ internal sealed class DestinationFile(TemplateSettings settings)
     /// </summary>
     private string Previous =>
         Path.Combine(
-            Folder,
+            DirectoryPath,
             $".praetor-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Path.GetFileName(Target))))}"
         );
 
     /// <summary>Creates a directory and its parents, with the mode 0755.</summary>
-    public static void CreateFolder(string path) =>
-        _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, FolderMode);
+    public static void CreateParentDirectory(string path) =>
+        _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, DirectoryMode);
 
     /// <summary>
     /// Opens a file for writing. If it is created, no other user can open it before it has its final mode.
@@ -93,7 +93,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
     public void Replace(byte[] content) =>
         Change(() =>
         {
-            PrepareFolder();
+            PrepareDirectory();
             var (temporary, exists) = (TemporaryPath(), File.Exists(Target));
             try
             {
@@ -125,7 +125,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
                 File.Delete(temporary);
             }
 
-            DurableWrites.SyncDirectory(Folder);
+            DurableWrites.SyncDirectory(DirectoryPath);
         });
 
     /// <summary>Deletes the old file after the new one has been accepted.</summary>
@@ -146,7 +146,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
                 File.Delete(Target);
             }
 
-            DurableWrites.SyncDirectory(Folder);
+            DurableWrites.SyncDirectory(DirectoryPath);
         });
 
     private void MoveToTarget(string source)
@@ -180,21 +180,21 @@ internal sealed class DestinationFile(TemplateSettings settings)
         DurableWrites.SyncFile(file.SafeFileHandle);
     }
 
-    private void PrepareFolder()
+    private void PrepareDirectory()
     {
         if (Target.Length == 0)
         {
             throw new IOException("missing destination");
         }
 
-        if (!Directory.Exists(Folder))
+        if (!Directory.Exists(DirectoryPath))
         {
-            CreateFolder(settings.CreatesFolders ? Folder : throw new IOException("parent directory is missing"));
+            CreateParentDirectory(settings.CreatesDirectories ? DirectoryPath : throw new IOException("parent directory is missing"));
         }
     }
 
     // Hidden and without the destination's extension, so that an `include conf.d/*` does not read it.
-    private string TemporaryPath() => Path.Combine(Folder, $".praetor-{Path.GetRandomFileName()}");
+    private string TemporaryPath() => Path.Combine(DirectoryPath, $".praetor-{Path.GetRandomFileName()}");
 
     private void WriteNew(string path, byte[] content, bool replacesFile)
     {

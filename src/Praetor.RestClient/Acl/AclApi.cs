@@ -44,7 +44,7 @@ public sealed class AclApi
     /// </summary>
     public async Task<AclToken?> FindTokenAsync(string accessor, CancellationToken cancellationToken)
     {
-        var response = await _transport.SendAsync(ApiRequest.Get(Tokens.PathOf(accessor)), cancellationToken);
+        var response = await _transport.SendAsync(ApiRequest.Get(Tokens.GetPath(accessor)), cancellationToken);
         return
             response.Status != HttpStatusCode.OK
             && response.Text.Contains(WellKnownErrors.AclNotFound, StringComparison.Ordinal)
@@ -72,7 +72,7 @@ public sealed class AclApi
     /// </summary>
     public Task<AclToken> CloneTokenAsync(string accessor, string description, CancellationToken cancellationToken) =>
         Tokens.SendAsync(
-            ApiRequest.Put(Tokens.PathOf(accessor) + "/clone", BodyOf(("Description", description))),
+            ApiRequest.Put(Tokens.GetPath(accessor) + "/clone", BodyOf(("Description", description))),
             cancellationToken
         );
 
@@ -83,7 +83,7 @@ public sealed class AclApi
         CancellationToken cancellationToken
     )
     {
-        var request = ApiRequest.Get(Tokens.PathOf(accessor), options).With("expanded", "true");
+        var request = ApiRequest.Get(Tokens.GetPath(accessor), options).With("expanded", "true");
         return (await _transport.SendAsync(request, cancellationToken)).Record<AclExpandedToken>().Value;
     }
 

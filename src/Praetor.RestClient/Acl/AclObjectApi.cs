@@ -29,18 +29,18 @@ public sealed class AclObjectApi<T>
 
     /// <summary>Replaces the whole object, and returns it as it was stored.</summary>
     public Task<T> UpdateAsync(string id, T value, CancellationToken cancellationToken) =>
-        SendAsync(ApiRequest.Put(PathOf(id), GoJson.Encode(value, GoJson.Compact)), cancellationToken);
+        SendAsync(ApiRequest.Put(GetPath(id), GoJson.Encode(value, GoJson.Compact)), cancellationToken);
 
     /// <summary>Throws if the object does not exist.</summary>
     public Task<T> ReadAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
-        SendAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
+        SendAsync(ApiRequest.Get(GetPath(id), options), cancellationToken);
 
     /// <summary>
     /// Returns null if the object does not exist. Do not use it for tokens, because a missing token gets the same
     /// response as a denied request.
     /// </summary>
     public Task<T?> FindAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
-        FindAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
+        FindAsync(ApiRequest.Get(GetPath(id), options), cancellationToken);
 
     /// <summary>A policy or a role; null if none has the name.</summary>
     public Task<T?> FindByNameAsync(string name, ReadOptions options, CancellationToken cancellationToken) =>
@@ -63,9 +63,9 @@ public sealed class AclObjectApi<T>
 
     /// <summary>Throws if the object does not exist.</summary>
     public async Task DeleteAsync(string id, CancellationToken cancellationToken) =>
-        (await _transport.SendAsync(new ApiRequest(HttpMethod.Delete, PathOf(id)), cancellationToken)).RequireOk();
+        (await _transport.SendAsync(new ApiRequest(HttpMethod.Delete, GetPath(id)), cancellationToken)).RequireOk();
 
-    internal string PathOf(string id) => $"{_path}/{GoUrl.Segment(id)}";
+    internal string GetPath(string id) => $"{_path}/{GoUrl.Segment(id)}";
 
     internal async Task<T> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(request, cancellationToken)).Record<T>().Value;

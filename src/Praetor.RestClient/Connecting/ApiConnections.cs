@@ -30,10 +30,10 @@ internal static class ApiConnections
             var socket = await dialer.ConnectAsync(addresses, endpoint.Port, cancellationToken);
             return new NetworkStream(socket, ownsSocket: true);
         }
-        catch (SocketException refused)
+        catch (SocketException rejected)
         {
             var first = new IPEndPoint(addresses[0], endpoint.Port);
-            throw new DialException($"dial tcp {first}: connect: {SocketErrors.Describe(refused)}", refused);
+            throw new DialException($"dial tcp {first}: connect: {SocketErrors.Describe(rejected)}", rejected);
         }
     }
 
@@ -45,12 +45,12 @@ internal static class ApiConnections
             var socket = await Dialer.Streams.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellationToken);
             return new NetworkStream(socket, ownsSocket: true);
         }
-        catch (SocketException refused)
+        catch (SocketException rejected)
         {
             // .NET has no code for ENOENT.
-            var isMissing = refused.SocketErrorCode == SocketError.AddressNotAvailable;
-            var reason = isMissing ? "no such file or directory" : SocketErrors.Describe(refused);
-            throw new DialException($"dial unix {path}: connect: {reason}", refused);
+            var isMissing = rejected.SocketErrorCode == SocketError.AddressNotAvailable;
+            var reason = isMissing ? "no such file or directory" : SocketErrors.Describe(rejected);
+            throw new DialException($"dial unix {path}: connect: {reason}", rejected);
         }
     }
 

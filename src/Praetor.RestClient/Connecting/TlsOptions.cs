@@ -38,8 +38,8 @@ public static class TlsOptions
 
     private static CertificateTrust TrustOf(ClientTlsSettings settings)
     {
-        var (file, folder) = (settings.CAFile, settings.CADirectory);
-        if (file.Length + folder.Length + settings.CAText.Length == 0)
+        var (file, directory) = (settings.CAFile, settings.CADirectory);
+        if (file.Length + directory.Length + settings.CAText.Length == 0)
         {
             return CertificateTrust.Machine;
         }
@@ -55,7 +55,7 @@ public static class TlsOptions
                 return CAFiles.TrustOf(["the text"], _ => settings.CAText, skipped: null);
             }
 
-            var paths = file.Length > 0 ? [file] : Reading(doing, folder, CAFiles.Under);
+            var paths = file.Length > 0 ? [file] : Reading(doing, directory, CAFiles.Under);
             return CAFiles.TrustOf(paths, path => TextOf(doing, path), skipped: null);
         }
         catch (CryptographicException failure)

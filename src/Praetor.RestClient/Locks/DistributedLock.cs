@@ -16,7 +16,7 @@ public abstract class DistributedLock : IAsyncDisposable
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(15);
 
     // A lost session's lock delay is 15 s by default. Its expiry wakes no blocking query, so contenders must poll.
-    private static readonly TimeSpan RefusedPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RejectedPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MonitorPause = TimeSpan.FromSeconds(1);
 
     // How long an attempt that has begun may take after the timeout or a cancellation: more than the 7 s for which
@@ -88,7 +88,7 @@ public abstract class DistributedLock : IAsyncDisposable
     private async Task CompeteAsync(CancellationToken waiting, CancellationToken cancellationToken)
     {
         await EnterAsync(Holder);
-        var (index, refusals) = (0UL, 0);
+        var (index, rejections) = (0UL, 0);
         for (var isFirst = true; ; isFirst = false)
         {
             var limit = isFirst ? cancellationToken : waiting;
@@ -102,7 +102,7 @@ public abstract class DistributedLock : IAsyncDisposable
             catch (ApiException busy) when (busy.Status == HttpStatusCode.TooManyRequests && !isFirst)
             {
                 // An agent at its connection limit rejects new contenders. A contender that already waits tries again.
-                attempt = TakeAttempt.Refused;
+                attempt = TakeAttempt.Rejected;
             }
 
             if (attempt.IsTaken)
@@ -110,11 +110,11 @@ public abstract class DistributedLock : IAsyncDisposable
                 return;
             }
 
-            refusals = attempt.WaitIndex is null ? refusals + 1 : 0;
+            rejections = attempt.WaitIndex is null ? rejections + 1 : 0;
             index = attempt.WaitIndex ?? 0;
-            if (refusals > 1)
+            if (rejections > 1)
             {
-                await Task.Delay(RefusedPause, _time, limit);
+                await Task.Delay(RejectedPause, _time, limit);
             }
         }
     }

@@ -64,7 +64,7 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
         KeptValue = KeepsValue ? entry?.Value : null;
         return holder.Length > 0 && holder != session ? TakeAttempt.Held(index)
             : await Client.Kv.AcquireAsync(EntryOf(session), CancellationToken.None) ? TakeAttempt.Taken
-            : TakeAttempt.Refused;
+            : TakeAttempt.Rejected;
     }
 
     private protected override async Task<ReadResult<bool>> IsHeldAsync(

@@ -96,7 +96,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         if (holders.Count >= limit)
         {
             // The expiry of a lock delay wakes no blocking query.
-            return holders.Exists(view.Lost.Contains) ? TakeAttempt.Refused : TakeAttempt.Held(index);
+            return holders.Exists(view.Lost.Contains) ? TakeAttempt.Rejected : TakeAttempt.Held(index);
         }
 
         // The write fails if another process has changed the entry meanwhile.

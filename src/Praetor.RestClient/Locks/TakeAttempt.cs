@@ -10,7 +10,7 @@ internal readonly record struct TakeAttempt(bool IsTaken, ulong? WaitIndex)
 {
     public static readonly TakeAttempt Taken = new(true, null);
 
-    public static readonly TakeAttempt Refused = new(false, null);
+    public static readonly TakeAttempt Rejected = new(false, null);
 
     public static TakeAttempt Held(ulong index) => new(false, index);
 }

@@ -152,20 +152,20 @@ public sealed class ApiTransport : IDisposable
 
         return new ApiResponse(
             response.StatusCode,
-            HeaderOf(response, "Index"),
+            FindHeader(response, "Index"),
             isStreamed ? [] : await response.Content.ReadAsByteArrayAsync(cancellationToken)
         )
         {
-            IsFiltered = HeaderOf(response, "Results-Filtered-By-ACLs") == "true",
+            IsFiltered = FindHeader(response, "Results-Filtered-By-ACLs") == "true",
             Warning = response.Headers.TryGetValues("X-Praetor-Warning", out var warnings) ? warnings.First() : null,
-            DeniesByDefault = HeaderOf(response, "Default-ACL-Policy") == "deny",
-            LastContact = uint.TryParse(HeaderOf(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
+            DeniesByDefault = FindHeader(response, "Default-ACL-Policy") == "deny",
+            LastContact = uint.TryParse(FindHeader(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
                 ? TimeSpan.FromMilliseconds(age)
                 : TimeSpan.Zero,
         };
     }
 
-    private string? HeaderOf(HttpResponseMessage response, string name) =>
+    private string? FindHeader(HttpResponseMessage response, string name) =>
         response.Headers.TryGetValues(_settings.HeaderPrefix + name, out var values) ? values.First() : null;
 
     private HttpRequestMessage Message(ApiRequest request, Uri uri, string token)
@@ -255,7 +255,7 @@ public sealed class ApiTransport : IDisposable
         {
             { InnerException: DialException dial } => dial.Message,
             { InnerException: SocketException socket } => SocketErrors.Describe(socket),
-            _ when TlsFailure.ReasonOf(failure) is { } tls => tls == TlsFailure.NotTls
+            _ when TlsFailure.FindReason(failure) is { } tls => tls == TlsFailure.NotTls
                 ? "http: server gave HTTP response to HTTPS client"
                 : tls,
             { HttpRequestError: HttpRequestError.ResponseEnded } => "EOF",

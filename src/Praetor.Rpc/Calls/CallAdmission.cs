@@ -15,12 +15,12 @@ public delegate ValueTask<RpcError?> LargeRequestCheck(string token, Cancellatio
 /// Decides whether the server port accepts the requests from one address, before they are decoded. Thread-safe.
 /// </summary>
 /// <param name="Address">The client's address.</param>
-/// <param name="DenialOfLarge">Null if every token may send large requests.</param>
+/// <param name="AuthorizeLarge">Null if every token may send large requests.</param>
 /// <param name="Time">The clock for the deadline by which a request must have arrived.</param>
 internal sealed record CallAdmission(
     FairQueue Queue,
     IPAddress Address,
-    LargeRequestCheck? DenialOfLarge,
+    LargeRequestCheck? AuthorizeLarge,
     TimeProvider Time
 )
 {
@@ -32,12 +32,12 @@ internal sealed record CallAdmission(
     /// The client that is charged for a stream and its buffers. It is identified by its address, because the token is
     /// known only after a request has arrived.
     /// </summary>
-    public QueueClient ClientOfAddress => Queue.ClientOf(ClientId.OfAddress(Address));
+    public QueueClient ClientOfAddress => Queue.GetClient(ClientId.OfAddress(Address));
 
     public BudgetClaim NewClaim() => ClientOfAddress.NewClaim(CallLimits.FreeBytes);
 
     public QueueClient ClientOf(ReadOnlySpan<byte> request) =>
-        Queue.Identify is null ? ClientOfAddress : Queue.ClientOf(TokenOf(request), Address);
+        Queue.Identify is null ? ClientOfAddress : Queue.GetClient(TokenOf(request), Address);
 
     /// <summary>Whether a request is so cheap to decode that it is decoded before it is admitted.</summary>
     public static bool IsSmall(RpcMethod method, int length, DecodedSize decoded) =>
@@ -73,8 +73,8 @@ internal sealed record CallAdmission(
         var bytes = ((long)request.Length * Copies) + (SizeOfWrapped(request.Span) ?? decoded).Bytes;
         if (
             bytes > CallLimits.WithoutPermissionsBytesMax
-            && DenialOfLarge is not null
-            && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
+            && AuthorizeLarge is not null
+            && await AuthorizeLarge(TokenOf(request.Span), cancellationToken) is { } denial
         )
         {
             return denial;

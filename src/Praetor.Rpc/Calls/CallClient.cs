@@ -45,9 +45,9 @@ internal sealed class CallClient(Stream stream)
             return error ?? Decode(method, body);
         }
         // A write has already been applied, so its caller must not be told to repeat it.
-        catch (IOException) when (_messages.Refusal is { } refusal && method.IsRead)
+        catch (IOException) when (_messages.Rejection is { } rejection && method.IsRead)
         {
-            return refusal;
+            return rejection;
         }
     }
 
@@ -79,8 +79,8 @@ internal sealed class CallClient(Stream stream)
         estimate += claim.Held / 2;
         if (!claim.TryResize(estimate))
         {
-            var refusal = OverloadErrors.Reject(claim, estimate);
-            return method.IsRead ? refusal : throw new IOException(refusal.Text);
+            var rejection = OverloadErrors.Reject(claim, estimate);
+            return method.IsRead ? rejection : throw new IOException(rejection.Text);
         }
 
         var before = GC.GetAllocatedBytesForCurrentThread();

@@ -60,9 +60,9 @@ internal sealed class CallServer(
             var bytesMax = Limited(method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax);
             request = await ReadAsync(served, bytesMax);
         }
-        catch (IOException) when (served.Messages.Refusal is { } refusal)
+        catch (IOException) when (served.Messages.Rejection is { } rejection)
         {
-            await RespondAsync(refusal);
+            await RespondAsync(rejection);
             served.Deadline.Restart(CallLimits.ArrivalTimeMax);
             await served.Messages.DiscardAsync(served.Deadline.Token);
             return false;
@@ -174,10 +174,10 @@ internal sealed class CallServer(
                 anonymous ?? served.Claim,
                 served.Deadline.Token
             ) is
-            { } refusal
+            { } rejection
         )
         {
-            return refusal;
+            return rejection;
         }
 
         if (anonymous is not null)

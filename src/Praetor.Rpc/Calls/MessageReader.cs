@@ -25,7 +25,7 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     public DecodedSize Decoded { get; private set; }
 
     /// <summary>Set if the budget had no room for a message.</summary>
-    public RpcError? Refusal { get; private set; }
+    public RpcError? Rejection { get; private set; }
 
     /// <summary>Whether bytes have arrived after the last message.</summary>
     public bool HasUnread => _start < _end;
@@ -149,7 +149,7 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
             return new byte[length];
         }
 
-        Refusal = OverloadErrors.Reject(Claim, length);
-        throw new IOException(Refusal.Text);
+        Rejection = OverloadErrors.Reject(Claim, length);
+        throw new IOException(Rejection.Text);
     }
 }

@@ -165,7 +165,7 @@ public sealed partial class ServerConnections(
         }
         catch (Exception broken) when (broken is IOException or WireFormatException)
         {
-            var reason = session.ProbableRefusal is { } refusal ? $"{broken.Message}: {refusal}" : broken.Message;
+            var reason = session.ProbableRejection is { } rejection ? $"{broken.Message}: {rejection}" : broken.Message;
             LogCallFailed(logger, method.Name, server.Address, reason);
             return new RpcError(RpcErrorCode.Interrupted, reason);
         }

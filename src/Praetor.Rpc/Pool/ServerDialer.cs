@@ -64,9 +64,9 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
         {
             throw new IOException($"dial tcp {server.Address}: i/o timeout");
         }
-        catch (SocketException refused)
+        catch (SocketException failure)
         {
-            throw new IOException($"dial tcp {server.Address}: {refused.Message}", refused);
+            throw new IOException($"dial tcp {server.Address}: {failure.Message}", failure);
         }
     }
 

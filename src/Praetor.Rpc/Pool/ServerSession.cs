@@ -36,7 +36,7 @@ internal sealed class ServerSession : IAsyncDisposable
     /// The likely cause if the connection closed before the server sent anything, and otherwise null. A server that
     /// rejects a client sends no error, and only logs the reason.
     /// </summary>
-    public string? ProbableRefusal
+    public string? ProbableRejection
     {
         get
         {

@@ -68,12 +68,12 @@ public sealed partial class PortListener(
                 _sockets[^1].Bind(address);
                 _sockets[^1].Listen(512);
             }
-            catch (SocketException refused)
+            catch (SocketException rejected)
             {
                 var network = address is IPEndPoint ? "tcp" : "unix";
                 throw new IOException(
-                    $"Failed to start {protocol} layer: listen {network} {address}: {refused.Message}",
-                    refused
+                    $"Failed to start {protocol} layer: listen {network} {address}: {rejected.Message}",
+                    rejected
                 );
             }
         }

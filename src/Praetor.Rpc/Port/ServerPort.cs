@@ -136,7 +136,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     )
     {
         using var claim = options
-            .Queue.ClientOf(ClientId.OfAddress(client, ClientLevel.Anonymous))
+            .Queue.GetClient(ClientId.OfAddress(client, ClientLevel.Anonymous))
             .NewClaim(bytesFree: 0);
         if (!await claim.ResizeAsync(FirstCallBytes, stopping))
         {
@@ -330,7 +330,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private ResettableTimeout HandshakeDeadline(CancellationToken stopping) =>
         new(options.HandshakeTimeout, time, stopping);
 
-    private CallAdmission AdmissionOf(IPAddress client) => new(options.Queue, client, options.DenialOfLarge, time);
+    private CallAdmission AdmissionOf(IPAddress client) => new(options.Queue, client, options.AuthorizeLarge, time);
 
     [LoggerMessage(
         EventId = 13005,

@@ -38,7 +38,7 @@ public sealed record ServerPortOptions
     public required FairQueue Queue { get; init; }
 
     /// <summary>Asked before a large request is decoded; null if every token may send one.</summary>
-    public LargeRequestCheck? DenialOfLarge { get; init; }
+    public LargeRequestCheck? AuthorizeLarge { get; init; }
 
     /// <summary>How TLS is used at the moment.</summary>
     public Func<PortTls> Tls { get; init; } = static () => PortTls.Off;

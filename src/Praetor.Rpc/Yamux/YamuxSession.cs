@@ -65,7 +65,7 @@ public sealed class YamuxSession
     private uint _nextId;
     private int _unaccepted;
     private TaskCompletionSource? _accepting;
-    private bool _isRefused;
+    private bool _isRejected;
     private volatile bool _isEnded;
     private volatile bool _hasHeard;
     private long _heardAt;
@@ -95,7 +95,7 @@ public sealed class YamuxSession
         {
             lock (_gate)
             {
-                return !_isEnded && !_isRefused;
+                return !_isEnded && !_isRejected;
             }
         }
     }
@@ -151,7 +151,7 @@ public sealed class YamuxSession
     {
         lock (_gate)
         {
-            if (_isEnded || _isRefused || _streams.Count >= StreamsMax)
+            if (_isEnded || _isRejected || _streams.Count >= StreamsMax)
             {
                 throw new YamuxException(_isEnded ? "session shutdown" : "the remote end accepts no more streams");
             }
@@ -325,7 +325,7 @@ public sealed class YamuxSession
                 case FrameType.Ping:
                     break;
                 case FrameType.GoAway:
-                    Refuse();
+                    Reject();
                     break;
                 default:
                     await ReceiveAsync(header, input, stopping);
@@ -481,11 +481,11 @@ public sealed class YamuxSession
         }
     }
 
-    private void Refuse()
+    private void Reject()
     {
         lock (_gate)
         {
-            _isRefused = true;
+            _isRejected = true;
         }
     }
 

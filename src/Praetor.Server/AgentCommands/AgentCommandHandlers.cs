@@ -59,7 +59,7 @@ internal sealed class AgentCommandHandlers(
         {
             ID = ids.NewUuid(),
         };
-        if (FaultOfSubmission(command, caller.Permissions) is { } error)
+        if (ValidateSubmission(command, caller.Permissions) is { } error)
         {
             return error;
         }
@@ -99,19 +99,19 @@ internal sealed class AgentCommandHandlers(
         }
     }
 
-    private RpcError? FaultOfSubmission(AgentCommand command, Authorizer permissions)
+    private RpcError? ValidateSubmission(AgentCommand command, Authorizer permissions)
     {
         if (command.Fault() is { } fault)
         {
             return RpcError.Invalid(fault);
         }
 
-        if (DenialOf(command, permissions) is { } denial)
+        if (Authorize(command, permissions) is { } denial)
         {
             return denial;
         }
 
-        return FaultOfMember(command);
+        return ValidateMember(command);
     }
 
     /// <summary>
@@ -119,7 +119,7 @@ internal sealed class AgentCommandHandlers(
     /// must be allowed to read the node. A new instance is stored on the node's disk and makes the agent open
     /// connections, so registering requires write permission for the node.
     /// </summary>
-    private RpcError? DenialOf(AgentCommand command, Authorizer permissions)
+    private RpcError? Authorize(AgentCommand command, Authorizer permissions)
     {
         if (command.Action == AgentCommandActions.ForceLeave)
         {
@@ -150,7 +150,7 @@ internal sealed class AgentCommandHandlers(
         return permissions.Require(AclResource.Node, AclAccess.Read, command.Node);
     }
 
-    private RpcError? FaultOfMember(AgentCommand command)
+    private RpcError? ValidateMember(AgentCommand command)
     {
         var isLeave = command.Action == AgentCommandActions.ForceLeave;
         if (lan.View.Find(command.Node) is not { Status: MemberStatus.Alive } member)

@@ -53,7 +53,7 @@ internal sealed class AutoConfigHandlers(
     public static IEnumerable<string> ServersIn(GossipPool lan) =>
         from member in lan.View.Members
         where member.Status == MemberStatus.Alive
-        where ServerMember.Of(member.Name, member.Address, member.Tags) is not null
+        where ServerMember.From(member.Name, member.Address, member.Tags) is not null
         select new IPEndPoint(member.Address, member.Port).ToString();
 
     private static string NodeOf(LeafRequest request) =>
@@ -80,7 +80,7 @@ internal sealed class AutoConfigHandlers(
             );
         }
 
-        var requested = signer.RequestOf(request.CSR);
+        var requested = signer.ParseRequest(request.CSR);
         if (caller.Permissions.Require(AclResource.Node, AclAccess.Write, NodeOf(requested)) is { } denial)
         {
             throw new CAException(denial);
@@ -114,7 +114,7 @@ internal sealed class AutoConfigHandlers(
             throw new CAException(RpcErrorCode.FeatureDisabled, "Auto Config is disabled");
         }
 
-        if (await introTokens.DenialOfAsync(request, cancellationToken) is { } denial)
+        if (await introTokens.AuthorizeAsync(request, cancellationToken) is { } denial)
         {
             throw new CAException(denial);
         }
@@ -125,8 +125,8 @@ internal sealed class AutoConfigHandlers(
         {
             // For the signing limits, all clients with a JWT count as one token.
             var leaf = await signer.SignAsync(LeafRequestOf(request), CommandAuthor.None, cancellationToken);
-            reply.Certificate = AutoConfigForms.Of(leaf);
-            reply.CARoots = AutoConfigForms.Of(store.View().CARoots(watch: null));
+            reply.Certificate = AutoConfigForms.From(leaf);
+            reply.CARoots = AutoConfigForms.From(store.View().CARoots(watch: null));
         }
 
         reply.Config = new AutoConfigValues
@@ -143,7 +143,7 @@ internal sealed class AutoConfigHandlers(
 
     private LeafRequest LeafRequestOf(AutoConfigRequest request)
     {
-        var requested = signer.RequestOf(request.CSR);
+        var requested = signer.ParseRequest(request.CSR);
         return NodeOf(requested) is var node && node == request.Node
             ? requested
             : throw new CAException(
@@ -162,7 +162,7 @@ internal sealed class AutoConfigHandlers(
             DefaultPolicy = settings.Acl.DefaultPolicy,
             EnableKeyListPolicy = settings.Acl.EnableKeyListPolicy,
             Tokens = settings.Acl.Enabled
-                ? new() { Agent = ValueOf(await tokens.OfNodeAsync(node, cancellationToken)).SecretID }
+                ? new() { Agent = GetValueOrThrow(await tokens.OfNodeAsync(node, cancellationToken)).SecretID }
                 : null,
         };
 

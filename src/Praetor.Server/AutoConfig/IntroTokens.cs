@@ -55,16 +55,16 @@ internal sealed class IntroTokens
     }
 
     /// <summary>Returns the reason for denying the request, or null if it is allowed.</summary>
-    public async ValueTask<RpcError?> DenialOfAsync(AutoConfigRequest request, CancellationToken cancellationToken)
+    public async ValueTask<RpcError?> AuthorizeAsync(AutoConfigRequest request, CancellationToken cancellationToken)
     {
         try
         {
             AuthMethodException.ThrowIf(request.JWT.Length > TokenLengthMax, "the JWT is longer than 128 KiB");
             var identity = await _validator.ValidateAsync(request.JWT, cancellationToken);
             var fault =
-                FaultOf("node", request.Node, isOptional: false)
-                ?? FaultOf("segment", request.Segment, isOptional: true)
-                ?? FaultOf("partition", request.Partition, isOptional: true);
+                Validate("node", request.Node, isOptional: false)
+                ?? Validate("segment", request.Segment, isOptional: true)
+                ?? Validate("partition", request.Partition, isOptional: true);
             if (fault is not null)
             {
                 return fault;
@@ -72,9 +72,9 @@ internal sealed class IntroTokens
 
             return _assertions.All(it => Holds(it, request, identity, out _)) ? null : Denial("claim assertion");
         }
-        catch (AuthMethodException refused)
+        catch (AuthMethodException failure)
         {
-            return Denial($"authorization: {refused.Message}");
+            return Denial($"authorization: {failure.Message}");
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed class IntroTokens
     /// Validates a name that becomes part of an assertion and of a token's rules. The allowed characters cannot end a
     /// string or a word in either language, which prevents injection. ASCII also makes case folding unambiguous.
     /// </summary>
-    private static RpcError? FaultOf(string field, string name, bool isOptional) =>
+    private static RpcError? Validate(string field, string name, bool isOptional) =>
         (isOptional || name.Length > 0)
         && name.Length <= NameLengthMax
         && name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.')

@@ -79,7 +79,7 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
         foreach (var member in seams.Lan.View.Members)
         {
             if (
-                ServerMember.Of(member.Name, member.Address, member.Tags) is { } server
+                ServerMember.From(member.Name, member.Address, member.Tags) is { } server
                 && peers.Servers.Any(it => it.Id.Value == server.Id && it.Address == server.Address.Address)
             )
             {

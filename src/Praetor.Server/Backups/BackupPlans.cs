@@ -20,7 +20,7 @@ internal static class BackupPlans
     private const string PausedKey = "praetor-backups-paused";
 
     /// <summary>The plan of the server's configuration, or else the stored plan; null for no backups.</summary>
-    public static BackupPlan? Of(ServerSettings settings, StateView state, WatchSet? watch) =>
+    public static BackupPlan? Find(ServerSettings settings, StateView state, WatchSet? watch) =>
         settings.Backups ?? StoredIn(state, watch).Plan.ToPlan();
 
     public static (ulong Index, StoredBackupPlan Plan) StoredIn(StateView state, WatchSet? watch)

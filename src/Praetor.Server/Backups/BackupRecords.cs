@@ -20,7 +20,7 @@ internal static class BackupRecords
     /// </summary>
     public static GoodBackup? Last(ServerSettings settings, StateView state)
     {
-        var record = BackupPlans.Of(settings, state, watch: null) is null
+        var record = BackupPlans.Find(settings, state, watch: null) is null
             ? OfSnapshotAgent(state)
             : GoodBackup.FromJson(Encoding.UTF8.GetBytes(state.SystemMetadata(null, MetadataKey).Value?.Value ?? ""));
         return record is { IsPending: false } ? record : null;

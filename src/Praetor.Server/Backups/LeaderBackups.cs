@@ -16,7 +16,7 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Backups;
 
 /// <summary>
-/// The leader's task to take the backups of <see cref="BackupPlans.Of"/>. It needs no token.
+/// The leader's task to take the backups of <see cref="BackupPlans.Find"/>. It needs no token.
 /// </summary>
 internal sealed partial class LeaderBackups(
     SnapshotHandlers snapshots,
@@ -111,7 +111,7 @@ internal sealed partial class LeaderBackups(
             using var outdated = CancellationTokenSource.CreateLinkedTokenSource(term);
             var state = store.View();
             var job =
-                !BackupPlans.IsPaused(state, watch) && BackupPlans.Of(settings, state, watch) is { } plan
+                !BackupPlans.IsPaused(state, watch) && BackupPlans.Find(settings, state, watch) is { } plan
                     ? RunJobAsync(plan, storeOf, outdated)
                     : Task.CompletedTask;
             await watch.WaitAsync(outdated.Token);

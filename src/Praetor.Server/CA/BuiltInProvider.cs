@@ -53,7 +53,7 @@ internal sealed class BuiltInProvider(
         var key = settings.PrivateKey.Length > 0 ? settings.PrivateKey : NewKey();
         var publicKey = _issuer.PublicKeyOf(key);
         var root = settings.RootCert;
-        if ((LeafRules.FaultOf(publicKey) ?? (root.Length > 0 ? FaultOfGiven(root, publicKey) : null)) is { } fault)
+        if ((LeafRules.Validate(publicKey) ?? (root.Length > 0 ? ValidateGiven(root, publicKey) : null)) is { } fault)
         {
             throw new CAException(fault);
         }
@@ -109,7 +109,7 @@ internal sealed class BuiltInProvider(
         var terms = await store.NewTermsAsync(settings.LeafCertTTL.ToTimeSpan(), author, cancellationToken);
         return new IssuedCert
         {
-            SerialNumber = ColonHex.Of(new BigInteger(terms.Serial).ToByteArray(isUnsigned: true, isBigEndian: true)),
+            SerialNumber = ColonHex.Format(new BigInteger(terms.Serial).ToByteArray(isUnsigned: true, isBigEndian: true)),
             CertPEM = _issuer.Sign(new(CertificateRole.Leaf, request.Key, request.Names, terms), Signer),
             ValidAfter = GoTime.From(terms.NotBefore),
             ValidBefore = GoTime.From(terms.NotAfter),
@@ -146,8 +146,8 @@ internal sealed class BuiltInProvider(
     /// <summary>
     /// Validates a configured root certificate. Consul skips these checks, and then issues invalid leaf certificates.
     /// </summary>
-    private string? FaultOfGiven(string root, SubjectKey key) =>
-        _issuer.DetailsOf(root) switch
+    private string? ValidateGiven(string root, SubjectKey key) =>
+        _issuer.GetDetails(root) switch
         {
             { IsCA: false } => "the root cert is not a CA certificate",
             var details when details.Key != key => "the root cert is for a different private key",

@@ -57,7 +57,7 @@ internal sealed partial class CAChanges(
             first,
             async (state, stored) =>
             {
-                var provider = providers.Of(state, stored, CommandAuthor.None);
+                var provider = providers.Create(state, stored, CommandAuthor.None);
                 if (!await provider.IsInUseAsync(state, cancellationToken) || !secondary.IsCurrent(state, roots))
                 {
                     await secondary.RenewAsync(
@@ -156,8 +156,8 @@ internal sealed partial class CAChanges(
 
         // A cached provider may not know how a later provider has changed its mount.
         providers.Forget();
-        var provider = providers.Of(state, given, author);
-        if (ProviderSettings.FaultOfChange(stored, given) is { } fault)
+        var provider = providers.Create(state, given, author);
+        if (ProviderSettings.ValidateChange(stored, given) is { } fault)
         {
             throw new CAException(fault);
         }
@@ -205,7 +205,7 @@ internal sealed partial class CAChanges(
     {
         try
         {
-            if (providers.Of(before, old, CommandAuthor.None) is VaultProvider vault)
+            if (providers.Create(before, old, CommandAuthor.None) is VaultProvider vault)
             {
                 await vault.CleanUpAsync(next, cancellationToken);
             }
@@ -266,7 +266,7 @@ internal sealed partial class CAChanges(
     /// <summary>A configuration that cannot work is not stored, so that repairing the agent's file is enough.</summary>
     private CAConfiguration FirstOf(CAState state, CAConfiguration given)
     {
-        providers.Of(state, given, CommandAuthor.None);
+        providers.Create(state, given, CommandAuthor.None);
         var cluster = given.ClusterID.Length > 0 ? NameCase.Lower(given.ClusterID) : seams.Ids.NewUuid();
         return new CAConfiguration
         {

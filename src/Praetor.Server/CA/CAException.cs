@@ -19,7 +19,7 @@ internal sealed class CAException(RpcError error) : Exception(error.Text)
     public RpcError Error => error;
 
     /// <summary>Returns the result's value, or throws its error.</summary>
-    public static T ValueOf<T>(RpcResult<T> result) =>
+    public static T GetValueOrThrow<T>(RpcResult<T> result) =>
         result.TryGet(out var value, out var failure) ? value : throw new CAException(failure);
 
     /// <summary>Runs the steps, and converts a failed step or an unusable key or certificate to an RPC error.</summary>

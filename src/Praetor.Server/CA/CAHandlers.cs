@@ -28,7 +28,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
         CancellationToken cancellationToken
     )
     {
-        var reply = ValueOf(
+        var reply = GetValueOrThrow(
             await queries.RunAsync<IndexedCARoots>(
                 request,
                 caller,
@@ -53,7 +53,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     {
         RequireOperator(caller);
         var given = (request.Config?.Value ?? new CAConfiguration()) with { ClusterID = "" };
-        ValueOf(await changes.ConfigureAsync(given, caller.Author, cancellationToken));
+        GetValueOrThrow(await changes.ConfigureAsync(given, caller.Author, cancellationToken));
         return new EmptyReply();
     }
 
@@ -64,7 +64,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     )
     {
         RequireOperator(caller);
-        ValueOf(await changes.RotateAsync(request.RootID, caller.Author, cancellationToken));
+        GetValueOrThrow(await changes.RotateAsync(request.RootID, caller.Author, cancellationToken));
         return new EmptyReply();
     }
 

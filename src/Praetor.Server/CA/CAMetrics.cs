@@ -35,7 +35,7 @@ internal static class CAMetrics
     {
         try
         {
-            return state.Intermediate is { } pem ? issuer.DetailsOf(pem).Terms.NotAfter : RootEnd(state);
+            return state.Intermediate is { } pem ? issuer.GetDetails(pem).Terms.NotAfter : RootEnd(state);
         }
         catch (CryptographicException)
         {

@@ -16,20 +16,20 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
     private const int KeptMax = 2;
 
     private readonly VaultConfig? _ofFiles =
-        settings.CA is { } own && VaultSettings.Of(own).TryGet(out var vault, out _) ? vault : null;
+        settings.CA is { } own && VaultSettings.Parse(own).TryGet(out var vault, out _) ? vault : null;
 
     // Guards the list, whose last element was used last.
     private readonly Lock _gate = new();
     private readonly List<VaultProvider> _kept = [];
 
     /// <exception cref="CAException">The configuration cannot be used.</exception>
-    public ICAProvider Of(CAState state, CAConfiguration configuration, CommandAuthor author)
+    public ICAProvider Create(CAState state, CAConfiguration configuration, CommandAuthor author)
     {
         var isStored = ReferenceEquals(configuration, state.Configuration);
-        var common = (isStored ? state.Settings : null) ?? ValueOf(ProviderSettings.Of(configuration));
+        var common = (isStored ? state.Settings : null) ?? GetValueOrThrow(ProviderSettings.Parse(configuration));
         if (configuration.Provider == ProviderSettings.Vault)
         {
-            return VaultOf(common, ValueOf(VaultSettings.Of(configuration)));
+            return VaultOf(common, GetValueOrThrow(VaultSettings.Parse(configuration)));
         }
 
         var id = IdOf(common);
@@ -53,7 +53,7 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
 
     private VaultProvider VaultOf(CAProviderConfig common, VaultConfig config)
     {
-        if (VaultSettings.DenialOf(config, _ofFiles) is { } denial)
+        if (VaultSettings.Authorize(config, _ofFiles) is { } denial)
         {
             throw new CAException($"error configuring provider: {denial}");
         }

@@ -18,7 +18,7 @@ internal sealed class CAState
         (Roots, RootsIndex) = view.StoredCARoots();
         Providers = view.CAProviderStates;
         Active = Roots.Select(static root => root.Value).FirstOrDefault(static root => root.Active);
-        Settings = Configuration is { } stored && ProviderSettings.Of(stored).TryGet(out var read, out _) ? read : null;
+        Settings = Configuration is { } stored && ProviderSettings.Parse(stored).TryGet(out var read, out _) ? read : null;
         var isVault = Configuration?.Provider == ProviderSettings.Vault;
         Provider = (Settings is null || isVault ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
             .Select(id => Providers.FirstOrDefault(provider => provider.ID == id))
@@ -61,7 +61,7 @@ internal sealed class CAState
     /// <summary>Whether the state contains everything that is needed to sign leaf certificates.</summary>
     public bool CanSign { get; }
 
-    public string TrustDomain => SpiffeId.TrustDomainOf(Configuration?.ClusterID ?? "");
+    public string TrustDomain => SpiffeId.GetTrustDomain(Configuration?.ClusterID ?? "");
 
     private static Signer? SignerOf(CAProviderState? provider, CARoot? active, bool isPrimary)
     {

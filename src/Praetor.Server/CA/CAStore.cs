@@ -96,7 +96,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     )
     {
         var request = new CARequest { Op = "increment-provider-serial" };
-        var serial = ValueOf(
+        var serial = GetValueOrThrow(
             await proposals.ProposeNumberAsync(MessageType.ConnectCA, request, author, cancellationToken)
         );
         var start = DateTimeOffset.FromUnixTimeSeconds((time.GetUtcNow() - ClockSkewMax).ToUnixTimeSeconds());
@@ -107,7 +107,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     public async ValueTask<ulong> NewLeafIndexAsync(CommandAuthor author, CancellationToken cancellationToken)
     {
         var request = new CALeafRequest { Op = "increment-index", Datacenter = settings.Datacenter };
-        return ValueOf(
+        return GetValueOrThrow(
             await proposals.ProposeNumberAsync(MessageType.ConnectCALeaf, request, author, cancellationToken)
         );
     }
@@ -115,7 +115,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     private async ValueTask ProposeAsync(CARequest request, CommandAuthor author, CancellationToken cancellationToken)
     {
         if (
-            !ValueOf(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken))
+            !GetValueOrThrow(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken))
         )
         {
             throw new CAException(new RpcError(RpcErrorCode.Conflict, WellKnownErrors.CAConfigurationChanged));

@@ -18,21 +18,21 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
     /// <summary>Whether the state has an intermediate that is in the first half of its life.</summary>
     public bool IsYoung(CAState state) =>
         state.Intermediate is { } intermediate
-        && issuer.DetailsOf(intermediate).Terms is var terms
+        && issuer.GetDetails(intermediate).Terms is var terms
         && time.GetUtcNow() < terms.NotBefore + ((terms.NotAfter - terms.NotBefore) / 2);
 
     /// <summary>Validates the certificate for a new key, and installs it in the provider.</summary>
     /// <returns>The root with the intermediate certificate appended, for the caller to store.</returns>
     public async ValueTask<CARoot> InstallAsync(PendingIntermediate pending, string pem, CARoot root, string uri)
     {
-        var (details, now) = (issuer.DetailsOf(pem), time.GetUtcNow());
-        if ((FaultOf(details, uri, issuer.RequestOf(pending.Request).Key) ?? FaultOfChain(pem, root, now)) is { } fault)
+        var (details, now) = (issuer.GetDetails(pem), time.GetUtcNow());
+        if ((Validate(details, uri, issuer.RequestOf(pending.Request).Key) ?? ValidateChain(pem, root, now)) is { } fault)
         {
             throw new CAException(fault);
         }
 
         await pending.InstallAsync(pem, root);
-        var earlier = (root.IntermediateCerts ?? []).Where(it => issuer.DetailsOf(it).Terms.NotAfter > now).ToList();
+        var earlier = (root.IntermediateCerts ?? []).Where(it => issuer.GetDetails(it).Terms.NotAfter > now).ToList();
         return root with
         {
             SigningKeyID = details.KeyId,
@@ -41,7 +41,7 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
         };
     }
 
-    private static string? FaultOf(CertificateDetails intermediate, string uri, SubjectKey key) =>
+    private static string? Validate(CertificateDetails intermediate, string uri, SubjectKey key) =>
         intermediate switch
         {
             { IsCA: false } => "intermediate is not a CA certificate",
@@ -54,8 +54,8 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
             _ => intermediate.Key == key ? null : "intermediate cert is for a different private key",
         };
 
-    private string? FaultOfChain(string intermediate, CARoot root, DateTimeOffset now) =>
-        issuer.FaultOfChain(intermediate, root.RootCert, now) is { } cause
+    private string? ValidateChain(string intermediate, CARoot root, DateTimeOffset now) =>
+        issuer.ValidateChain(intermediate, root.RootCert, now) is { } cause
             ? $"could not verify intermediate cert against root: {cause}"
             : null;
 }

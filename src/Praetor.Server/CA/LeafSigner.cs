@@ -44,10 +44,10 @@ internal sealed class LeafSigner(
             ? seams.Certificates.RequestOf(pem)
             : throw new CAException("the CSR is longer than 64 KiB");
 
-    public LeafRequest RequestOf(string pem)
+    public LeafRequest ParseRequest(string pem)
     {
         var requested = ContentOf(pem);
-        return new LeafRequest(pem, requested, ValueOf(LeafRules.IdentityOf(requested)));
+        return new LeafRequest(pem, requested, GetValueOrThrow(LeafRules.IdentityOf(requested)));
     }
 
     /// <summary>Waits up to half a second until the CA can sign.</summary>
@@ -64,7 +64,7 @@ internal sealed class LeafSigner(
     }
 
     /// <summary>Returns the signed leaf certificate, followed by the intermediates of the active root.</summary>
-    /// <param name="request">From <see cref="RequestOf"/>.</param>
+    /// <param name="request">From <see cref="ParseRequest"/>.</param>
     /// <param name="author">The author of the commands that take a serial number and an index.</param>
     /// <param name="cancellationToken">Cancels the signing.</param>
     public async ValueTask<IssuedCert> SignAsync(
@@ -77,14 +77,14 @@ internal sealed class LeafSigner(
         var result = await CatchAsync(() => SignAsync(first, request, author, cancellationToken));
         if (result.Error is null or { Kind: RpcErrorKind.RateLimited } || first.Provider.Name != ProviderSettings.Vault)
         {
-            return ValueOf(result);
+            return GetValueOrThrow(result);
         }
 
         // Vault and the state do not change at the same moment.
         await changes.EndedAsync(cancellationToken);
         var next = await ReadyAsync(author, cancellationToken);
         return next.Root.SigningKeyID == first.Root.SigningKeyID
-            ? ValueOf(result)
+            ? GetValueOrThrow(result)
             : await SignAsync(next, request, author, cancellationToken);
     }
 
@@ -105,7 +105,7 @@ internal sealed class LeafSigner(
     )
     {
         var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
-        var names = ValueOf(rules.NamesOf(request.Id, request.Content.Names));
+        var names = GetValueOrThrow(rules.NamesOf(request.Id, request.Content.Names));
         var leaf = await _limits.RunAsync(
             ca.Settings,
             () => ca.Provider.SignLeafAsync(new(request.Pem, request.Content.Key, names), cancellationToken),
@@ -113,7 +113,7 @@ internal sealed class LeafSigner(
         );
         if (
             ca.Provider.Name == ProviderSettings.Vault
-            && seams.Certificates.DetailsOf(leaf.CertPEM).AuthorityKeyId != ca.Root.SigningKeyID
+            && seams.Certificates.GetDetails(leaf.CertPEM).AuthorityKeyId != ca.Root.SigningKeyID
         )
         {
             throw new CAException(

@@ -39,7 +39,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
     /// </exception>
     public async ValueTask SettleAsync(CAState state, CAConfiguration stored, CancellationToken cancellationToken)
     {
-        var provider = providers.Of(state, stored, CommandAuthor.None);
+        var provider = providers.Create(state, stored, CommandAuthor.None);
         if (state.Active is not { } active)
         {
             await ActivateAsync(state, provider, stored, CommandAuthor.None, cancellationToken);
@@ -78,7 +78,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         var isCrossSigned = state.Active is not null && !wanted.ForceWithoutCrossSigning;
         Require(!isCrossSigned || state is { CanSign: true, Settings.DisableCrossSigning: false }, NoCrossSigning);
         var pem = await provider.RootAsync(state, cancellationToken);
-        var root = RootList.RecordOf(pem, _issuer.DetailsOf(pem), wanted);
+        var root = RootList.RecordOf(pem, _issuer.GetDetails(pem), wanted);
         if (root.ID == state.Active?.ID)
         {
             // The operator has given the same root in another way.
@@ -89,11 +89,11 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         }
         else if (isCrossSigned && state is { Active: { } old, Configuration: { } stored })
         {
-            var crossSigned = await providers.Of(state, stored, author).CrossSignAsync(pem, cancellationToken);
+            var crossSigned = await providers.Create(state, stored, author).CrossSignAsync(pem, cancellationToken);
             // Vault signs with whatever root its mount has by now.
             Require(
                 stored.Provider != ProviderSettings.Vault
-                    || _issuer.FaultOfChain(crossSigned, old.RootCert, seams.Time.GetUtcNow()) is null,
+                    || _issuer.ValidateChain(crossSigned, old.RootCert, seams.Time.GetUtcNow()) is null,
                 $"Vault cannot cross-sign with the active root ({old.ID}); {ByForce}"
             );
             root = root with { IntermediateCerts = [crossSigned] };

@@ -22,7 +22,7 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
     {
         if (state is not { CanSign: true, Active: { } root, Settings: { } settings, Configuration: { } configuration })
         {
-            var unusable = state.Configuration is { } stored ? ProviderSettings.Of(stored).Error?.Text : null;
+            var unusable = state.Configuration is { } stored ? ProviderSettings.Parse(stored).Error?.Text : null;
             var reason = unusable ?? (state.Active is null ? "no root certificate" : "provider is nil");
             var code = unusable is null ? RpcErrorCode.NotReady : RpcErrorCode.Invalid;
             throw new CAException(new RpcError(code, $"{Unready}: {reason}"));
@@ -31,10 +31,10 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
         RequireValid("root", root.NotAfter.ToDateTimeOffset(), now);
         if (state.Intermediate is { } intermediate)
         {
-            RequireValid("intermediate", issuer.DetailsOf(intermediate).Terms.NotAfter, now);
+            RequireValid("intermediate", issuer.GetDetails(intermediate).Terms.NotAfter, now);
         }
 
-        return new ReadyCA(providers.Of(state, configuration, author), root, settings, state.TrustDomain);
+        return new ReadyCA(providers.Create(state, configuration, author), root, settings, state.TrustDomain);
     }
 
     private static void RequireValid(string what, DateTimeOffset end, DateTimeOffset now)

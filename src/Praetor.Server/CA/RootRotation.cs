@@ -25,7 +25,7 @@ internal static class RootRotation
             );
         }
 
-        var settings = CAException.ValueOf(ProviderSettings.Of(stored));
+        var settings = CAException.GetValueOrThrow(ProviderSettings.Parse(stored));
         if (settings.RootCert.Length > 0)
         {
             throw new CAException(

@@ -33,7 +33,7 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
             MaxQueryTime = ReplicationLoop.WaitMax,
             ReturnIfIndexIsLower = true,
         };
-        return ValueOf(await primary.CallAsync(CAMethods.Roots, request, cancellationToken));
+        return GetValueOrThrow(await primary.CallAsync(CAMethods.Roots, request, cancellationToken));
     }
 
     /// <summary>
@@ -64,7 +64,7 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
             Token = seams.AgentTokens[AgentTokenKind.Replication],
             CSR = pending.Request,
         };
-        var pem = ValueOf(await primary.CallAsync(CAMethods.SignIntermediate, request, cancellationToken));
+        var pem = GetValueOrThrow(await primary.CallAsync(CAMethods.SignIntermediate, request, cancellationToken));
 
         // As in Consul, a renewal appends the intermediate certificate, and a change of the configuration replaces the
         // earlier ones.

@@ -28,13 +28,13 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
         CancellationToken cancellationToken
     )
     {
-        var requested = signer.RequestOf(request.CSR);
-        return DenialOf(requested.Id, caller.Permissions) is { } denial
+        var requested = signer.ParseRequest(request.CSR);
+        return Authorize(requested.Id, caller.Permissions) is { } denial
             ? throw new CAException(denial)
             : signer.SignAsync(requested, caller.Author, cancellationToken);
     }
 
-    private static RpcError? DenialOf(SpiffeId id, Authorizer permissions) =>
+    private static RpcError? Authorize(SpiffeId id, Authorizer permissions) =>
         id switch
         {
             ServiceSpiffeId service => permissions.Require(AclResource.Service, AclAccess.Write, service.Service),
@@ -50,12 +50,12 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
         CancellationToken cancellationToken
     )
     {
-        var refusal = settings.IsPrimary
+        var rejection = settings.IsPrimary
             ? caller.Permissions.Require(AclResource.Operator, AclAccess.Write)
             : RpcError.Invalid("not the primary datacenter");
-        if (refusal is not null)
+        if (rejection is not null)
         {
-            throw new CAException(refusal);
+            throw new CAException(rejection);
         }
 
         var ca = await signer.ReadyAsync(caller.Author, cancellationToken);
@@ -69,7 +69,7 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
             ),
             [var uri] when !NameCase.Same(uri, names.Uris[0]) =>
                 $"incoming CSR domain {GoQuote.Quote(uri)} is not valid for our domain {GoQuote.Quote(names.Uris[0])}",
-            _ => LeafRules.FaultOf(requested.Key),
+            _ => LeafRules.Validate(requested.Key),
         };
         return fault is null
             ? await ca.Provider.SignIntermediateAsync(new(request.CSR, requested.Key, names), cancellationToken)

@@ -13,7 +13,7 @@ internal sealed class SigningLimits(TimeProvider time)
 {
     // As in Consul. Small bursts are served, and agents retry the rejected requests at random times.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMilliseconds(500);
-    private static readonly RpcError Refusal = new(RpcErrorCode.RateLimited, WellKnownErrors.SigningRateLimited);
+    private static readonly RpcError Rejection = new(RpcErrorCode.RateLimited, WellKnownErrors.SigningRateLimited);
 
     // Guards the field below.
     private readonly Lock _gate = new();
@@ -33,7 +33,7 @@ internal sealed class SigningLimits(TimeProvider time)
         var limits = LimitsOf(settings);
         if (limits.Rate is { } rate)
         {
-            await Task.Delay(rate.TryReserve(WaitMax) ?? throw new CAException(Refusal), time, cancellationToken);
+            await Task.Delay(rate.TryReserve(WaitMax) ?? throw new CAException(Rejection), time, cancellationToken);
         }
 
         if (limits.Slots is not { } slots)
@@ -48,7 +48,7 @@ internal sealed class SigningLimits(TimeProvider time)
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            throw new CAException(Refusal);
+            throw new CAException(Rejection);
         }
 
         try

@@ -14,23 +14,23 @@ namespace Praetor.Server.Catalog;
 internal static class CatalogLimits
 {
     /// <summary>The error for the first limit that the written records exceed; null if they exceed none.</summary>
-    public static string? FaultOf(
+    public static string? Validate(
         StateView view,
         IReadOnlyList<(string Node, NodeService Service)> services,
         IReadOnlyList<HealthCheck> checks,
         IReadOnlyList<Node> nodes
     )
     {
-        if (nodes.FirstOrDefault(static it => WireRecords.LengthOf(it) > SizeLimits.Catalog.NodeBytes) is { } node)
+        if (nodes.FirstOrDefault(static it => WireRecords.GetLength(it) > SizeLimits.Catalog.NodeBytes) is { } node)
         {
             return SizeLimits.Reject(
                 $"The addresses and metadata of node {GoQuote.Quote(node.Name)} would take more than {SizeLimits.Catalog.NodeBytes} bytes"
             );
         }
 
-        return CatalogSizes.FaultOfServices(
-                services.Sum(it => WireRecords.LengthOf(it.Service) + AddressBytesOf(view, it.Service))
-            ) ?? FaultOfChecks(view, services, checks);
+        return CatalogSizes.ValidateServices(
+                services.Sum(it => WireRecords.GetLength(it.Service) + AddressBytesOf(view, it.Service))
+            ) ?? ValidateChecks(view, services, checks);
     }
 
     /// <summary>
@@ -43,7 +43,7 @@ internal static class CatalogLimits
             ? entry.Content.Encoded.Length
             : 0;
 
-    private static string? FaultOfChecks(
+    private static string? ValidateChecks(
         StateView view,
         IReadOnlyList<(string Node, NodeService Service)> services,
         IReadOnlyList<HealthCheck> checks
@@ -62,7 +62,7 @@ internal static class CatalogLimits
                 .Append(view.FindService(node, id, peer: ""))
                 .Max(it => CatalogSizes.BytesPerCheck(node, it));
             var added = ofOwner.Count(it => !NameCase.Same(view.FindCheck(node, it.CheckID, peer: "")?.ServiceID, id));
-            if (CatalogSizes.FaultOfChecks(node, bytesEach * (view.CheckCount(node, id) + added), id) is { } fault)
+            if (CatalogSizes.ValidateChecks(node, bytesEach * (view.CheckCount(node, id) + added), id) is { } fault)
             {
                 return fault;
             }
@@ -70,6 +70,6 @@ internal static class CatalogLimits
             requestBytes += bytesEach * ofOwner.Count();
         }
 
-        return CatalogSizes.FaultOfChecksInRequest(requestBytes);
+        return CatalogSizes.ValidateChecksInRequest(requestBytes);
     }
 }

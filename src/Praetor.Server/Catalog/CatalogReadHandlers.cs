@@ -47,7 +47,7 @@ internal sealed class CatalogReadHandlers(
         CancellationToken cancellationToken
     ) =>
         ValueTask.FromResult(
-            RpcResult.Of<IReadOnlyList<string>?>(
+            RpcResult.Success<IReadOnlyList<string>?>(
                 DatacenterOrder.NearestFirst(directory.Datacenters(), settings, servers())
             )
         );

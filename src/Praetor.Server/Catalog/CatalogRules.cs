@@ -15,13 +15,13 @@ internal static class CatalogRules
     /// Only a peering stream may write imported records, because this cluster's ACL rules do not refer to a peer's
     /// names.
     /// </summary>
-    public static RpcError PeerNameRefused { get; } =
+    public static RpcError PeerNameRejected { get; } =
         RpcError.Invalid("cannot register requests with PeerName in them");
 
     /// <summary>Returns the completed request for the Raft log, or a validation error.</summary>
     public static RpcResult<RegisterRequest> Apply(RegisterRequest request)
     {
-        if (FaultOfNode(request.Node, request.ID, request.PeerName) is { } fault)
+        if (ValidateNode(request.Node, request.ID, request.PeerName) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -31,7 +31,7 @@ internal static class CatalogRules
             return RpcError.Invalid("Must provide address if SkipNodeUpdate is not set");
         }
 
-        if (FaultOfLengths(request.Node, request.Address) is { } tooLong)
+        if (ValidateLengths(request.Node, request.Address) is { } tooLong)
         {
             return RpcError.Invalid(tooLong);
         }
@@ -41,17 +41,17 @@ internal static class CatalogRules
             return ApplyToChecks(request);
         }
 
-        if (CatalogSizes.FaultOfNames(service) is { } longer)
+        if (CatalogSizes.ValidateNames(service) is { } longer)
         {
             return RpcError.Invalid(longer);
         }
 
-        if (Apply(service).TryGet(out var completed, out var refusal))
+        if (Apply(service).TryGet(out var completed, out var rejection))
         {
             return ApplyToChecks(request with { Service = completed });
         }
 
-        return refusal;
+        return rejection;
     }
 
     /// <summary>
@@ -61,7 +61,7 @@ internal static class CatalogRules
     /// <param name="datacenter">The default datacenter for nodes.</param>
     public static RpcResult<TxnOp> Apply(TxnOp operation, string datacenter)
     {
-        if (FaultOfLengths(operation) is { } tooLong)
+        if (ValidateLengths(operation) is { } tooLong)
         {
             return RpcError.Invalid(tooLong);
         }
@@ -72,7 +72,7 @@ internal static class CatalogRules
                 // A Consul server would apply the operation without an ACL check, or crash if it cannot decode it.
                 return RpcError.Invalid("operations on intentions are not supported in a transaction");
             case { Node: { Verb: not TxnVerb.Get, Node: var node } write }:
-                return FaultOfNode(node.Name, node.ID, node.PeerName) is { } fault
+                return ValidateNode(node.Name, node.ID, node.PeerName) is { } fault
                     ? RpcError.Invalid(fault)
                     : operation with
                     {
@@ -82,15 +82,15 @@ internal static class CatalogRules
                         },
                     };
             case { Service: { Verb: not TxnVerb.Get } write }:
-                return Apply(write.Service).TryGet(out var service, out var refusal)
+                return Apply(write.Service).TryGet(out var service, out var rejection)
                     ? operation with
                     {
                         Service = write with { Service = service },
                     }
-                    : refusal;
+                    : rejection;
             case { Check: { Verb: not TxnVerb.Get } write }:
                 return write.Check.PeerName.Length > 0
-                    ? PeerNameRefused
+                    ? PeerNameRejected
                     : operation with
                     {
                         Check = write with { Check = WithId(write.Check) },
@@ -100,7 +100,7 @@ internal static class CatalogRules
         }
     }
 
-    private static string? FaultOfNode(string name, string id, string peer)
+    private static string? ValidateNode(string name, string id, string peer)
     {
         if (name.Length == 0)
         {
@@ -109,7 +109,7 @@ internal static class CatalogRules
 
         if (peer.Length > 0)
         {
-            return PeerNameRefused.Text;
+            return PeerNameRejected.Text;
         }
 
         if (id.Length == 0)
@@ -134,7 +134,7 @@ internal static class CatalogRules
     {
         if (service.PeerName.Length > 0)
         {
-            return PeerNameRefused;
+            return PeerNameRejected;
         }
 
         if (service.Service.Length == 0)
@@ -168,7 +168,7 @@ internal static class CatalogRules
         {
             if (check.PeerName.Length > 0)
             {
-                return PeerNameRefused;
+                return PeerNameRejected;
             }
 
             var completed = WithId(check) with
@@ -177,7 +177,7 @@ internal static class CatalogRules
                 // A transaction does not derive the type of its checks.
                 Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Of(check.Definition),
             };
-            if (CatalogSizes.FaultOfNames(completed) is { } tooLong)
+            if (CatalogSizes.ValidateNames(completed) is { } tooLong)
             {
                 return RpcError.Invalid(tooLong);
             }
@@ -202,17 +202,17 @@ internal static class CatalogRules
     /// <summary>
     /// Checks only writes, so that a record which Consul has stored under a longer name can still be read and deleted.
     /// </summary>
-    private static string? FaultOfLengths(TxnOp operation) =>
+    private static string? ValidateLengths(TxnOp operation) =>
         operation switch
         {
-            { Node: { Verb: TxnVerb.Set or TxnVerb.Cas, Node: var node } } => FaultOfLengths(node.Name, node.Address),
-            { Service: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => CatalogSizes.FaultOfNames(write.Service),
-            { Check: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => CatalogSizes.FaultOfNames(WithId(write.Check)),
+            { Node: { Verb: TxnVerb.Set or TxnVerb.Cas, Node: var node } } => ValidateLengths(node.Name, node.Address),
+            { Service: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => CatalogSizes.ValidateNames(write.Service),
+            { Check: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => CatalogSizes.ValidateNames(WithId(write.Check)),
             _ => null,
         };
 
-    private static string? FaultOfLengths(string node, string address) =>
-        NameLength.FaultOf(("Node name", node), ("Node address", address));
+    private static string? ValidateLengths(string node, string address) =>
+        NameLength.Validate(("Node name", node), ("Node address", address));
 
     private static HealthCheck WithId(HealthCheck check) =>
         check.CheckID.Length > 0 ? check : check with { CheckID = check.Name };

@@ -28,7 +28,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return fault;
         }
 
-        var permissions = PermissionsOf(caller);
+        var permissions = GetPermissions(caller);
         if (permissions.Register(completed) is { } denial)
         {
             return denial;
@@ -49,7 +49,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         using var hold = await locks.LockAsync(
             RecordsOf(completed, permissions),
             caller,
-            () => PermissionsOf(caller).Register(completed)
+            () => GetPermissions(caller).Register(completed)
         );
         if (hold.Denial is { } since)
         {
@@ -68,11 +68,11 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
     private async ValueTask<RpcResult<EmptyReply>> ProposeAsync(RegisterRequest request, Caller caller)
     {
         var checks = request.Checks ?? [];
-        var excess = CatalogLimits.FaultOf(
+        var excess = CatalogLimits.Validate(
             store.View(),
             request.Service is { } service ? [(request.Node, service)] : [],
             checks,
-            PermissionsOf(caller).ChangesNode(request) ? [RegisteredNode.Of(request)] : []
+            GetPermissions(caller).ChangesNode(request) ? [RegisteredNode.From(request)] : []
         );
         if (excess is not null)
         {
@@ -113,10 +113,10 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
 
         if (request.PeerName.Length > 0)
         {
-            return CatalogRules.PeerNameRefused;
+            return CatalogRules.PeerNameRejected;
         }
 
-        if (PermissionsOf(caller).Deregister(request) is { } denial)
+        if (GetPermissions(caller).Deregister(request) is { } denial)
         {
             return denial;
         }
@@ -124,13 +124,13 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         using var hold = await locks.LockAsync(
             RecordsOf(request),
             caller,
-            () => PermissionsOf(caller).Deregister(request)
+            () => GetPermissions(caller).Deregister(request)
         );
         return hold.Denial
             ?? await proposals.ProposeAsync(MessageType.Deregister, request, caller.Author, CancellationToken.None);
     }
 
-    private CatalogWritePermissions PermissionsOf(Caller caller) => new(caller.Permissions, store.View());
+    private CatalogWritePermissions GetPermissions(Caller caller) => new(caller.Permissions, store.View());
 
     // Evaluated lazily, because the keys are not needed if ACLs are disabled.
     private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWritePermissions permissions)

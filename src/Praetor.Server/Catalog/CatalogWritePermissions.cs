@@ -29,7 +29,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return ofService;
         }
 
-        if (ChangesNode(request) && WriteNode(RegisteredNode.Of(request)) is { } ofNode)
+        if (ChangesNode(request) && WriteNode(RegisteredNode.From(request)) is { } ofNode)
         {
             return ofNode;
         }
@@ -48,7 +48,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     /// <summary>Whether a registration creates its node or changes it.</summary>
     public bool ChangesNode(RegisterRequest request) =>
         view.FindNodeByName(request.Node, peer: "") is not { } present
-        || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
+        || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.From(request)));
 
     /// <summary>
     /// The permission to write a node includes removing everything on that node, because the node's agent removes the

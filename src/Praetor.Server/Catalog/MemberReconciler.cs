@@ -126,7 +126,7 @@ internal sealed partial class MemberReconciler(
     {
         if (ExternalNode(name, member) is { } external)
         {
-            return FaultOfTakeover(external, member);
+            return ValidateTakeover(external, member);
         }
 
         if (member is null)
@@ -152,7 +152,7 @@ internal sealed partial class MemberReconciler(
             ? MemberRegistration.ExternalNode(store.View(), name, member)
             : null;
 
-    private RpcError? FaultOfTakeover(Node external, SerfMember? member) =>
+    private RpcError? ValidateTakeover(Node external, SerfMember? member) =>
         member?.Status == MemberStatus.Alive && MemberRegistration.IsAgentOf(member, settings.Datacenter)
             ? RpcError.Invalid(
                 $"node {GoQuote.Quote(external.Name)} was registered without an agent. To take the node over, "
@@ -197,9 +197,9 @@ internal sealed partial class MemberReconciler(
             return null;
         }
 
-        if (!CatalogRules.Apply(wanted).TryGet(out var request, out var refusal))
+        if (!CatalogRules.Apply(wanted).TryGet(out var request, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         log(logger, wanted.Node);

@@ -40,7 +40,7 @@ internal static class MemberRegistration
         return concerned.FirstOrDefault(node =>
             node is not null
             && !(id.Length > 0 && NameCase.Same(node.ID, id) && NameCase.Same(node.Name, name))
-            && SerfHealthOf(snapshot, node.Name) is null
+            && FindSerfHealth(snapshot, node.Name) is null
         );
     }
 
@@ -57,7 +57,7 @@ internal static class MemberRegistration
         var isThere =
             node is not null
             && HasService(snapshot, node, wanted.Service)
-            && SerfHealthOf(snapshot, member.Name) == HealthStatus.Passing;
+            && FindSerfHealth(snapshot, member.Name) == HealthStatus.Passing;
         // The agent writes its node's metadata and tagged addresses itself, possibly concurrently. They are kept unless
         // the node's ID or address has changed. A missing node is still created.
         return isThere ? null : wanted with { SkipNodeUpdate = true };
@@ -72,7 +72,7 @@ internal static class MemberRegistration
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
         && snapshot.FindNodeByName(member.Name, peer: "") is { ID.Length: > 0 } node
         && !NameCase.Same(node.ID, id)
-        && SerfHealthOf(snapshot, node.Name) is not (null or HealthStatus.Critical)
+        && FindSerfHealth(snapshot, node.Name) is not (null or HealthStatus.Critical)
             ? Critical(member, datacenter) with
             {
                 ID = node.ID,
@@ -88,7 +88,7 @@ internal static class MemberRegistration
         if (
             snapshot.FindNodeByName(member.Name, peer: "") is not { } node
             || (id.Length > 0 && node.ID.Length > 0 && node.ID != id)
-            || SerfHealthOf(snapshot, member.Name) == HealthStatus.Critical
+            || FindSerfHealth(snapshot, member.Name) == HealthStatus.Critical
         )
         {
             return null;
@@ -170,7 +170,7 @@ internal static class MemberRegistration
     private static bool HasService(StateView snapshot, Node node, NodeService? wanted) =>
         wanted is null || (snapshot.ServiceOn(node, wanted.ID) is { } instance && instance.SameContent(wanted));
 
-    private static string? SerfHealthOf(StateView snapshot, string node) =>
+    private static string? FindSerfHealth(StateView snapshot, string node) =>
         snapshot
             .NodeChecks(null, node, peer: "")
             .Value.FirstOrDefault(static check => check.CheckID == SerfHealth)

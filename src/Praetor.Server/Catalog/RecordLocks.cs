@@ -120,11 +120,11 @@ internal readonly record struct RecordKey(int Hash)
 {
     /// <summary>A node is found by its name, and by its ID.</summary>
     public static RecordKey[] OfNode(string name, string id) =>
-        id.Length > 0 ? [Of('n', name, ""), Of('n', "", id)] : [Of('n', name, "")];
+        id.Length > 0 ? [Create('n', name, ""), Create('n', "", id)] : [Create('n', name, "")];
 
-    public static RecordKey OfService(string node, string id) => Of('s', node, id);
+    public static RecordKey OfService(string node, string id) => Create('s', node, id);
 
-    public static RecordKey OfCheck(string node, string id) => Of('c', node, id);
+    public static RecordKey OfCheck(string node, string id) => Create('c', node, id);
 
     /// <summary>Returns the keys of the check and of the service instance that determines its permissions.</summary>
     public static RecordKey[] OfCheck(HealthCheck check) =>
@@ -132,6 +132,6 @@ internal readonly record struct RecordKey(int Hash)
             ? [OfCheck(check.Node, check.CheckID), OfService(check.Node, check.ServiceID)]
             : [OfCheck(check.Node, check.CheckID)];
 
-    private static RecordKey Of(char kind, string node, string id) =>
+    private static RecordKey Create(char kind, string node, string id) =>
         new(HashCode.Combine(kind, NameCase.Comparer.GetHashCode(node), NameCase.Comparer.GetHashCode(id)));
 }

@@ -21,7 +21,7 @@ internal sealed class SummaryHandler(BlockingQuery queries)
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        ReadableCatalog.FaultOf(request) is { } fault
+        ReadableCatalog.Validate(request) is { } fault
             ? ValueTask.FromResult<RpcResult<IndexedCatalogSummary>>(RpcError.Invalid(fault))
             : queries.RunAsync<IndexedCatalogSummary>(
                 request,

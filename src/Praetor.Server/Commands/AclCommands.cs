@@ -58,7 +58,7 @@ internal static class AclCommands
     }
 
     private static WriteOutcome OrConflict(WriteOutcome outcome) =>
-        outcome == WriteOutcome.NotDone ? WriteOutcome.Refused(AclErrors.TokenConflict) : outcome;
+        outcome == WriteOutcome.NotDone ? WriteOutcome.Rejected(AclErrors.TokenConflict) : outcome;
 
     private static WriteOutcome Each<T>(IReadOnlyList<T>? items, Action<T> apply) =>
         Each(
@@ -74,9 +74,9 @@ internal static class AclCommands
     {
         foreach (var item in items ?? [])
         {
-            if (apply(item) is { IsRefused: true } refused)
+            if (apply(item) is { IsRejected: true } rejected)
             {
-                return refused;
+                return rejected;
             }
         }
 

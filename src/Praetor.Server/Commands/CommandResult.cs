@@ -25,10 +25,10 @@ internal abstract record CommandResult : ApplyResult
     public static CommandResult Incomplete { get; } = new PartStored();
 
     /// <summary>Whether the entry's transaction is rolled back.</summary>
-    public bool IsRefused => this is Refused or Transaction { Response.Errors.Count: > 0 };
+    public bool IsRejected => this is Rejected or Transaction { Response.Errors.Count: > 0 };
 
-    public static CommandResult Of(WriteOutcome outcome) =>
-        outcome.IsRefused ? new Refused(outcome.Refusal)
+    public static CommandResult From(WriteOutcome outcome) =>
+        outcome.IsRejected ? new Rejected(outcome.Rejection)
         : outcome.IsDone ? Done
         : NotDone;
 
@@ -39,7 +39,7 @@ internal abstract record CommandResult : ApplyResult
     internal sealed record PartStored : CommandResult;
 
     /// <summary>The state does not allow the command; the text is Consul's.</summary>
-    internal sealed record Refused(string Text) : CommandResult;
+    internal sealed record Rejected(string Text) : CommandResult;
 
     /// <summary>The results of a transaction's operations, or their errors.</summary>
     internal sealed record Transaction(TxnResponse Response) : CommandResult;

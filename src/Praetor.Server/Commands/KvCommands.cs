@@ -29,7 +29,7 @@ internal static class KvCommands
             case KvOp.Unlock:
                 return transaction.KvUnlock(entry);
             default:
-                return WriteOutcome.Refused($"Invalid KVS operation '{request.Op}'");
+                return WriteOutcome.Rejected($"Invalid KVS operation '{request.Op}'");
         }
     }
 }

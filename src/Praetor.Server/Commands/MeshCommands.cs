@@ -24,7 +24,7 @@ internal static class MeshCommands
             case ConfigEntryOp.DeleteCas:
                 return transaction.DeleteConfigEntryIfUnchanged(entry);
             default:
-                return WriteOutcome.Refused($"invalid config entry operation type: {request.Op}");
+                return WriteOutcome.Rejected($"invalid config entry operation type: {request.Op}");
         }
     }
 
@@ -52,7 +52,7 @@ internal static class MeshCommands
                 transaction.DeleteLegacyIntention(intention.Value.ID);
                 return WriteOutcome.Done;
             default:
-                return WriteOutcome.Refused($"Invalid Intention operation '{request.Op}'");
+                return WriteOutcome.Rejected($"Invalid Intention operation '{request.Op}'");
         }
     }
 
@@ -64,14 +64,14 @@ internal static class MeshCommands
         switch (request.Op)
         {
             case "set-config" when configuration.Value.ModifyIndex != 0:
-                return CommandResult.Of(transaction.SetCAConfigurationIfUnchanged(configuration));
+                return CommandResult.From(transaction.SetCAConfigurationIfUnchanged(configuration));
             case "set-config":
                 transaction.SetCAConfiguration(configuration);
                 return CommandResult.Done;
             case "set-roots":
-                return CommandResult.Of(transaction.SetCARoots(request.Roots ?? [], request.Index));
+                return CommandResult.From(transaction.SetCARoots(request.Roots ?? [], request.Index));
             case "set-roots-config":
-                return CommandResult.Of(
+                return CommandResult.From(
                     transaction.SetCARootsAndConfiguration(request.Roots ?? [], request.Index, configuration)
                 );
             case "set-provider-state":
@@ -83,7 +83,7 @@ internal static class MeshCommands
             case "increment-provider-serial":
                 return new CommandResult.Serial(transaction.TakeCertificateSerial());
             default:
-                return new CommandResult.Refused($"Invalid CA operation '{request.Op}'");
+                return new CommandResult.Rejected($"Invalid CA operation '{request.Op}'");
         }
     }
 }

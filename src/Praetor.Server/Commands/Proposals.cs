@@ -38,7 +38,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ProposeRecordAsync(type, command, author, NothingOf, cancellationToken);
+        ProposeRecordAsync(type, command, author, ToEmptyReply, cancellationToken);
 
     /// <summary>Proposes a command regardless of the state quota. Used for membership changes from gossip.</summary>
     public async ValueTask<RpcResult<EmptyReply>> ProposeWithoutQuotaAsync<TCommand>(
@@ -47,7 +47,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ResultOf(await AppendAsync(Command.Encode(type, command), cancellationToken), NothingOf);
+        ResultOf(await AppendAsync(Command.Encode(type, command), cancellationToken), ToEmptyReply);
 
     /// <summary>Proposes a command that is a list of records.</summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeListAsync<TRecord>(
@@ -56,7 +56,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         CancellationToken cancellationToken
     )
         where TRecord : IWireRecord<TRecord> =>
-        ProposeAsync(type, Command.EncodeList(type, records), CommandAuthor.None, NothingOf, cancellationToken);
+        ProposeAsync(type, Command.EncodeList(type, records), CommandAuthor.None, ToEmptyReply, cancellationToken);
 
     /// <summary>Proposes a peering command, which is a protobuf message. It succeeds even if nothing changes.</summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeMessageAsync(
@@ -155,7 +155,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         );
 
     /// <summary>Returns the error for a command without a condition that was not applied, or null.</summary>
-    public static RpcError? ErrorOf(ProposeOutcome outcome) => ResultOf(outcome, NothingOf).Error;
+    public static RpcError? ErrorOf(ProposeOutcome outcome) => ResultOf(outcome, ToEmptyReply).Error;
 
     private ValueTask<RpcResult<TReply>> ProposeRecordAsync<TCommand, TReply>(
         MessageType type,
@@ -182,11 +182,11 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         Func<ApplyResult?, TReply> replyOf
     ) => () => ProposeAsync(type, command, author, replyOf, CancellationToken.None);
 
-    private static EmptyReply NothingOf(ApplyResult? result) =>
+    private static EmptyReply ToEmptyReply(ApplyResult? result) =>
         result is CommandResult.Applied ? Nothing : throw Unexpected(result);
 
     private static InvariantException Unexpected(ApplyResult? result) =>
-        new($"A command was answered with {result?.GetType().Name ?? "nothing"}, which its proposer does not expect.");
+        new($"A command returned {result?.GetType().Name ?? "nothing"}, which its proposer does not expect.");
 
     private async ValueTask<RpcResult<TReply>> ProposeAsync<TReply>(
         MessageType type,
@@ -200,7 +200,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         // peering commands, which are not msgpack.
         var mayBeDeep =
             type is not (MessageType.Kvs or (>= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite));
-        if (mayBeDeep && StoredValues.FaultOf(command.Span[1..]) is { } fault)
+        if (mayBeDeep && StoredValues.Validate(command.Span[1..]) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -232,8 +232,8 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
     private static RpcResult<TReply> ResultOf<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
         outcome.Status switch
         {
-            ProposeStatus.Applied when outcome.Response is CommandResult.Refused refused => RpcError.FromRejection(
-                refused.Text
+            ProposeStatus.Applied when outcome.Response is CommandResult.Rejected rejected => RpcError.FromRejection(
+                rejected.Text
             ),
             ProposeStatus.Applied => replyOf(outcome.Response),
             ProposeStatus.NotLeader or ProposeStatus.Busy => RpcError.NoLeader,

@@ -14,7 +14,7 @@ internal static class QuotaRules
 {
     /// <summary>Whether commands of this type can add records that count for the size of the state.</summary>
     public static bool Covers(ReadOnlySpan<byte> command) =>
-        TypeOf(command)
+        GetMessageType(command)
             is MessageType.Kvs
                 or MessageType.Txn
                 or MessageType.Register
@@ -23,13 +23,13 @@ internal static class QuotaRules
                 or MessageType.PreparedQuery
                 or MessageType.ConfigEntry
                 or MessageType.Intention
-        || IsAclWrite(TypeOf(command));
+        || IsAclWrite(GetMessageType(command));
 
     /// <summary>
     /// Recognizes the deletions that can have a condition. They need no room even if the condition fails.
     /// </summary>
     public static bool IsDeletion(ReadOnlySpan<byte> command) =>
-        TypeOf(command) switch
+        GetMessageType(command) switch
         {
             MessageType.Kvs => IsDeletion(Read<KvsRequest>(command).Op),
             MessageType.ConfigEntry => IsDeletion(Read<ConfigEntryRequest>(command).Op),
@@ -43,7 +43,7 @@ internal static class QuotaRules
     /// Whether the command may use the reserve, because health checks, locks or security depend on it.
     /// </summary>
     public static bool IsEssential(ReadOnlySpan<byte> command, StateView state) =>
-        TypeOf(command) switch
+        GetMessageType(command) switch
         {
             MessageType.Session or MessageType.CoordinateBatchUpdate => true,
             MessageType.Kvs => Read<KvsRequest>(command).Op is KvOp.Lock or KvOp.Unlock,
@@ -56,7 +56,7 @@ internal static class QuotaRules
 
     /// <summary>Whether the command writes intentions or ACL records, which can revoke access.</summary>
     public static bool ChangesAccess(ReadOnlySpan<byte> command) =>
-        TypeOf(command) switch
+        GetMessageType(command) switch
         {
             MessageType.Intention => true,
             MessageType.ConfigEntry => Read<ConfigEntryRequest>(command).Entry.Kind
@@ -84,7 +84,7 @@ internal static class QuotaRules
             && checks.All(it => state.FindCheck(request.Node, it.CheckID, peer: "") is not null)
         );
 
-    private static MessageType TypeOf(ReadOnlySpan<byte> command) =>
+    private static MessageType GetMessageType(ReadOnlySpan<byte> command) =>
         (MessageType)(command[0] & ~Command.IgnoreUnknownFlag);
 
     private static T Read<T>(ReadOnlySpan<byte> command)

@@ -59,7 +59,7 @@ internal sealed partial class ServerStateMachine(
         }
 
         var response = ApplyOrRollBack(entry);
-        if (response.IsRefused && !entry.Extensions.IsEmpty)
+        if (response.IsRejected && !entry.Extensions.IsEmpty)
         {
             // The rollback has restored the earlier chunks of the rejected command.
             using var transaction = store.Begin(entry.Index.Value);
@@ -115,7 +115,7 @@ internal sealed partial class ServerStateMachine(
             return response;
         }
 
-        if (!response.IsRefused)
+        if (!response.IsRejected)
         {
             transaction.Stage();
             UpdateLockDelays(transaction, entry.AppendedAt);
@@ -164,7 +164,7 @@ internal sealed partial class ServerStateMachine(
                 AdoptVersion(transaction.View.ClusterVersion, entry.Index);
             }
 
-            if (!response.IsRefused)
+            if (!response.IsRejected)
             {
                 journal?.Record(transaction, entry, command);
             }

@@ -24,7 +24,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
         switch (type)
         {
             case MessageType.Register:
-                return DoneUnlessRefused(transaction.EnsureRegistration(Read<RegisterRequest>(record)));
+                return DoneUnlessRejected(transaction.EnsureRegistration(Read<RegisterRequest>(record)));
             case MessageType.Deregister:
                 transaction.Deregister(Read<DeregisterRequest>(record));
                 return CommandResult.Done;
@@ -47,7 +47,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
             case MessageType.AclBootstrap
             or (>= MessageType.AclTokenSet and <= MessageType.AclPolicyDelete)
             or (>= MessageType.AclRoleSet and <= MessageType.AclAuthMethodDelete):
-                return DoneUnlessRefused(AclCommands.Apply(transaction, type, record));
+                return DoneUnlessRejected(AclCommands.Apply(transaction, type, record));
             case MessageType.Intention:
                 return Intention(transaction, Read<IntentionRequest>(record));
             case MessageType.ConnectCA:
@@ -60,9 +60,9 @@ internal sealed class StateCommands(CommandMetrics? metrics)
             case MessageType.FederationState:
                 return FederationState(transaction, Read<FederationStateRequest>(record));
             case >= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite:
-                return DoneUnlessRefused(PeeringCommands.Apply(transaction, type, record));
+                return DoneUnlessRejected(PeeringCommands.Apply(transaction, type, record));
             case MessageType.ResourceOperation when ResourceCommands.Apply(transaction, record) is { } outcome:
-                return CommandResult.Of(outcome);
+                return CommandResult.From(outcome);
             case MessageType.UpdateVirtualIP:
                 return ManualVirtualIPs(transaction, Read<ServiceVirtualIP>(record));
             case MessageType.RaftLogVerifierCheckpoint:
@@ -70,7 +70,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
             case MessageType.Journal:
                 return CommandResult.Done;
             case MessageType.LegacyAcl:
-                return new CommandResult.Refused("legacy ACL command has been removed with the legacy ACL system");
+                return new CommandResult.Rejected("legacy ACL command has been removed with the legacy ACL system");
             default:
                 return null;
         }
@@ -80,13 +80,13 @@ internal sealed class StateCommands(CommandMetrics? metrics)
         where T : IWireRecord<T> => WireRecords.Decode<T>(record);
 
     /// <summary>For commands whose proposer only needs to know about a rejection.</summary>
-    private static CommandResult DoneUnlessRefused(WriteOutcome outcome) =>
-        outcome.IsRefused ? new CommandResult.Refused(outcome.Refusal) : CommandResult.Done;
+    private static CommandResult DoneUnlessRejected(WriteOutcome outcome) =>
+        outcome.IsRejected ? new CommandResult.Rejected(outcome.Rejection) : CommandResult.Done;
 
     private CommandResult Kvs(StateTransaction transaction, KvsRequest request)
     {
         metrics?.Operation(request.Op);
-        return CommandResult.Of(KvCommands.Apply(transaction, request));
+        return CommandResult.From(KvCommands.Apply(transaction, request));
     }
 
     private CommandResult Tombstones(StateTransaction transaction, TombstoneRequest request)
@@ -99,7 +99,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
     private CommandResult ConfigEntry(StateTransaction transaction, ConfigEntryRequest request)
     {
         metrics?.Operation(request.Op);
-        return CommandResult.Of(MeshCommands.ApplyConfigEntry(transaction, request));
+        return CommandResult.From(MeshCommands.ApplyConfigEntry(transaction, request));
     }
 
     private CommandResult PreparedQuery(StateTransaction transaction, PreparedQueryRequest request)
@@ -108,19 +108,19 @@ internal sealed class StateCommands(CommandMetrics? metrics)
         switch (request.Op)
         {
             case PreparedQueryOp.Create or PreparedQueryOp.Update:
-                return DoneUnlessRefused(transaction.SetPreparedQuery(request.Query));
+                return DoneUnlessRejected(transaction.SetPreparedQuery(request.Query));
             case PreparedQueryOp.Delete:
                 transaction.DeletePreparedQuery(request.Query.ID);
                 return CommandResult.Done;
             default:
-                return new CommandResult.Refused($"Invalid PreparedQuery operation: {request.Op}");
+                return new CommandResult.Rejected($"Invalid PreparedQuery operation: {request.Op}");
         }
     }
 
     private CommandResult Intention(StateTransaction transaction, IntentionRequest request)
     {
         metrics?.Operation(request.Op);
-        return DoneUnlessRefused(MeshCommands.ApplyIntention(transaction, request));
+        return DoneUnlessRejected(MeshCommands.ApplyIntention(transaction, request));
     }
 
     private CommandResult CertificateAuthority(StateTransaction transaction, CARequest request)
@@ -142,7 +142,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
                 transaction.DeleteFederationState(state.Value.Datacenter);
                 return CommandResult.Done;
             default:
-                return new CommandResult.Refused($"invalid federation state operation type: {request.Op}");
+                return new CommandResult.Rejected($"invalid federation state operation type: {request.Op}");
         }
     }
 
@@ -157,7 +157,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
         metrics?.Operation(request.Op);
         if (request.Op == SessionOp.Create)
         {
-            return DoneUnlessRefused(transaction.SessionCreate(request.Session));
+            return DoneUnlessRejected(transaction.SessionCreate(request.Session));
         }
 
         transaction.SessionDestroy(request.Session.ID);
@@ -177,7 +177,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
     {
         if (request.CompareAndSet)
         {
-            return CommandResult.Of(
+            return CommandResult.From(
                 transaction.SetAutopilotConfigIfUnchanged(request.Config, request.Config.ModifyIndex)
             );
         }

@@ -172,7 +172,7 @@ internal sealed partial class StateQuota(
         }
 
         using var trial = store.BeginTrial();
-        conditionFails = Trials.Apply(trial, command) is CommandResult.ConditionFailed or { IsRefused: true };
+        conditionFails = Trials.Apply(trial, command) is CommandResult.ConditionFailed or { IsRejected: true };
         return conditionFails ? (long)command.Length * GrowthFactorUsual : trial.EnlargedBytes;
     }
 

@@ -111,7 +111,7 @@ internal sealed class CentralConfigQuery
         _bytesLeft -= (long)overrides * OverrideBytes;
         _bytesLeft -= central is null
             ? SizeLimits.Proxies.CentralUpstreamBytes
-            : WireRecords.LengthOf(central with { UpstreamConfigs = null })
+            : WireRecords.GetLength(central with { UpstreamConfigs = null })
                 + ServiceConfigResolution.MergedBytes(request, central.UpstreamConfigs ?? []);
         return central is null ? null : (central.Index, CentralConfig.Merge(proxy, central));
     }

@@ -40,7 +40,7 @@ internal sealed partial class ConfigEntryBootstrap(
         foreach (var entry in entries.Where(it => view.ConfigEntry(null, it.Kind, it.Name).Value is null))
         {
             var result =
-                EntryLimits.FaultOfChainSize(store.View().EntrySet(null).Value, entry)
+                EntryLimits.ValidateChainSize(store.View().EntrySet(null).Value, entry)
                 ?? await proposals.ProposeConditionalAsync(
                     MessageType.ConfigEntry,
                     // Only if it still does not exist.

@@ -43,16 +43,16 @@ internal sealed class ConfigEntryHandlers(
     {
         if (!settings.IsPrimary)
         {
-            return FaultOfSecondary(request)
+            return ValidateSecondary(request)
                 ?? await ToPrimaryAsync(ConfigEntryMethods.Apply, request, cancellationToken);
         }
 
-        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        if (AuthorizeWrite(request.Entry, caller.Permissions) is { } denial)
         {
             return denial;
         }
 
-        if (await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
+        if (await intentions.ValidateChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
         {
             return fault;
         }
@@ -68,7 +68,7 @@ internal sealed class ConfigEntryHandlers(
     /// Rejects <c>exported-services</c>, which is not replicated. Forwarding the write would change the exports of a
     /// datacenter that the client did not mean.
     /// </summary>
-    private static RpcError? FaultOfSecondary(ConfigEntryRequest request) =>
+    private static RpcError? ValidateSecondary(ConfigEntryRequest request) =>
         request.Entry.Kind != ConfigEntryKinds.ExportedServices
             ? null
             : RpcError.Invalid(
@@ -85,19 +85,19 @@ internal sealed class ConfigEntryHandlers(
     )
     {
         var decision = EntryDecision.OfWrite(request.Entry, view.EntrySet(null).Value, limits.IsLimited);
-        if (!decision.TryGet(out var entry, out var refusal))
+        if (!decision.TryGet(out var entry, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         // Authorize again. Only now is the config entry known to be decodable, and the stored version may have changed
         // while this request was queued.
-        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        if (AuthorizeWrite(request.Entry, caller.Permissions) is { } denial)
         {
             return denial;
         }
 
-        if (DenialOfContent(request.Entry, caller.Permissions, view) is { } ofContent)
+        if (AuthorizeContent(request.Entry, caller.Permissions, view) is { } ofContent)
         {
             return ofContent;
         }
@@ -109,7 +109,7 @@ internal sealed class ConfigEntryHandlers(
         }
 
         var op = request.Op == ConfigEntryOp.UpsertCas ? ConfigEntryOp.UpsertCas : ConfigEntryOp.Upsert;
-        if (limits.FaultOf(entry) is not { } fault)
+        if (limits.Validate(entry) is not { } fault)
         {
             return await ProposeAsync(request with { Entry = entry, Op = op }, caller);
         }
@@ -131,12 +131,12 @@ internal sealed class ConfigEntryHandlers(
             return await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
         }
 
-        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        if (AuthorizeWrite(request.Entry, caller.Permissions) is { } denial)
         {
             return denial;
         }
 
-        if (await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
+        if (await intentions.ValidateChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
         {
             return fault;
         }
@@ -168,7 +168,7 @@ internal sealed class ConfigEntryHandlers(
 
         // As in the state machine, a failed check-and-set takes precedence over validation errors.
         var holds = request.Op != ConfigEntryOp.DeleteCas || request.Entry.ModifyIndex == stored.ModifyIndex;
-        if (holds && limits.FaultOfDeletion(stored) is { } fault)
+        if (holds && limits.ValidateDeletion(stored) is { } fault)
         {
             return fault;
         }
@@ -217,7 +217,7 @@ internal sealed class ConfigEntryHandlers(
         CancellationToken cancellationToken
     )
     {
-        var fault = FaultOfList(request);
+        var fault = ValidateList(request);
         return fault is not null
             ? ValueTask.FromResult<RpcResult<IndexedConfigEntries>>(RpcError.Invalid(fault))
             : queries.RunFilteredAsync<ServiceDefaults, IndexedConfigEntries>(
@@ -241,7 +241,7 @@ internal sealed class ConfigEntryHandlers(
             );
     }
 
-    private string? FaultOfList(ConfigEntryQuery request)
+    private string? ValidateList(ConfigEntryQuery request)
     {
         if (!IsKind(request.Kind))
         {
@@ -303,7 +303,7 @@ internal sealed class ConfigEntryHandlers(
             cancellationToken
         );
 
-    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions)
+    private RpcError? AuthorizeWrite(ConfigEntry entry, Authorizer permissions)
     {
         if (permissions.RequireWrite(entry) is { } denial)
         {
@@ -316,7 +316,7 @@ internal sealed class ConfigEntryHandlers(
     /// <summary>
     /// Requires read permission for the services that the config entry names, and <c>mesh:write</c> for code.
     /// </summary>
-    private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer permissions, StateView view) =>
+    private static RpcError? AuthorizeContent(ConfigEntry entry, Authorizer permissions, StateView view) =>
         entry.Kind == ConfigEntryKinds.ServiceDefaults
             ? permissions.RequireForCode(ProxyCode.In(entry.As<ServiceDefaults>()))
             : RoutingEntries

@@ -18,23 +18,23 @@ internal static class EntryDifference
         IReadOnlyList<string> kinds
     )
     {
-        var wanted = primary.ToDictionary(KeyOf);
-        foreach (var gone in local.Where(entry => kinds.Contains(entry.Kind) && !wanted.ContainsKey(KeyOf(entry))))
+        var wanted = primary.ToDictionary(GetKey);
+        foreach (var gone in local.Where(entry => kinds.Contains(entry.Kind) && !wanted.ContainsKey(GetKey(entry))))
         {
             yield return new ConfigEntryRequest(gone, ConfigEntryOp.Delete);
         }
 
-        var present = local.ToDictionary(KeyOf);
+        var present = local.ToDictionary(GetKey);
         foreach (var entry in primary.Where(entry => kinds.Contains(entry.Kind)).Select(ProxyProtocol.Filled))
         {
-            if (!present.TryGetValue(KeyOf(entry), out var known) || HashOf(known) != HashOf(entry))
+            if (!present.TryGetValue(GetKey(entry), out var known) || HashOf(known) != HashOf(entry))
             {
                 yield return new ConfigEntryRequest(entry, ConfigEntryOp.Upsert);
             }
         }
     }
 
-    private static (string Kind, string Name) KeyOf(ConfigEntry entry) => (entry.Kind, entry.Name);
+    private static (string Kind, string Name) GetKey(ConfigEntry entry) => (entry.Kind, entry.Name);
 
     /// <summary>Computes the hash if it is missing, as in config entries from Consul's controllers.</summary>
     private static ulong HashOf(ConfigEntry entry) => entry.Hash is var hash and > 0 ? hash : entry.WithHash().Hash;

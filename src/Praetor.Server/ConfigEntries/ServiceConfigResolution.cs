@@ -62,7 +62,7 @@ internal static class ServiceConfigResolution
     public static long MergedBytes(ServiceConfigRequest request, IReadOnlyList<UpstreamSettings> upstreams)
     {
         var counts = (request.UpstreamServiceNames ?? []).CountBy(static it => it).ToDictionary();
-        return upstreams.Sum(it => WireRecords.LengthOf(it) * counts.GetValueOrDefault(it.Upstream, 1));
+        return upstreams.Sum(it => WireRecords.GetLength(it) * counts.GetValueOrDefault(it.Upstream, 1));
     }
 
     /// <summary>The defaults of a service; empty ones if it has no entry.</summary>

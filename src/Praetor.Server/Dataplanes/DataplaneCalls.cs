@@ -32,8 +32,8 @@ internal sealed class DataplaneCalls(
     private static readonly RpcError ShuttingDown = new(RpcErrorCode.Unavailable, "the server is shutting down");
     private static readonly RpcError TokenMissing = new(RpcErrorCode.TokenNotFound, WellKnownErrors.TokenRequired);
 
-    public async ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken) =>
-        await FaultOfCallAsync("DataplaneService/GetSupportedDataplaneFeatures", cancellationToken)
+    public async ValueTask<RpcError?> AuthorizeFeaturesAsync(string token, CancellationToken cancellationToken) =>
+        await ValidateCallAsync("DataplaneService/GetSupportedDataplaneFeatures", cancellationToken)
         ?? (await IdentifyAsync(token, cancellationToken)).Error;
 
     public IAsyncEnumerable<RpcResult<IndexedCARoots>> WatchRootsAsync(
@@ -48,7 +48,7 @@ internal sealed class DataplaneCalls(
         WatchAsync<IReadOnlyList<ReadyServer>>(
             "ServerDiscoveryService/WatchServers",
             token,
-            async (known, ended) => RpcResult.Of(await servers.NextAsync(known, ended)),
+            async (known, ended) => RpcResult.Success(await servers.NextAsync(known, ended)),
             cancellationToken
         );
 
@@ -58,14 +58,14 @@ internal sealed class DataplaneCalls(
         CancellationToken cancellationToken
     )
     {
-        if (await FaultOfCallAsync(FindProxy, cancellationToken) is { } fault)
+        if (await ValidateCallAsync(FindProxy, cancellationToken) is { } fault)
         {
             return fault;
         }
 
-        return (await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var permissions, out var refusal)
+        return (await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var permissions, out var rejection)
             ? Find(instance.Node, instance.Id, permissions)
-            : refusal;
+            : rejection;
     }
 
     private RpcResult<CatalogProxy> Find(string nameOrId, string id, Authorizer permissions)
@@ -132,12 +132,12 @@ internal sealed class DataplaneCalls(
         where T : class
     {
         T? known = null;
-        var fault = await FaultOfCallAsync(method, cancellationToken);
+        var fault = await ValidateCallAsync(method, cancellationToken);
         while (fault is null)
         {
             if ((await WaitAsync(token, ended => next(known, ended), cancellationToken)).TryGet(out known, out fault))
             {
-                yield return RpcResult.Of(known);
+                yield return RpcResult.Success(known);
             }
         }
 
@@ -156,9 +156,9 @@ internal sealed class DataplaneCalls(
     {
         while (!stopping.IsCancellationRequested)
         {
-            if (!(await IdentifyAsync(token, cancellationToken)).TryGet(out var permissions, out var refusal))
+            if (!(await IdentifyAsync(token, cancellationToken)).TryGet(out var permissions, out var rejection))
             {
-                return refusal;
+                return rejection;
             }
 
             using var watch = tokens.Watch(token, permissions);
@@ -184,8 +184,8 @@ internal sealed class DataplaneCalls(
         return ShuttingDown;
     }
 
-    private async ValueTask<RpcError?> FaultOfCallAsync(string method, CancellationToken cancellationToken) =>
-        limiter.FaultOf(method, isRead: true)
+    private async ValueTask<RpcError?> ValidateCallAsync(string method, CancellationToken cancellationToken) =>
+        limiter.Admit(method, isRead: true)
         ?? (await state.HasStateAsync(cancellationToken) ? null : RpcError.NoLeader);
 
     private async ValueTask<RpcResult<Authorizer>> IdentifyAsync(string token, CancellationToken cancellationToken)

@@ -88,7 +88,7 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
 
     private List<ReadyServer> Present()
     {
-        var wan = directory.ServersOf(settings.Datacenter);
+        var wan = directory.GetServers(settings.Datacenter);
         var ready = new List<ReadyServer>();
         foreach (
             var server in raft.View.Configuration.Servers.OrderBy(static it => it.Id.Value, StringComparer.Ordinal)

@@ -42,7 +42,7 @@ internal sealed class AgentReportHandler(
             return error;
         }
 
-        var plan = BackupPlans.Of(settings, store.View(), watch: null);
+        var plan = BackupPlans.Find(settings, store.View(), watch: null);
         var backup = BackupRecords.Last(settings, store.View());
         return report with
         {

@@ -51,13 +51,13 @@ internal static class LeftNodes
         {
             Severity = Finding.Note,
             Kind = FindingKinds.NodeLeft,
-            Problem = $"The node {departure.Node} left at {Losses.TimeOf(departure)}, and has not returned",
+            Problem = $"The node {departure.Node} left at {Losses.FormatTime(departure)}, and has not returned",
             Detail = $"It had instances of {string.Join(", ", services.Take(NamesMax))}{more}",
             Remedy =
                 "Start the node's agent, or read its log. If you have retired the node, run: "
-                + $"praetor status -dismiss {ShellWord.Of(departure.Node)}",
+                + $"praetor status -dismiss {ShellWord.Quote(departure.Node)}",
             Node = departure.Node,
-            Since = Losses.TimeOf(departure),
+            Since = Losses.FormatTime(departure),
             ID = $"{FindingKinds.NodeLeft}/{departure.Node}",
         };
     }

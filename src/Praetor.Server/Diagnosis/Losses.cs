@@ -30,5 +30,5 @@ internal static class Losses
             Detail = loss.Kind,
         };
 
-    public static string TimeOf(JournalEvent it) => (it.Time with { Nanoseconds = 0 }).ToString();
+    public static string FormatTime(JournalEvent it) => (it.Time with { Nanoseconds = 0 }).ToString();
 }

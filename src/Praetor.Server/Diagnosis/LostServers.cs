@@ -41,14 +41,14 @@ internal static class LostServers
             {
                 Severity = isHarmless ? Finding.Note : HealthStatus.Warning,
                 Kind = FindingKinds.ServerLost,
-                Problem = $"The server {vacancy.Since.Node} was lost at {Losses.TimeOf(vacancy.Since)}",
+                Problem = $"The server {vacancy.Since.Node} was lost at {Losses.FormatTime(vacancy.Since)}",
                 Detail = Invariant($"{servers.Healthy} of {total} servers remain: {outlook}"),
                 Remedy =
-                    $"Start or replace the server. If you have retired it, run: praetor status -dismiss {ShellWord.Of(id)}",
+                    $"Start or replace the server. If you have retired it, run: praetor status -dismiss {ShellWord.Quote(id)}",
                 Node = vacancy.Since.Node,
                 Healthy = servers.Healthy,
                 Total = total,
-                Since = Losses.TimeOf(vacancy.Since),
+                Since = Losses.FormatTime(vacancy.Since),
                 ID = id,
             };
     }

@@ -70,13 +70,13 @@ internal static class LostServices
         {
             Severity = severity,
             Kind = FindingKinds.ServiceLost,
-            Problem = $"{removal.Service} lost its last instance at {Losses.TimeOf(removal)}",
+            Problem = $"{removal.Service} lost its last instance at {Losses.FormatTime(removal)}",
             Detail = why,
             Remedy =
-                $"Start an instance. If you have retired the service, run: praetor status -dismiss {ShellWord.Of(id)}",
+                $"Start an instance. If you have retired the service, run: praetor status -dismiss {ShellWord.Quote(id)}",
             Service = removal.Service,
             Node = removal.Node,
-            Since = Losses.TimeOf(removal),
+            Since = Losses.FormatTime(removal),
             ID = id,
         };
     }

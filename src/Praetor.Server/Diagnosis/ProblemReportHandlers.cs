@@ -30,7 +30,7 @@ internal sealed class ProblemReportHandlers(GossipPool lan, TimeProvider time)
         table.Add(
             FindingMethods.CheckDnsToken,
             ServedBy.Leader,
-            static (_, caller, _) => ValueTask.FromResult(RpcResult.Of(caller.Permissions.MissingForDns()))
+            static (_, caller, _) => ValueTask.FromResult(RpcResult.Success(caller.Permissions.MissingForDns()))
         );
     }
 

@@ -69,7 +69,7 @@ internal sealed class FederationHandlers(
         queries.RunCheckedAsync<FederationStateReply>(
             request,
             caller,
-            _ => FaultOfRead(caller),
+            _ => ValidateRead(caller),
             (view, watch, _) =>
             {
                 var (index, states) = view.FederationStates(watch);
@@ -90,7 +90,7 @@ internal sealed class FederationHandlers(
         queries.RunCheckedAsync<IndexedFederationStates>(
             request,
             caller,
-            _ => FaultOfRead(caller),
+            _ => ValidateRead(caller),
             static (view, watch, _) =>
             {
                 var (index, states) = view.FederationStates(watch);
@@ -99,8 +99,8 @@ internal sealed class FederationHandlers(
             cancellationToken
         );
 
-    private RpcError? FaultOfRead(Caller caller) =>
-        caller.Permissions.Require(AclResource.Operator, AclAccess.Read) ?? log.FaultOfServers();
+    private RpcError? ValidateRead(Caller caller) =>
+        caller.Permissions.Require(AclResource.Operator, AclAccess.Read) ?? log.ValidateServers();
 
     private ValueTask<RpcResult<DatacenterGateways>> MeshGatewaysAsync(
         DCSpecificRequest request,

@@ -20,10 +20,10 @@ internal sealed class FederationLog(Proposals proposals, ServerDirectory servers
     );
 
     /// <summary>An error while a server of this datacenter or of the primary one is older than Consul 1.8.</summary>
-    public RpcError? FaultOfServers() =>
+    public RpcError? ValidateServers() =>
         servers
             .Own()
-            .Concat(servers.ServersOf(settings.PrimaryDatacenter))
+            .Concat(servers.GetServers(settings.PrimaryDatacenter))
             .All(static it => it.Server.KnowsFederationStates)
             ? null
             : Disabled;
@@ -59,7 +59,7 @@ internal sealed class FederationLog(Proposals proposals, ServerDirectory servers
             Op = operation,
             State = new StoredRecord<FederationState>(state),
         };
-        return FaultOfServers()
+        return ValidateServers()
             ?? await proposals.WriteAsync(MessageType.FederationState, command, author, cancellationToken);
     }
 }

@@ -34,7 +34,7 @@ internal sealed partial class FederationReplication(
                 time
             )
             {
-                IsEnabled = () => log.FaultOfServers() is null,
+                IsEnabled = () => log.ValidateServers() is null,
             };
             tasks.Add("federation-replication", term => RunAsync(loop, term));
         }

@@ -63,7 +63,7 @@ internal static class FederationRules
         where state.Datacenter == datacenter
         from gateway in state.MeshGateways ?? []
         where MetadataRules.ExposesServers(gateway.Service) && InstanceFilter.IsNotCritical(gateway)
-        let address = InstanceAddress.Of(gateway, isRemote)
+        let address = InstanceAddress.Get(gateway, isRemote)
         where address is { Host.Length: > 0, Port: > 0 and <= IPEndPoint.MaxPort }
         select new DnsEndPoint(address.Host, address.Port);
 }

@@ -62,7 +62,7 @@ internal sealed partial class FederationWriter(
                 continue;
             }
 
-            if ((log.FaultOfServers() ?? await WriteAsync(gateways, term)) is { } error)
+            if ((log.ValidateServers() ?? await WriteAsync(gateways, term)) is { } error)
             {
                 return error;
             }

@@ -99,7 +99,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
             ? !NameCase.Same(service, ConsulService)
                 && view.IsInMesh(service)
-                && Protocols.Of(Entries, service) == wildcard.Protocol
+                && Protocols.Resolve(Entries, service) == wildcard.Protocol
             : view.IsOutsideMesh(service);
 
     private string KindOf(string service) =>
@@ -113,7 +113,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
             .OfType<NodeService>()
             .Where(static it => it.Kind == ServiceKinds.Typical);
 
-    private bool IsDestination(string service) => Entries.DefaultsOf(service)?.Destination is not null;
+    private bool IsDestination(string service) => Entries.FindDefaults(service)?.Destination is not null;
 
     /// <summary>The links as the entry has them, with wildcards.</summary>
     private static IEnumerable<GatewayService> ListedBy(ConfigEntry gateway) =>

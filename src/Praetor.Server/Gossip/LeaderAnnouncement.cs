@@ -25,9 +25,9 @@ internal sealed partial class LeaderAnnouncement(
     private async Task AnnounceAsync(string eventName, CancellationToken cancellationToken)
     {
         var name = Encoding.UTF8.GetBytes(settings.NodeName);
-        if (await lan.FireEventAsync(eventName, name, coalesces: false, cancellationToken) is { } refusal)
+        if (await lan.FireEventAsync(eventName, name, coalesces: false, cancellationToken) is { } rejection)
         {
-            LogNotAnnounced(logger, eventName, refusal);
+            LogNotAnnounced(logger, eventName, rejection);
         }
     }
 

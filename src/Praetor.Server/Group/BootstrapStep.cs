@@ -13,7 +13,7 @@ internal abstract record BootstrapStep
     /// </summary>
     /// <param name="Reason">The message to log.</param>
     /// <param name="Member">The server with the conflicting setting.</param>
-    internal sealed record Refuse(string Reason, string Member) : BootstrapStep;
+    internal sealed record Reject(string Reason, string Member) : BootstrapStep;
 
     /// <summary>
     /// Enough voters are alive. The server now queries each of them for its Raft peers, and bootstraps the cluster if
@@ -37,7 +37,7 @@ internal abstract record BootstrapStep
     }
 
     /// <summary>Decides from the servers that are alive.</summary>
-    /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.Of"/>.</param>
+    /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.From"/>.</param>
     /// <param name="local">This server.</param>
     /// <param name="expect">How many voters this server expects (<c>bootstrap_expect</c>).</param>
     public static BootstrapStep Next(IReadOnlyList<GroupMember> members, ServerId local, int expect)
@@ -46,7 +46,7 @@ internal abstract record BootstrapStep
         // A server without bootstrap_expect (0) was started to join a cluster, so it is no conflict.
         if (alive.Find(it => it.Server.Expect != 0 && it.Server.Expect != expect) is { } other)
         {
-            return new Refuse(
+            return new Reject(
                 "Member has a conflicting expect value. All nodes should expect the same number.",
                 $"{other} expects {other.Server.Expect}, this server expects {expect}"
             );
@@ -54,12 +54,12 @@ internal abstract record BootstrapStep
 
         if (alive.Find(static it => it.Server.IsBootstrap) is { } bootstrap)
         {
-            return new Refuse("Member has bootstrap mode. Expect disabled.", bootstrap.ToString());
+            return new Reject("Member has bootstrap mode. Expect disabled.", bootstrap.ToString());
         }
 
         if (alive.GroupBy(static it => it.Id).FirstOrDefault(static it => it.Count() > 1) is { } twins)
         {
-            return new Refuse("Members have the same node ID.", string.Join(", ", twins));
+            return new Reject("Members have the same node ID.", string.Join(", ", twins));
         }
 
         var voters = alive.Count(static it => !it.Server.IsReadReplica);

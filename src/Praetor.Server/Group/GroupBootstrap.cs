@@ -71,9 +71,9 @@ internal sealed partial class GroupBootstrap(
                 return;
             }
 
-            if (step is BootstrapStep.Refuse refusal && step != _last)
+            if (step is BootstrapStep.Reject rejection && step != _last)
             {
-                LogRefused(logger, refusal.Reason, refusal.Member);
+                LogRejected(logger, rejection.Reason, rejection.Member);
             }
 
             _last = step;
@@ -82,7 +82,7 @@ internal sealed partial class GroupBootstrap(
 
         // The leader usually adds a server before that server has queried the Raft peers.
         var leader = raft.View.Leader?.Id;
-        var members = GroupMember.Of(lan.View.Members, settings.Datacenter);
+        var members = GroupMember.From(lan.View.Members, settings.Datacenter);
         LogAddedToGroup(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
     }
 
@@ -99,7 +99,7 @@ internal sealed partial class GroupBootstrap(
     private bool HasLog => raft.View.LastLog > default(LogIndex);
 
     private BootstrapStep Next() =>
-        BootstrapStep.Next(GroupMember.Of(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
+        BootstrapStep.Next(GroupMember.From(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
 
     /// <summary>Bootstraps the cluster unless it exists. Returns true if this server has nothing more to do.</summary>
     private async ValueTask<bool> TryFoundAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
@@ -163,7 +163,7 @@ internal sealed partial class GroupBootstrap(
     private static partial void LogHasLog(ILogger logger);
 
     [LoggerMessage(EventId = 5402, Level = LogLevel.Error, Message = "{Reason}: member={Member}")]
-    private static partial void LogRefused(ILogger logger, string reason, string member);
+    private static partial void LogRejected(ILogger logger, string reason, string member);
 
     [LoggerMessage(
         EventId = 5403,

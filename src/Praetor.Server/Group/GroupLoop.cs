@@ -80,7 +80,7 @@ internal sealed class GroupLoop(
         var members = lan.View.Members;
         if (members != _members)
         {
-            (_members, _servers) = (members, GroupMember.Of(members, settings.Datacenter));
+            (_members, _servers) = (members, GroupMember.From(members, settings.Datacenter));
         }
 
         return _servers;

@@ -23,10 +23,10 @@ internal sealed record GroupMember(ServerMember Server, MemberStatus Status, str
     /// <summary>
     /// The servers among the members, in the order of their names, which is the same on every server.
     /// </summary>
-    public static IReadOnlyList<GroupMember> Of(ImmutableArray<SerfMember> members, string datacenter) =>
+    public static IReadOnlyList<GroupMember> From(ImmutableArray<SerfMember> members, string datacenter) =>
         [
             .. from member in members
-            let server = ServerMember.Of(member.Name, member.Address, member.Tags)
+            let server = ServerMember.From(member.Name, member.Address, member.Tags)
             where server is not null && server.Id.Length > 0 && server.Address.Datacenter == datacenter
             orderby server.Name, member.Name
             select new GroupMember(server, member.Status, MemberVersion.TextOf(member.Tags)),

@@ -21,7 +21,7 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
 {
     /// <summary>Compares the Raft configuration with the gossip members.</summary>
     /// <param name="current">The configuration in force.</param>
-    /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.Of"/>.</param>
+    /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.From"/>.</param>
     /// <param name="due">The members to compare. The other members are used only to detect conflicts.</param>
     /// <param name="local">This server, the leader, which is never removed.</param>
     public static GroupPlan Of(
@@ -36,7 +36,7 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
         var conflicts = new List<string>();
         foreach (var member in due.Where(static it => it.IsAlive))
         {
-            if (FaultOf(member, alive, current) is { } conflict)
+            if (Validate(member, alive, current) is { } conflict)
             {
                 conflicts.Add(conflict);
             }
@@ -58,7 +58,7 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
         return new GroupPlan(changes, conflicts);
     }
 
-    private static string? FaultOf(GroupMember member, List<GroupMember> alive, ServerConfiguration current)
+    private static string? Validate(GroupMember member, List<GroupMember> alive, ServerConfiguration current)
     {
         if (alive.Find(it => it != member && it.Id == member.Id) is { } twin)
         {

@@ -43,7 +43,7 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (DenialOfRead(caller) is { } denial)
+        if (AuthorizeRead(caller) is { } denial)
         {
             return denial;
         }
@@ -97,7 +97,7 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (DenialOfWrite(caller) is { } denial)
+        if (AuthorizeWrite(caller) is { } denial)
         {
             return denial;
         }
@@ -113,7 +113,7 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (DenialOfWrite(caller) is { } denial)
+        if (AuthorizeWrite(caller) is { } denial)
         {
             return denial;
         }
@@ -146,7 +146,7 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     ) =>
         ValueTask.FromResult<RpcResult<AutopilotConfig>>(
-            DenialOfRead(caller) is { } denial ? denial
+            AuthorizeRead(caller) is { } denial ? denial
             : store.View().AutopilotConfig(null).Value is { } config ? config
             : new RpcError(RpcErrorCode.NotReady, "autopilot config not initialized yet")
         );
@@ -157,7 +157,7 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (DenialOfWrite(caller) is { } denial)
+        if (AuthorizeWrite(caller) is { } denial)
         {
             return denial;
         }
@@ -178,7 +178,7 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     ) =>
         ValueTask.FromResult<RpcResult<ServerHealthReply>>(
-            DenialOfRead(caller) is { } denial ? denial
+            AuthorizeRead(caller) is { } denial ? denial
             : autopilot.Health is { } health ? AutopilotReplies.Health(health)
             // A new leader has no health report yet. This error causes a retry.
             : RpcError.NoLeader
@@ -190,15 +190,15 @@ internal sealed class OperatorHandlers(
         CancellationToken cancellationToken
     ) =>
         ValueTask.FromResult<RpcResult<AutopilotState>>(
-            DenialOfRead(caller) is { } denial ? denial
+            AuthorizeRead(caller) is { } denial ? denial
             : autopilot.Health is { } health ? AutopilotReplies.State(health, store.View())
             : RpcError.NoLeader
         );
 
-    private static RpcError? DenialOfRead(Caller caller) =>
+    private static RpcError? AuthorizeRead(Caller caller) =>
         caller.Permissions.Require(AclResource.Operator, AclAccess.Read);
 
-    private static RpcError? DenialOfWrite(Caller caller) =>
+    private static RpcError? AuthorizeWrite(Caller caller) =>
         caller.Permissions.Require(AclResource.Operator, AclAccess.Write);
 
     private static RpcResult<EmptyReply> Reply(GroupStatus status) =>
@@ -214,7 +214,7 @@ internal sealed class OperatorHandlers(
                 RpcErrorCode.Conflict,
                 "another Raft configuration change or leadership transfer is not finished yet, try again"
             ),
-            GroupStatus.Refused => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
+            GroupStatus.Rejected => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
             GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, "raft is already shutdown"),
             _ => throw new Foundation.InvariantException($"Unknown status {status}."),
         };

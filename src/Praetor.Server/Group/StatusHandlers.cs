@@ -23,7 +23,7 @@ internal sealed class StatusHandlers(RaftNode raft, ServerId local, StateQuota q
             table.Add(
                 method,
                 ServedBy.AnyServer,
-                (_, _, _) => ValueTask.FromResult(RpcResult.Of(response())),
+                (_, _, _) => ValueTask.FromResult(RpcResult.Success(response())),
                 resolvesToken: false
             );
     }

@@ -28,7 +28,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     /// <param name="newId">The ID that a created intention gets.</param>
     public RpcResult<IntentionMutation?> Of(string op, Intention requested, string newId)
     {
-        if (FaultOfFields(requested) is { } fault)
+        if (ValidateFields(requested) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -43,7 +43,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         };
     }
 
-    private static string? FaultOfFields(Intention requested)
+    private static string? ValidateFields(Intention requested)
     {
         if (requested.SourcePeer.Length > 0)
         {
@@ -52,7 +52,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
         if (requested.SourceSamenessGroup.Length > 0)
         {
-            return IntentionEdit.GroupRefused;
+            return IntentionEdit.GroupRejected;
         }
 
         if (requested.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects)
@@ -60,7 +60,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             return SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records");
         }
 
-        return NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
+        return NameLength.Validate(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
     }
 
     /// <summary>
@@ -74,7 +74,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
     private RpcResult<IntentionMutation?> Create(Intention requested, string id)
     {
-        if (DenialOf(requested.DestinationName) is { } denial)
+        if (Authorize(requested.DestinationName) is { } denial)
         {
             return denial;
         }
@@ -84,7 +84,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             return RpcError.Invalid("ID must be empty when creating a new intention");
         }
 
-        if (IntentionRules.FaultOfLegacy(requested) is { } fault)
+        if (IntentionRules.ValidateLegacy(requested) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -106,21 +106,21 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         var fault =
             stored.DestinationName != requested.DestinationName
                 ? "Cannot modify Destination partition/namespace/name for an intention once it exists."
-                : IntentionRules.FaultOfLegacy(requested);
+                : IntentionRules.ValidateLegacy(requested);
         return ErrorOf(fault)
-            ?? RpcResult.Of<IntentionMutation?>(
+            ?? RpcResult.Success<IntentionMutation?>(
                 new() { ID = requested.ID, Value = new(LegacySourceOf(requested with { ID = stored.ID })) }
             );
     }
 
     private RpcResult<IntentionMutation?> Upsert(Intention requested)
     {
-        if (DenialOf(requested.DestinationName) is { } denial)
+        if (Authorize(requested.DestinationName) is { } denial)
         {
             return denial;
         }
 
-        var fault = FaultOfUpsert(requested, EntryOf(requested.DestinationName)) ?? FaultOfPeer(requested);
+        var fault = ValidateUpsert(requested, EntryOf(requested.DestinationName)) ?? ValidatePeer(requested);
         if (fault is not null)
         {
             return RpcError.Invalid(fault);
@@ -132,7 +132,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         };
     }
 
-    private static string? FaultOfUpsert(Intention requested, ServiceIntentions? entry)
+    private static string? ValidateUpsert(Intention requested, ServiceIntentions? entry)
     {
         if (requested.ID.Length > 0)
         {
@@ -158,11 +158,11 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     }
 
     private RpcResult<IntentionMutation?> DeleteById(string id) =>
-        Stored(id, "delete").Error ?? RpcResult.Of<IntentionMutation?>(new() { ID = id });
+        Stored(id, "delete").Error ?? RpcResult.Success<IntentionMutation?>(new() { ID = id });
 
     private RpcResult<IntentionMutation?> DeleteByName(Intention requested)
     {
-        if (DenialOf(requested.DestinationName) is { } denial)
+        if (Authorize(requested.DestinationName) is { } denial)
         {
             return denial;
         }
@@ -174,16 +174,16 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         };
         if (view.IntentionBetween(null, ends) is null)
         {
-            return RpcResult.Of<IntentionMutation?>(null);
+            return RpcResult.Success<IntentionMutation?>(null);
         }
 
-        return ErrorOf(FaultOfPeer(requested)) ?? RpcResult.Of<IntentionMutation?>(ByName(requested));
+        return ErrorOf(ValidatePeer(requested)) ?? RpcResult.Success<IntentionMutation?>(ByName(requested));
     }
 
     /// <summary>Returns the intention with the ID, or an error if the token may not change it.</summary>
     private RpcResult<Intention> Stored(string id, string verb)
     {
-        if (id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault)
+        if (id.Length > 0 && UuidText.ValidateLookup(id, "config entry") is { } fault)
         {
             return RpcError.Invalid($"Intention lookup failed: {fault}");
         }
@@ -193,14 +193,14 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             return RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'");
         }
 
-        return DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
+        return Authorize(stored.DestinationName) ?? RpcResult.Success(stored);
     }
 
     /// <summary>
     /// The token also needs the permission for the stored name, because the store finds config entries regardless of
     /// case, while ACL rules match exact names.
     /// </summary>
-    private RpcError? DenialOf(string destination) =>
+    private RpcError? Authorize(string destination) =>
         destination.Length > 0
         && permissions.Allows(AclResource.Intention, AclAccess.Write, destination)
         && permissions.Allows(AclResource.Intention, AclAccess.Write, EntryOf(destination)?.Name ?? destination)
@@ -211,7 +211,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     /// Servers apply the change to the first source with the name, as Consul 1.16 does. That source must therefore not
     /// belong to a peer or a sameness group.
     /// </summary>
-    private string? FaultOfPeer(Intention requested) =>
+    private string? ValidatePeer(Intention requested) =>
         EntryOf(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
         {
             { Peer: [_, ..] peer } =>

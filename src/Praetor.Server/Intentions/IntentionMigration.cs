@@ -38,7 +38,7 @@ internal sealed class IntentionMigration(
 
         foreach (var intentions in LegacyIntentions.ToEntries(view.LegacyIntentions(null).Value))
         {
-            var entry = ConfigEntry.Of(ConfigEntryKinds.ServiceIntentions, intentions).WithHash();
+            var entry = ConfigEntry.Create(ConfigEntryKinds.ServiceIntentions, intentions).WithHash();
             var request = new ConfigEntryRequest(entry, ConfigEntryOp.Upsert, settings.Datacenter, "");
             if (
                 (
@@ -100,7 +100,7 @@ internal sealed class IntentionMigration(
     /// <summary>
     /// Returns an error if the kind is <c>service-intentions</c> and cannot be changed now, and otherwise null.
     /// </summary>
-    public async ValueTask<RpcError?> FaultOfChangeAsync(
+    public async ValueTask<RpcError?> ValidateChangeAsync(
         string kind,
         CommandAuthor author,
         CancellationToken cancellationToken

@@ -54,7 +54,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
 
         if (
             request is { Exact: null, IntentionID: [_, ..] id }
-            && UuidText.FaultOfLookup(id, "config entry") is { } fault
+            && UuidText.ValidateLookup(id, "config entry") is { } fault
         )
         {
             return RpcError.Invalid(fault);
@@ -186,11 +186,11 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     )
     {
         var match = request.Match ?? IntentionQueryMatch.Empty;
-        return (Disabled ?? FaultOf(match))
+        return (Disabled ?? Validate(match))
             ?? await queries.RunCheckedAsync<IndexedIntentionMatches>(
                 request,
                 caller,
-                view => DenialOf(match, view, caller.Permissions),
+                view => Authorize(match, view, caller.Permissions),
                 (view, watch, permissions) =>
                 {
                     List<IReadOnlyList<Intention>> matches = [];
@@ -218,11 +218,11 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     {
         var length = 0L;
         return intentions.Any(it =>
-            !permissions.AllowsEverything && (length += WireRecords.LengthOf(it)) > ReplyBytesMax
+            !permissions.AllowsEverything && (length += WireRecords.GetLength(it)) > ReplyBytesMax
         );
     }
 
-    private static RpcError? FaultOf(IntentionQueryMatch match)
+    private static RpcError? Validate(IntentionQueryMatch match)
     {
         if (match.Type is not (IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination))
         {
@@ -247,7 +247,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         return null;
     }
 
-    private static RpcError? DenialOf(IntentionQueryMatch match, StateView view, Authorizer permissions)
+    private static RpcError? Authorize(IntentionQueryMatch match, StateView view, Authorizer permissions)
     {
         var names = (match.Entries ?? []).Select(static it => it.Name);
         if (match.Type == IntentionQueryMatch.ByDestination)

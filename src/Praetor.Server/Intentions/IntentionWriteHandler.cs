@@ -46,7 +46,7 @@ internal sealed class IntentionWriteHandler(
         }
 
         if (
-            await migration.FaultOfChangeAsync(ConfigEntryKinds.ServiceIntentions, caller.Author, cancellationToken) is
+            await migration.ValidateChangeAsync(ConfigEntryKinds.ServiceIntentions, caller.Author, cancellationToken) is
             { } closed
         )
         {
@@ -75,9 +75,9 @@ internal sealed class IntentionWriteHandler(
         var requested = request.Intention?.Value ?? Intention.Empty;
         var id = request.Op == IntentionRequest.Create ? ids.NewUuid() : requested.ID;
         var decision = new IntentionDecision(view, caller.Permissions, GoTime.From(time.GetUtcNow()));
-        if (!decision.Of(request.Op, requested, id).TryGet(out var mutation, out var refusal))
+        if (!decision.Of(request.Op, requested, id).TryGet(out var mutation, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         var command = new IntentionRequest
@@ -89,7 +89,7 @@ internal sealed class IntentionWriteHandler(
         return
             mutation is not null
             && (
-                limits.FaultOf(request.Op, mutation)
+                limits.Validate(request.Op, mutation)
                 ?? await proposals.WriteAsync(MessageType.Intention, command, caller.Author, CancellationToken.None)
             )
                 is { } error

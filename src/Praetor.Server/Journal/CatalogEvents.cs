@@ -28,7 +28,7 @@ internal static class CatalogEvents
         new()
         {
             Kind = JournalKinds.Node,
-            Action = ChangeEvents.ActionOf(change),
+            Action = ChangeEvents.GetAction(change),
             Name = node.Name,
             Node = node.Name,
             Detail = ChangeEvents.Shortened(
@@ -43,7 +43,7 @@ internal static class CatalogEvents
         new()
         {
             Kind = JournalKinds.Service,
-            Action = ChangeEvents.ActionOf(change),
+            Action = ChangeEvents.GetAction(change),
             Name = service.ID,
             Node = change.Node,
             Service = service.Service,
@@ -69,7 +69,7 @@ internal static class CatalogEvents
         return new()
         {
             Kind = isMember ? JournalKinds.Member : JournalKinds.Check,
-            Action = isMember ? MemberActionOf(change) : ChangeEvents.ActionOf(change),
+            Action = isMember ? MemberActionOf(change) : ChangeEvents.GetAction(change),
             Name = check.CheckID,
             Node = check.Node,
             Service = check.ServiceName,

@@ -69,7 +69,7 @@ internal static class ChangeEvents
             _ => null,
         };
 
-    public static string ActionOf(RecordChange change) =>
+    public static string GetAction(RecordChange change) =>
         change.Before is null ? "created"
         : change.After is null ? "deleted"
         : "updated";
@@ -87,7 +87,7 @@ internal static class ChangeEvents
             Kind = JournalKinds.Key,
             Name = key.Key,
             Action =
-                hasSameHolder ? ActionOf(change)
+                hasSameHolder ? GetAction(change)
                 : key.Session.Length > 0 ? "locked"
                 : "unlocked",
         };
@@ -101,7 +101,7 @@ internal static class ChangeEvents
         var named = new JournalEvent
         {
             Kind = entry.Kind == ConfigEntryKinds.ServiceIntentions ? JournalKinds.Intention : JournalKinds.ConfigEntry,
-            Action = ActionOf(change),
+            Action = GetAction(change),
             Name = $"{entry.Kind}/{entry.Name}",
             Service = ConfigEntryPermissions.IsOfService(entry.Kind) ? entry.Name : "",
         };
@@ -116,7 +116,7 @@ internal static class ChangeEvents
         new()
         {
             Kind = kind,
-            Action = ActionOf(change),
+            Action = GetAction(change),
             Name = name,
             Detail = Shortened(detail),
         };

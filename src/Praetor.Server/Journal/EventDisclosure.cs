@@ -20,7 +20,7 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
     private readonly bool _readsAcl = permissions.Allows(AclResource.Acl, AclAccess.Read, "");
 
     public bool CanRead(JournalEvent it) =>
-        EventGroups.Of(it.Kind, hasValues: false) switch
+        EventGroups.Get(it.Kind, hasValues: false) switch
         {
             // A caller that does not name the key is listing keys.
             EventGroup.Keys => permissions.Allows(
@@ -66,18 +66,18 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
             ? null
             : it.Kind switch
             {
-                JournalKinds.ConfigEntry or JournalKinds.Intention => JsonOf(KindAndName(it)[0], value),
-                JournalKinds.Token => JsonOf<AclToken>(value),
-                JournalKinds.Role => JsonOf<AclRole>(value),
-                JournalKinds.BindingRule => JsonOf<AclBindingRule>(value),
+                JournalKinds.ConfigEntry or JournalKinds.Intention => ToJson(KindAndName(it)[0], value),
+                JournalKinds.Token => ToJson<AclToken>(value),
+                JournalKinds.Role => ToJson<AclRole>(value),
+                JournalKinds.BindingRule => ToJson<AclBindingRule>(value),
                 _ => value,
             };
 
-    private static JournalValue JsonOf<T>(JournalValue record)
+    private static JournalValue ToJson<T>(JournalValue record)
         where T : IWireRecord<T>, IJsonRecord<T> =>
         new() { Value = GoJson.Encode(WireRecords.Decode<T>(record.Value), GoJson.Pretty) };
 
-    private static JournalValue JsonOf(string kind, JournalValue entry)
+    private static JournalValue ToJson(string kind, JournalValue entry)
     {
         var output = new ArrayBufferWriter<byte>();
         try

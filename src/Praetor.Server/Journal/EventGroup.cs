@@ -20,7 +20,7 @@ internal static class EventGroups
 {
     public const int Count = (int)EventGroup.Cluster + 1;
 
-    public static EventGroup Of(string kind, bool hasValues) =>
+    public static EventGroup Get(string kind, bool hasValues) =>
         kind switch
         {
             JournalKinds.Key => hasValues ? EventGroup.KeysWithValues : EventGroup.Keys,

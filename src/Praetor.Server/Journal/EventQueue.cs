@@ -26,7 +26,7 @@ internal sealed class EventQueue
     public EventQueueView View => new(new(_events, _start, _end - _start), KnownSince);
 
     /// <summary>The memory that an event holds if it shares nothing with the state or with other events.</summary>
-    public static long BytesOf(JournalEvent it) =>
+    public static long EstimateBytes(JournalEvent it) =>
         EventBytes
         + it.Name.Length
         + (
@@ -62,7 +62,7 @@ internal sealed class EventQueue
         }
 
         _events[_end++] = added;
-        Bytes += BytesOf(added);
+        Bytes += EstimateBytes(added);
     }
 
     public void DropOldest()
@@ -70,7 +70,7 @@ internal sealed class EventQueue
         if (Oldest is { } dropped)
         {
             _events[_start++] = null;
-            Bytes -= BytesOf(dropped);
+            Bytes -= EstimateBytes(dropped);
             KnownSince = dropped.Time;
         }
     }
@@ -81,9 +81,9 @@ internal sealed class EventQueue
         {
             if (it is { HasValues: true } && isSelected(it))
             {
-                Bytes -= BytesOf(it);
+                Bytes -= EstimateBytes(it);
                 it = WithoutValues(it);
-                Bytes += BytesOf(it);
+                Bytes += EstimateBytes(it);
             }
         }
     }

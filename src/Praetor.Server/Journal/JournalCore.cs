@@ -71,8 +71,8 @@ internal sealed class JournalCore(JournalSettings settings)
             added = EventQueue.WithoutValues(added) with { Name = ByteString.Copy(added.Name.Span[..NameLengthMax]) };
         }
 
-        var isTooLarge = added.HasValues && EventQueue.BytesOf(added) > settings.BytesMax / EventShareDivisor;
-        _queues[(int)EventGroups.Of(added.Kind, added.HasValues)]
+        var isTooLarge = added.HasValues && EventQueue.EstimateBytes(added) > settings.BytesMax / EventShareDivisor;
+        _queues[(int)EventGroups.Get(added.Kind, added.HasValues)]
             .Add(isTooLarge ? EventQueue.WithoutValues(added) : added);
         Shrink();
     }

@@ -28,7 +28,7 @@ internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logge
         {
             if (journal is not null)
             {
-                var output = new ArrayBufferWriter<byte>((int)WireRecords.LengthOf(journal) + SHA256.HashSizeInBytes);
+                var output = new ArrayBufferWriter<byte>((int)WireRecords.GetLength(journal) + SHA256.HashSizeInBytes);
                 WireRecords.Encode(journal, output);
                 output.Write(SHA256.HashData(output.WrittenSpan));
                 await ReplacedFile.WriteAsync(disk, Path, output.WrittenMemory);

@@ -38,7 +38,7 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
             before?.CompareTo((it.Index, it.Part)) > 0
         );
         var keepsValues = IsOfOneKey && journal.Kept.Includes(request.Name);
-        var groups = IsOfOneKey ? [EventGroups.Of(JournalKinds.Key, keepsValues)] : Groups();
+        var groups = IsOfOneKey ? [EventGroups.Get(JournalKinds.Key, keepsValues)] : Groups();
         return PageOf(readable, disclosure) with
         {
             KeepsValues = keepsValues && disclosure.CanRead(new() { Kind = JournalKinds.Key, Name = request.Name }),
@@ -66,7 +66,7 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
             }
 
             events.Add(disclosure.Shown(it));
-            bytes += EventQueue.BytesOf(events[^1]);
+            bytes += EventQueue.EstimateBytes(events[^1]);
         }
 
         return new() { Events = events };
@@ -78,7 +78,7 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
     private IEnumerable<EventGroup> Groups() =>
         _kinds
             .SelectMany(static kind =>
-                (EventGroup[])[EventGroups.Of(kind, hasValues: false), EventGroups.Of(kind, hasValues: true)]
+                (EventGroup[])[EventGroups.Get(kind, hasValues: false), EventGroups.Get(kind, hasValues: true)]
             )
             .Distinct()
             .Where(group =>

@@ -31,9 +31,9 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
         CancellationToken cancellationToken
     )
     {
-        if ((caller.Permissions.RequireKeyList([], settings.Acl) ?? FaultOf(request)) is { } refusal)
+        if ((caller.Permissions.RequireKeyList([], settings.Acl) ?? Validate(request)) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         var text = Encoding.UTF8.GetBytes(request.Contains);
@@ -86,7 +86,7 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
         return found;
     }
 
-    private static RpcError? FaultOf(KeySearchRequest request) =>
+    private static RpcError? Validate(KeySearchRequest request) =>
         request.Contains.Length > TextLengthMax
             ? RpcError.Invalid($"A search has at most {TextLengthMax} characters")
             : null;

@@ -41,12 +41,12 @@ internal sealed class KvHandlers(
             return RpcError.Invalid("Must provide key");
         }
 
-        if (DenialOfWrite(caller.Permissions, request.Op, key) is { } denial)
+        if (AuthorizeWrite(caller.Permissions, request.Op, key) is { } denial)
         {
             return denial;
         }
 
-        if (KvTtl.FaultOf(request.Op, request.Entry, request.Ttl) is { } fault)
+        if (KvTtl.Validate(request.Op, request.Entry, request.Ttl) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -176,7 +176,7 @@ internal sealed class KvHandlers(
         );
     }
 
-    private static RpcError? DenialOfWrite(Authorizer permissions, string op, ByteString key) =>
+    private static RpcError? AuthorizeWrite(Authorizer permissions, string op, ByteString key) =>
         op == KvOp.DeleteTree
             ? permissions.RequireTreeWrite(key.Span)
             : permissions.Require(AclResource.Key, AclAccess.Write, key.Span);

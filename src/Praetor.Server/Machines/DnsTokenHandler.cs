@@ -35,7 +35,7 @@ internal sealed class DnsTokenHandler(BlockingQuery queries)
                     return reply;
                 }
 
-                return FaultOf(token, state, watch) is { } fault
+                return Validate(token, state, watch) is { } fault
                     ? reply with
                     {
                         Fault = fault,
@@ -49,7 +49,7 @@ internal sealed class DnsTokenHandler(BlockingQuery queries)
         );
 
     /// <summary>Every node gets the secret, so an operator's mistake must not hand out more than DNS needs.</summary>
-    private static string? FaultOf(AclToken token, StateView state, WatchSet? watch)
+    private static string? Validate(AclToken token, StateView state, WatchSet? watch)
     {
         if (
             token
@@ -67,7 +67,7 @@ internal sealed class DnsTokenHandler(BlockingQuery queries)
         return (token.Policies ?? [])
             .Select(link => state.AclPolicyById(link.ID, watch))
             .OfType<AclPolicy>()
-            .Select(static policy => DnsPolicy.FaultOf(policy.Name, policy.Rules))
+            .Select(static policy => DnsPolicy.Validate(policy.Name, policy.Rules))
             .FirstOrDefault(static fault => fault is not null);
     }
 }

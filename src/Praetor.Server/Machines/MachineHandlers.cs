@@ -97,7 +97,7 @@ internal sealed partial class MachineHandlers(
         }
 
         // Before the wait, so that a client without a join token cannot delay other joins.
-        if (DenialOf(request, store.View()) is { } denial)
+        if (Authorize(request, store.View()) is { } denial)
         {
             return denial;
         }
@@ -127,7 +127,7 @@ internal sealed partial class MachineHandlers(
     private async ValueTask<RpcResult<AclToken>> CreateAgentTokenAsync(MachineRequest request)
     {
         var view = store.View();
-        if (DenialOf(request, view) is { } denial)
+        if (Authorize(request, view) is { } denial)
         {
             return denial;
         }
@@ -139,12 +139,12 @@ internal sealed partial class MachineHandlers(
             return earlier;
         }
 
-        if (FaultOfName(request.Node, view) is { } fault)
+        if (ValidateName(request.Node, view) is { } fault)
         {
             return fault;
         }
 
-        var join = view.AclTokenBySecret(request.Token)!; // DenialOf has found it.
+        var join = view.AclTokenBySecret(request.Token)!; // Authorize has found it.
         var description = $"Machine that joined with the token {join.AccessorID}";
         var admitted = view.AclTokens().Count(it => it.Description == description);
         if (admitted >= MachineTokens.CountOf(join, request.IsServer))
@@ -161,14 +161,14 @@ internal sealed partial class MachineHandlers(
         var created = await tokens.CreateAsync(wanted, isFromLogin: false, CommandAuthor.None, CancellationToken.None);
         if (created.Error is null)
         {
-            var role = MachineTokens.RoleOf(request.IsServer);
+            var role = MachineTokens.GetRole(request.IsServer);
             LogAdmitted(_logger, request.Node, role, request.Source, join.AccessorID);
         }
 
         return created;
     }
 
-    private RpcError? DenialOf(MachineRequest request, StateView view)
+    private RpcError? Authorize(MachineRequest request, StateView view)
     {
         if (view.AclTokenBySecret(request.Token) is not { } token || token.IsExpired(seams.Time.GetUtcNow()))
         {
@@ -179,7 +179,7 @@ internal sealed partial class MachineHandlers(
 
         if (token.AccessorID != MachineTokens.AccessorOfJoin(request.Token, request.IsServer))
         {
-            return RpcError.Denied($"this is not a join token for {MachineTokens.RoleOf(request.IsServer)}s");
+            return RpcError.Denied($"this is not a join token for {MachineTokens.GetRole(request.IsServer)}s");
         }
 
         return null;
@@ -189,7 +189,7 @@ internal sealed partial class MachineHandlers(
     /// Checks that no other node uses the name, however it has joined, because the new token can write the node with
     /// this name.
     /// </summary>
-    private RpcError? FaultOfName(string node, StateView view)
+    private RpcError? ValidateName(string node, StateView view)
     {
         if (node.Length > NameLengthMax || !ObjectNames.IsIdentity(node))
         {

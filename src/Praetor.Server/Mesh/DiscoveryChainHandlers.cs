@@ -46,7 +46,7 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
         // Target names contain the trust domain. A client can request a chain before the CA is initialized.
         var (configured, cluster) = view.ClusterId(watch);
         index = Math.Max(index, configured);
-        var trustDomain = SpiffeId.TrustDomainOf(cluster ?? Guid.Empty.ToString());
+        var trustDomain = SpiffeId.GetTrustDomain(cluster ?? Guid.Empty.ToString());
         if (!ChainCompiler.TryCompile(entries, request, trustDomain, out var chain, out var fault))
         {
             return RpcError.Invalid($"failed to compile discovery chain: {fault}");

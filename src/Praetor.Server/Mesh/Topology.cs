@@ -211,7 +211,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
                     .Listeners?.Select(static it => it.Protocol);
         if (kind == ServiceKinds.Typical)
         {
-            return Protocols.Of(_entries, service);
+            return Protocols.Resolve(_entries, service);
         }
 
         if (listeners is null)

@@ -50,7 +50,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         queries.RunCheckedAsync<IndexedServiceList>(
             request,
             caller,
-            _ => FaultOfName(request),
+            _ => ValidateName(request),
             UnchangedReplies.Skip<IndexedServiceList>(
                 request,
                 (view, watch, permissions) =>
@@ -81,7 +81,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         queries.RunCheckedAsync<IndexedCheckServiceNodes>(
             request,
             caller,
-            view => FaultOfName(request) ?? caller.Permissions.RequireDefaultsRead(view, request.ServiceName),
+            view => ValidateName(request) ?? caller.Permissions.RequireDefaultsRead(view, request.ServiceName),
             (view, watch, permissions) =>
             {
                 var (index, instances) = request.ServiceKind switch
@@ -109,7 +109,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         queries.RunCheckedAsync<IndexedServiceTopology>(
             request,
             caller,
-            view => DenialOfTopology(request, caller.Permissions, view),
+            view => AuthorizeTopology(request, caller.Permissions, view),
             (view, watch, permissions) =>
                 new Topology(view, watch, request.ServiceName, settings.Acl.AllowsWithoutIntention).Neighbours(
                     request.ServiceKind,
@@ -118,9 +118,9 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             cancellationToken
         );
 
-    private static RpcError? DenialOfTopology(ServiceSpecificRequest request, Authorizer permissions, StateView view)
+    private static RpcError? AuthorizeTopology(ServiceSpecificRequest request, Authorizer permissions, StateView view)
     {
-        if (FaultOfName(request) is { } fault)
+        if (ValidateName(request) is { } fault)
         {
             return fault;
         }
@@ -156,7 +156,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             cancellationToken
         );
 
-    private static RpcError? FaultOfName(ServiceSpecificRequest request) =>
+    private static RpcError? ValidateName(ServiceSpecificRequest request) =>
         request.ServiceName.Length == 0 ? RpcError.Invalid("Must provide a service name") : null;
 
     private async ValueTask<RpcResult<ManualVirtualIPsReply>> AssignAsync(
@@ -178,7 +178,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             );
         }
 
-        var fault = addresses.Select(FaultOfAddress).FirstOrDefault(static it => it is not null);
+        var fault = addresses.Select(ValidateAddress).FirstOrDefault(static it => it is not null);
         var command = new ServiceVirtualIP
         {
             Service = new() { ServiceName = new() { Name = request.Service } },
@@ -191,7 +191,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
     /// .NET also parses forms that Go rejects, such as <c>1</c>. Consul's error text shows <c>&lt;nil&gt;</c> for an
     /// unparsable address.
     /// </summary>
-    private static RpcError? FaultOfAddress(string text)
+    private static RpcError? ValidateAddress(string text)
     {
         if (IPAddress.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal))
         {

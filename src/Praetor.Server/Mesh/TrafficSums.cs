@@ -67,9 +67,9 @@ internal static class TrafficSums
             .MaxBy(static it => it.LastSeconds);
         return new EdgeTraffic
         {
-            Rate = ends.Max(RateOf),
-            FailedRate = ends.Max(static end => RateOf(end.Where(static it => it.Outcome == CallCount.Failed))),
-            DeniedRate = RateOf(inbound[true]),
+            Rate = ends.Max(GetRate),
+            FailedRate = ends.Max(static end => GetRate(end.Where(static it => it.Outcome == CallCount.Failed))),
+            DeniedRate = GetRate(inbound[true]),
             LastError = error?.LastError ?? "",
             LastCallFailed =
                 error is not null
@@ -85,15 +85,15 @@ internal static class TrafficSums
                     .Select(static it => new SubsetRate
                     {
                         Name = it.Key,
-                        Rate = RateOf(it),
-                        FailedRate = RateOf(it.Where(static count => count.Outcome == CallCount.Failed)),
+                        Rate = GetRate(it),
+                        FailedRate = GetRate(it.Where(static count => count.Outcome == CallCount.Failed)),
                     }),
             ],
         };
     }
 
     /// <summary>Omits cancelled requests, because readers take every call that has not failed for a success.</summary>
-    private static double RateOf(IEnumerable<CallCount> counts) =>
+    private static double GetRate(IEnumerable<CallCount> counts) =>
         Math.Round(counts.Where(static it => it.Outcome != CallCount.Cancelled).Sum(static it => it.Rate), 2);
 
     /// <summary>Weights each proxy's mean by its rate. Null if no count has a duration, as with TCP.</summary>

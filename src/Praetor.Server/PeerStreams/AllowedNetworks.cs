@@ -20,19 +20,19 @@ internal static class AllowedNetworks
     /// <summary>
     /// Ignores the address of a proxy's node, because the import of another service could change it later.
     /// </summary>
-    public static string? FaultOf(Peering peering, IReadOnlyList<CheckServiceNode> instances) =>
-        FaultOfHosts(
+    public static string? Validate(Peering peering, IReadOnlyList<CheckServiceNode> instances) =>
+        ValidateHosts(
             peering,
             instances
                 .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy)
-                .Select(static it => InstanceAddress.Of(it with { Node = null }, isRemote: true).Host)
+                .Select(static it => InstanceAddress.Get(it with { Node = null }, isRemote: true).Host)
         );
 
     /// <param name="addresses">Each is <c>host:port</c>.</param>
-    public static string? FaultOfAddresses(Peering peering, IReadOnlyList<string> addresses) =>
-        FaultOfHosts(peering, addresses.Select(static it => HostPort.TrySplit(it, out var host, out _) ? host : it));
+    public static string? ValidateAddresses(Peering peering, IReadOnlyList<string> addresses) =>
+        ValidateHosts(peering, addresses.Select(static it => HostPort.TrySplit(it, out var host, out _) ? host : it));
 
-    private static string? FaultOfHosts(Peering peering, IEnumerable<string> hosts)
+    private static string? ValidateHosts(Peering peering, IEnumerable<string> hosts)
     {
         if (peering.Meta.LastOrDefault(static it => it.Key == MetaKey)?.Value is not { } allowed)
         {

@@ -130,7 +130,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
                 subject.Sent = null;
             }
 
-            MakeDue(subject.Sent is null || ExportedInstances.DestinationOf(subject.Id) is not null ? subject : null);
+            MakeDue(subject.Sent is null || ExportedInstances.FindDestination(subject.Id) is not null ? subject : null);
         }
 
         // An earlier stream may have sent proxies for a name that is no longer in the mesh. The list would keep them.

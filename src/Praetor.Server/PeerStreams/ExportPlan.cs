@@ -37,10 +37,10 @@ internal sealed class ExportPlan
         }
 
         _gateways = view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value;
-        var domain = SpiffeId.TrustDomainOf(cluster);
+        var domain = SpiffeId.GetTrustDomain(cluster);
         foreach (var name in meshNames)
         {
-            var protocol = Protocols.Of(view.EntrySet(watch).Value, name);
+            var protocol = Protocols.Resolve(view.EntrySet(watch).Value, name);
             // Without HTTP, the gateway does not terminate TLS, so the client sees the certificate of the chain's
             // target.
             var targets = Protocols.IsHttp(protocol) ? [] : exports.TargetsOf(name).Select(static it => it.Service);
@@ -71,7 +71,7 @@ internal sealed class ExportPlan
     /// <summary>The IDs of the resources with proxies.</summary>
     public List<string> ProxyIds { get; } = [];
 
-    /// <summary>False if a configuration entry has changed since, which may have ended an export.</summary>
+    /// <summary>False if a config entry has changed since, which may have ended an export.</summary>
     public bool HoldsIn(StateView view) => EntriesVersionOf(view) == _entriesVersion;
 
     /// <summary>The content of a resource; null if it is not exported.</summary>

@@ -23,7 +23,7 @@ internal static class ExportedInstances
         [
             .. from instance in instances
             let service = instance.Service
-            where service is { Kind: ServiceKinds.Typical } && DestinationOf(service.Service) is null
+            where service is { Kind: ServiceKinds.Typical } && FindDestination(service.Service) is null
             select Joined(
                 instance,
                 WithoutVirtualAddress(service) with
@@ -66,14 +66,14 @@ internal static class ExportedInstances
         ];
 
     /// <summary>Removes the proxy suffix from a name. Returns null if the name has no such suffix.</summary>
-    public static string? DestinationOf(string name) =>
+    public static string? FindDestination(string name) =>
         name.EndsWith(ProxySuffix, StringComparison.Ordinal) ? name[..^ProxySuffix.Length] : null;
 
     /// <summary>Whether an importer keeps a name when it gets this list.</summary>
     /// <param name="listed">Compares by <see cref="NameCase"/>.</param>
     /// <param name="name">Of a service, or of its proxies.</param>
     public static bool IsKeptBy(IReadOnlySet<string> listed, string name) =>
-        listed.Contains(name) || (DestinationOf(name) is { } service && listed.Contains(service));
+        listed.Contains(name) || (FindDestination(name) is { } service && listed.Contains(service));
 
     /// <summary>Each cluster gives out its own virtual addresses.</summary>
     public static NodeService WithoutVirtualAddress(NodeService service) =>

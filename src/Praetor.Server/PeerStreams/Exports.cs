@@ -84,7 +84,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     {
         // The trust domain is only part of names that are not used here.
         var request = new DiscoveryChainRequest { Name = service, EvaluateInDatacenter = datacenter };
-        return ChainCompiler.TryCompile(_entries, request, SpiffeId.TrustDomainOf("any"), out var chain, out _)
+        return ChainCompiler.TryCompile(_entries, request, SpiffeId.GetTrustDomain("any"), out var chain, out _)
             ? (chain.Targets?.Values ?? []).OrderBy(static it => it.ID, StringComparer.Ordinal).ToList()
             : [];
     }

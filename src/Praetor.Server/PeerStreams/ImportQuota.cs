@@ -39,7 +39,7 @@ internal sealed class ImportQuota(
         }
 
         var stored = view.CheckServiceNodes(null, name, peer).Value;
-        var (before, after) = (stored.Sum(WeightOf), wanted.Sum(static it => WeightOf(it.Node, it.Service, it.Checks)));
+        var (before, after) = (stored.Sum(GetWeight), wanted.Sum(static it => GetWeight(it.Node, it.Service, it.Checks)));
         after += wanted.DistinctBy(static it => it.Node.Name).Sum(it => GrowthOn(view, it.Node));
         if (after > before)
         {
@@ -75,8 +75,8 @@ internal sealed class ImportQuota(
 
     /// <summary>An import that ends halfway can leave a node without instances, which counts too.</summary>
     private long Measure(StateView view) =>
-        view.AllInstances(null, peer).Value.Sum(WeightOf)
-        + view.Nodes(null, peer).Value.Where(it => view.ServiceCountOn(it.Name, peer, countMax: 1) == 0).Sum(WeightOf);
+        view.AllInstances(null, peer).Value.Sum(GetWeight)
+        + view.Nodes(null, peer).Value.Where(it => view.ServiceCountOn(it.Name, peer, countMax: 1) == 0).Sum(GetWeight);
 
     /// <summary>
     /// Each instance counts with its node, so a node that grows adds to all instances on it, also to those of other
@@ -84,26 +84,26 @@ internal sealed class ImportQuota(
     /// </summary>
     private long GrowthOn(StateView view, Node node) =>
         view.FindNodeByName(node.Name, node.PeerName) is { } stored
-        && WeightOf(node) - WeightOf(stored) is > 0 and var growth
+        && GetWeight(node) - GetWeight(stored) is > 0 and var growth
             ? growth * view.ServiceCountOn(node.Name, peer)
             : 0;
 
-    private static long WeightOf(Node node) =>
-        WireRecords.LengthOf(node with { CreateIndex = 0, ModifyIndex = 0 })
+    private static long GetWeight(Node node) =>
+        WireRecords.GetLength(node with { CreateIndex = 0, ModifyIndex = 0 })
         + ElementBytes * ((node.Meta?.Count ?? 0L) + (node.TaggedAddresses?.Count ?? 0));
 
-    private static long WeightOf(CheckServiceNode instance) =>
-        WeightOf(
+    private static long GetWeight(CheckServiceNode instance) =>
+        GetWeight(
             instance.Node ?? Node.Empty,
             ExportedInstances.WithoutVirtualAddress(instance.Service ?? NodeService.Empty),
             instance.Checks ?? []
         );
 
     /// <summary>Neither indexes nor the status of a check count, so that a change of health weighs nothing.</summary>
-    private static long WeightOf(Node node, NodeService service, IReadOnlyList<HealthCheck> checks) =>
-        WeightOf(node)
-        + WireRecords.LengthOf(service with { CreateIndex = 0, ModifyIndex = 0 })
-        + checks.Sum(static it => WireRecords.LengthOf(it with { Status = "", CreateIndex = 0, ModifyIndex = 0 }))
+    private static long GetWeight(Node node, NodeService service, IReadOnlyList<HealthCheck> checks) =>
+        GetWeight(node)
+        + WireRecords.GetLength(service with { CreateIndex = 0, ModifyIndex = 0 })
+        + checks.Sum(static it => WireRecords.GetLength(it with { Status = "", CreateIndex = 0, ModifyIndex = 0 }))
         + ElementBytes * (ElementsOf(service) + checks.Sum(static it => it.ServiceTags?.Count ?? 0));
 
     private static long ElementsOf(NodeService service) =>

@@ -26,7 +26,7 @@ internal static class ImportRules
     );
 
     /// <summary>Validates the instances of a resource. Returns the error text, or null.</summary>
-    public static string? FaultOf(string name, IReadOnlyList<CheckServiceNode> instances)
+    public static string? Validate(string name, IReadOnlyList<CheckServiceNode> instances)
     {
         var ids = new HashSet<(string Node, string Kind, string Id)>();
         var nodesById = new Dictionary<string, string>(NameCase.Comparer);
@@ -39,9 +39,9 @@ internal static class ImportRules
 
             var (onNode, checks) = (NameCase.Lower(node.Name), instance.Checks ?? []);
             var fault =
-                FaultOfNode(node)
-                ?? FaultOfService(name, service)
-                ?? checks.Select(check => FaultOfCheck(check, service)).FirstOrDefault(static it => it is not null)
+                ValidateNode(node)
+                ?? ValidateService(name, service)
+                ?? checks.Select(check => ValidateCheck(check, service)).FirstOrDefault(static it => it is not null)
                 ?? (
                     ids.Add((onNode, "service", NameCase.Lower(service.ID)))
                     && checks.All(check => ids.Add((onNode, "check", NameCase.Lower(check.CheckID))))
@@ -74,7 +74,7 @@ internal static class ImportRules
         var nodes = instances
             .Select(static it => it.Node ?? Node.Empty)
             .GroupBy(static it => it.Name, NameCase.Comparer)
-            .Select(static forms => forms.MinBy(static it => WireRecords.LengthOf(it)) ?? Node.Empty)
+            .Select(static forms => forms.MinBy(static it => WireRecords.GetLength(it)) ?? Node.Empty)
             .Select(it => it with { PeerName = peer, Partition = "", CreateIndex = 0, ModifyIndex = 0 })
             .ToDictionary(static it => it.Name, NameCase.Comparer);
         List<ImportedInstance> rewritten = [];
@@ -93,7 +93,7 @@ internal static class ImportRules
     /// <summary>
     /// Validates a trust bundle, except for the content of its certificates. Returns the error text, or null.
     /// </summary>
-    public static string? FaultOf(PeeringTrustBundle bundle, StateView view)
+    public static string? Validate(PeeringTrustBundle bundle, StateView view)
     {
         if (!IsHost(bundle.TrustDomain))
         {
@@ -130,36 +130,36 @@ internal static class ImportRules
     /// Checks the size of the exported names. Each read of the peering returns them in JSON, where an escaped character
     /// takes six bytes.
     /// </summary>
-    public static string? FaultOfNames(IReadOnlyList<string> names) =>
+    public static string? ValidateNames(IReadOnlyList<string> names) =>
         names.Sum(static name => name.Length * (name.AsSpan().ContainsAnyExcept(HostCharacters) ? 6L : 1))
         > SizeLimits.Peers.NamesBytes
             ? SizeLimits.Reject($"the names would take more than {SizeLimits.Peers.NamesBytes} bytes")
             : null;
 
     /// <summary>Validates an acceptor's addresses. Returns the error text, or null.</summary>
-    public static string? FaultOfAddresses(IReadOnlyList<string> addresses) =>
+    public static string? ValidateAddresses(IReadOnlyList<string> addresses) =>
         addresses.Count == 0 ? "the list of addresses is empty"
         : addresses.All(IsAddress) ? null
         : "an address is not host:port";
 
-    private static string? FaultOfNode(Node node) =>
-        NameLength.FaultOf(("Node name", node.Name), ("Node address", node.Address))
+    private static string? ValidateNode(Node node) =>
+        NameLength.Validate(("Node name", node.Name), ("Node address", node.Address))
         ?? (node.ID.Length == 0 || Guid.TryParseExact(node.ID, "D", out _) ? null : "a node ID is not a UUID");
 
-    private static string? FaultOfService(string name, NodeService service) =>
-        NameLength.FaultOf(("Service name", name), ("Service ID", service.ID), ("Service address", service.Address))
+    private static string? ValidateService(string name, NodeService service) =>
+        NameLength.Validate(("Service name", name), ("Service ID", service.ID), ("Service address", service.Address))
         ?? (name.Length > 0 && NameCase.Same(service.Service, name) ? null : "an instance belongs to another service")
-        ?? MetadataRules.FaultOfService(service.Kind, service.Meta)
+        ?? MetadataRules.ValidateService(service.Kind, service.Meta)
         ?? service.Kind switch
         {
             ServiceKinds.Typical => null,
             ServiceKinds.ConnectProxy
-                when ExportedInstances.DestinationOf(name) is { Length: > 0 } destination
+                when ExportedInstances.FindDestination(name) is { Length: > 0 } destination
                     && NameCase.Same(destination, service.Proxy.DestinationServiceName) => null,
             _ => "an instance is neither a typical instance nor a proxy of the exported service",
         };
 
-    private static string? FaultOfCheck(HealthCheck check, NodeService service)
+    private static string? ValidateCheck(HealthCheck check, NodeService service)
     {
         if (check.CheckID.Length == 0)
         {
@@ -189,9 +189,9 @@ internal static class ImportRules
         ExportedInstances.WithoutVirtualAddress(service) with
         {
             PeerName = peer,
-            Ports = dropsPorts || NamedPorts.FaultOf(service.Port, service.Ports) is not null ? null : service.Ports,
+            Ports = dropsPorts || NamedPorts.Validate(service.Port, service.Ports) is not null ? null : service.Ports,
             Weights =
-                service.Weights is { } weights && weights.FaultOfRange() is null
+                service.Weights is { } weights && weights.ValidateRange() is null
                     ? weights
                     : new() { Passing = 1, Warning = 1 },
             Proxy =

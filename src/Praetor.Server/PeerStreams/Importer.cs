@@ -55,7 +55,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         response.Resource switch
         {
             InstancesResource it => await ImportAsync(response.Id, it.Instances, cancellationToken),
-            NamesResource it when ImportRules.FaultOfNames(it.Names) is { } fault => RpcError.Invalid(fault),
+            NamesResource it when ImportRules.ValidateNames(it.Names) is { } fault => RpcError.Invalid(fault),
             NamesResource it => await RemoveUnlistedAsync(it.Names, cancellationToken),
             RootsResource it => await ImportAsync(it.Bundle, cancellationToken),
             AddressesResource it => await ImportAddressesAsync(it.Addresses, cancellationToken),
@@ -69,7 +69,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     )
     {
         if (
-            (ImportRules.FaultOf(name, instances) ?? AllowedNetworks.FaultOf(Stored() ?? peering, instances)) is
+            (ImportRules.Validate(name, instances) ?? AllowedNetworks.Validate(Stored() ?? peering, instances)) is
             { } fault
         )
         {
@@ -161,7 +161,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             ExportedPartition = sent.ExportedPartition,
         };
         var view = parts.Store.View();
-        if ((ImportRules.FaultOf(bundle, view) ?? FaultOfRoots(bundle)) is { } fault)
+        if ((ImportRules.Validate(bundle, view) ?? ValidateRoots(bundle)) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -188,7 +188,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     /// <summary>
     /// Parses each root certificate, because Envoy rejects a whole listener if one root is unreadable.
     /// </summary>
-    private string? FaultOfRoots(PeeringTrustBundle bundle)
+    private string? ValidateRoots(PeeringTrustBundle bundle)
     {
         try
         {
@@ -198,7 +198,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
                 var blocks = root.Split(PemStart).Skip(1).Select(static it => PemStart + it);
                 foreach (var block in blocks.DefaultIfEmpty(root))
                 {
-                    parts.Certificates.DetailsOf(block);
+                    parts.Certificates.GetDetails(block);
                 }
             }
 
@@ -222,7 +222,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         }
 
         var fault = record.IsDialer
-            ? ImportRules.FaultOfAddresses(addresses) ?? AllowedNetworks.FaultOfAddresses(record, addresses)
+            ? ImportRules.ValidateAddresses(addresses) ?? AllowedNetworks.ValidateAddresses(record, addresses)
             : "only the dialing cluster accepts server addresses";
         if (fault is not null)
         {

@@ -9,7 +9,7 @@ namespace Praetor.Server.PeerStreams;
 internal sealed record PeerStreamStatus
 {
     // Only the first rejected resource is shown. Rejections above this limit are only logged.
-    private const int RefusedMax = 64;
+    private const int RejectedMax = 64;
 
     // As in Consul: a stream that is back within this time was never unhealthy.
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
@@ -33,13 +33,13 @@ internal sealed record PeerStreamStatus
     public DateTimeOffset? FailingSince { get; init; }
 
     /// <summary>The first NACK that the peer has sent since its last ACK.</summary>
-    public DateTimeOffset? RefusedByPeerSince { get; init; }
+    public DateTimeOffset? RejectedByPeerSince { get; init; }
 
     /// <summary>
     /// The peer's resources whose latest version this stream has rejected, oldest first. Their previous versions are
     /// still served.
     /// </summary>
-    public IReadOnlyList<RefusedResource> Refused { get; init; } = [];
+    public IReadOnlyList<RejectedResource> Rejected { get; init; } = [];
 
     /// <summary>
     /// The failure that <c>peering read</c> prints: why there is no stream, or else which update was rejected.
@@ -53,14 +53,14 @@ internal sealed record PeerStreamStatus
                 return (Failure, FailingSince);
             }
 
-            if (Refused is [var first, ..])
+            if (Rejected is [var first, ..])
             {
                 return (first.Reason, first.Since);
             }
 
             return (
-                RefusedByPeerSince is null ? "" : "the peer rejected the last update. The leader's log has the reason",
-                RefusedByPeerSince
+                RejectedByPeerSince is null ? "" : "the peer rejected the last update. The leader's log has the reason",
+                RejectedByPeerSince
             );
         }
     }
@@ -82,8 +82,8 @@ internal sealed record PeerStreamStatus
         WasConnected
         && !(
             now - FailingSince > Tolerance
-            || now - RefusedByPeerSince > Tolerance
-            || Refused.Any(it => now - it.Since > Tolerance)
+            || now - RejectedByPeerSince > Tolerance
+            || Rejected.Any(it => now - it.Since > Tolerance)
         );
 
     public PeerStreamStatus Connected() =>
@@ -94,22 +94,22 @@ internal sealed record PeerStreamStatus
             IsFailing = false,
             Failure = "",
             FailingSince = null,
-            Refused = [],
+            Rejected = [],
         };
 
     /// <param name="id">The shortened resource ID.</param>
     /// <param name="reason">Why the resource was rejected, or null if it was applied.</param>
     public PeerStreamStatus RecordResponse(string url, string id, string? reason, DateTimeOffset now)
     {
-        var earlier = Refused.FirstOrDefault(it => it.Url == url && NameCase.Same(it.Id, id));
+        var earlier = Rejected.FirstOrDefault(it => it.Url == url && NameCase.Same(it.Id, id));
         if (reason is null)
         {
-            return this with { Refused = [.. Refused.Where(it => it != earlier)] };
+            return this with { Rejected = [.. Rejected.Where(it => it != earlier)] };
         }
 
-        if (earlier is null && Refused.Count < RefusedMax)
+        if (earlier is null && Rejected.Count < RejectedMax)
         {
-            return this with { Refused = [.. Refused, new(url, id, reason, now)] };
+            return this with { Rejected = [.. Rejected, new(url, id, reason, now)] };
         }
 
         return this;
@@ -118,13 +118,13 @@ internal sealed record PeerStreamStatus
     /// <summary>The peer has sent the list of the services that it exports.</summary>
     public PeerStreamStatus Listed(IReadOnlyList<string> names)
     {
-        var listed = Refused.Count > 0 ? names.ToHashSet(NameCase.Comparer) : [];
+        var listed = Rejected.Count > 0 ? names.ToHashSet(NameCase.Comparer) : [];
         return this with
         {
             Imported = names,
-            Refused =
+            Rejected =
             [
-                .. Refused.Where(it => it.Url != ResourceUrls.Instances || ExportedInstances.IsKeptBy(listed, it.Id)),
+                .. Rejected.Where(it => it.Url != ResourceUrls.Instances || ExportedInstances.IsKeptBy(listed, it.Id)),
             ],
         };
     }
@@ -143,4 +143,4 @@ internal sealed record PeerStreamStatus
         };
 }
 
-internal sealed record RefusedResource(string Url, string Id, string Reason, DateTimeOffset Since);
+internal sealed record RejectedResource(string Url, string Id, string Reason, DateTimeOffset Since);

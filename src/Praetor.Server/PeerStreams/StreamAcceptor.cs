@@ -28,7 +28,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         "cannot establish a peering stream on a follower node"
     );
 
-    private readonly RateLimitedLog _refusals = new(parts.Time, TimeSpan.FromMinutes(1), burst: 10);
+    private readonly RateLimitedLog _rejections = new(parts.Time, TimeSpan.FromMinutes(1), burst: 10);
 
     // Guards the fields below. There is at most one slot for each peering of the state.
     private readonly Lock _gate = new();
@@ -114,10 +114,10 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         }
 
         var secrets = parts.Store.View().SecretsOfPeering(null, peering.Id)?.Stream;
-        if (RefusalOf(peering, secrets, open) is { } refusal)
+        if (GetRejection(peering, secrets, open) is { } rejection)
         {
-            NoteRefusal(peering, refusal, term);
-            return refusal;
+            NoteRejection(peering, rejection, term);
+            return rejection;
         }
 
         var isNewSecret = SecretText.Matches(open.Secret, secrets?.Pending);
@@ -143,7 +143,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         return outcome.Status;
     }
 
-    private static CallStatus? RefusalOf(Peering peering, StreamSecrets? secrets, PeerOpen open)
+    private static CallStatus? GetRejection(Peering peering, StreamSecrets? secrets, PeerOpen open)
     {
         if (!peering.IsActive)
         {
@@ -172,18 +172,18 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
     /// Records the reason but does not mark the peering as failing, because anyone who knows the ID can cause a
     /// rejection.
     /// </summary>
-    private void NoteRefusal(Peering peering, CallStatus refusal, CancellationToken term)
+    private void NoteRejection(Peering peering, CallStatus rejection, CancellationToken term)
     {
-        var reason = $"a dialing cluster was rejected: {refusal.Text}";
+        var reason = $"a dialing cluster was rejected: {rejection.Text}";
         parts.Note(
             peering,
             (status, now) =>
                 status.IsConnected || !peering.IsActive ? status : status.Ended(reason, isError: false, now),
             term
         );
-        if (_refusals.IsDue(out _))
+        if (_rejections.IsDue(out _))
         {
-            parts.Logger.LogDialerRefused(peering.Name, refusal.Text);
+            parts.Logger.LogDialerRejected(peering.Name, rejection.Text);
         }
     }
 
@@ -231,7 +231,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 
             if (isNewSecret || present.IsSilent)
             {
-                present.End(StreamOutcome.Of(CallCode.Aborted, "the dialing cluster has opened another stream"));
+                present.End(StreamOutcome.Create(CallCode.Aborted, "the dialing cluster has opened another stream"));
             }
 
             await Task.Delay(LookInterval, parts.Time, CancellationToken.None);

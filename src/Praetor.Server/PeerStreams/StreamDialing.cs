@@ -87,7 +87,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
         var (pace, failures) = (Importer.NewPace(parts.Time), 0);
         while (!term.IsCancellationRequested && !TryReleaseGone(id))
         {
-            var secret = SecretOf(id, watch: null);
+            var secret = FindSecret(id, watch: null);
             if (secret is not null)
             {
                 failures = await TryAddressesAsync(id, pace, term) ? 1 : failures + 1;
@@ -100,7 +100,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     }
 
     /// <summary>Null unless the peering is to be dialed.</summary>
-    private string? SecretOf(string id, WatchSet? watch)
+    private string? FindSecret(string id, WatchSet? watch)
     {
         var view = parts.Store.View();
         var (peering, secret) = (view.PeeringById(watch, id).Value, view.SecretsOfPeering(watch, id)?.Stream?.Active);
@@ -114,7 +114,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
         while (true)
         {
             using var watch = new WatchSet();
-            if (SecretOf(id, watch) != secret || parts.Store.View().PeeringById(null, id).Value is null)
+            if (FindSecret(id, watch) != secret || parts.Store.View().PeeringById(null, id).Value is null)
             {
                 return true;
             }
@@ -131,14 +131,14 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     private async ValueTask<bool> TryAddressesAsync(string id, TokenBucket pace, CancellationToken term)
     {
         var view = parts.Store.View();
-        if (view.PeeringById(null, id).Value is not { } peering || SecretOf(id, watch: null) is not { } secret)
+        if (view.PeeringById(null, id).Value is not { } peering || FindSecret(id, watch: null) is not { } secret)
         {
             return false;
         }
 
         StreamOutcome? failure = null;
         foreach (
-            var address in PeerAddresses.ToDial(view, null, peering).TakeWhile(_ => SecretOf(id, watch: null) == secret)
+            var address in PeerAddresses.ToDial(view, null, peering).TakeWhile(_ => FindSecret(id, watch: null) == secret)
         )
         {
             await Task.Delay(failure is null ? TimeSpan.Zero : BetweenAddresses, parts.Time, term);

@@ -30,21 +30,21 @@ internal static partial class StreamLog
         Level = LogLevel.Warning,
         Message = "rejected a resource from a peer. The previously imported data stays in use: peer={Peer} error={Error}"
     )]
-    public static partial void LogRefused(this ILogger logger, string peer, string error);
+    public static partial void LogRejected(this ILogger logger, string peer, string error);
 
     [LoggerMessage(
         EventId = 5964,
         Level = LogLevel.Warning,
         Message = "a peer rejected an exported resource. The resource will be sent again when it changes: peer={Peer} error={Error}"
     )]
-    public static partial void LogRefusedByPeer(this ILogger logger, string peer, string error);
+    public static partial void LogRejectedByPeer(this ILogger logger, string peer, string error);
 
     [LoggerMessage(
         EventId = 5965,
         Level = LogLevel.Warning,
         Message = "rejected a peering stream. If it came from the real peer, establish the peering with a new token: peer={Peer} error={Error}"
     )]
-    public static partial void LogDialerRefused(this ILogger logger, string peer, string error);
+    public static partial void LogDialerRejected(this ILogger logger, string peer, string error);
 
     [LoggerMessage(EventId = 5966, Message = "peering stream is not connected: peer={Peer} reason={Reason}")]
     public static partial void LogEnded(this ILogger logger, LogLevel level, string peer, string reason);

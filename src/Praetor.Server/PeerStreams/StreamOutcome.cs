@@ -18,7 +18,7 @@ internal sealed record StreamOutcome(CallStatus Status)
         new(new CallStatus(CallCode.Ok, "the peer has terminated the peering"));
 
     public static StreamOutcome NotLeader { get; } =
-        Of(CallCode.FailedPrecondition, "node is not a leader anymore; cannot continue streaming");
+        Create(CallCode.FailedPrecondition, "node is not a leader anymore; cannot continue streaming");
 
     public bool IsError => Status.Code != CallCode.Ok;
 
@@ -37,11 +37,11 @@ internal sealed record StreamOutcome(CallStatus Status)
     public string Reason =>
         Printable(Status.Text.Contains(Address, StringComparison.Ordinal) ? Status.Text : $"{Address}: {Status.Text}");
 
-    public static StreamOutcome Of(CallCode code, string text) => new(new CallStatus(code, text));
+    public static StreamOutcome Create(CallCode code, string text) => new(new CallStatus(code, text));
 
     /// <summary>The peer or the network has closed the stream.</summary>
     public static StreamOutcome OfPeer(CallStatus status) =>
-        status.Code == CallCode.Ok ? Of(CallCode.Unknown, "stream ended unexpectedly") : new(status);
+        status.Code == CallCode.Ok ? Create(CallCode.Unknown, "stream ended unexpectedly") : new(status);
 
     /// <summary>Truncates an untrusted text, and replaces its control characters and surrogates.</summary>
     public static string Printable(string text) =>

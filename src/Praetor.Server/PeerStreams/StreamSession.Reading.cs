@@ -23,9 +23,9 @@ internal sealed partial class StreamSession
 
     // Rejected roots are retried at each heartbeat, because the peering that owns their trust domain may just be late
     // with a rotation.
-    private PeerResponse? _refusedRoots;
+    private PeerResponse? _rejectedRoots;
 
-    private RateLimitedLog Refusals => field ??= new(_parts.Time, TimeSpan.FromMinutes(1), burst: 10);
+    private RateLimitedLog Rejections => field ??= new(_parts.Time, TimeSpan.FromMinutes(1), burst: 10);
 
     private async Task ReadAsync(CancellationToken cancellationToken)
     {
@@ -60,7 +60,7 @@ internal sealed partial class StreamSession
             case PeerRequest request:
                 return _subscribed.Contains(request.Url) ? NoteResponse(request) : Subscribe(request);
             case PeerResponse { Nonce.Length: > EchoLengthMax } or PeerResponse { Url.Length: > EchoLengthMax }:
-                return StreamOutcome.Of(CallCode.InvalidArgument, "the nonce or the type of a response is too long");
+                return StreamOutcome.Create(CallCode.InvalidArgument, "the nonce or the type of a response is too long");
             case PeerResponse response:
                 return await RespondAsync(response, cancellationToken);
             case PeerHeartbeat:
@@ -71,7 +71,7 @@ internal sealed partial class StreamSession
             case PeerTerminated when OutcomeInState(null) is null:
                 var ending = new PeeringTerminateByIDRequest { Id = _peering.Id };
                 return await _parts.WriteAsync(MessageType.PeeringTerminateByID, ending) is { } failed
-                    ? StreamOutcome.Of(CallCode.Unavailable, failed.Text)
+                    ? StreamOutcome.Create(CallCode.Unavailable, failed.Text)
                     : StreamOutcome.Terminated;
             default:
                 return null;
@@ -80,9 +80,9 @@ internal sealed partial class StreamSession
 
     private StreamOutcome? Subscribe(PeerRequest request)
     {
-        if (FaultOfSubscription(request) is { } fault)
+        if (ValidateSubscription(request) is { } fault)
         {
-            return StreamOutcome.Of(CallCode.InvalidArgument, fault);
+            return StreamOutcome.Create(CallCode.InvalidArgument, fault);
         }
 
         _subscribed.Add(request.Url);
@@ -95,7 +95,7 @@ internal sealed partial class StreamSession
         return null;
     }
 
-    private string? FaultOfSubscription(PeerRequest request)
+    private string? ValidateSubscription(PeerRequest request)
     {
         const string Initial = "initial subscription requests for a resource type must";
         if (!ResourceUrls.IsKnown(request.Url))
@@ -127,12 +127,12 @@ internal sealed partial class StreamSession
             (status, now) =>
                 status with
                 {
-                    RefusedByPeerSince = reply.Error is null ? null : status.RefusedByPeerSince ?? now,
+                    RejectedByPeerSince = reply.Error is null ? null : status.RejectedByPeerSince ?? now,
                 }
         );
-        if (reply.Error is { } error && Refusals.IsDue(out _))
+        if (reply.Error is { } error && Rejections.IsDue(out _))
         {
-            _parts.Logger.LogRefusedByPeer(_peering.Name, StreamOutcome.Printable(error.Text));
+            _parts.Logger.LogRejectedByPeer(_peering.Name, StreamOutcome.Printable(error.Text));
         }
 
         return null;
@@ -140,39 +140,39 @@ internal sealed partial class StreamSession
 
     private async ValueTask<StreamOutcome?> RespondAsync(PeerResponse response, CancellationToken cancellationToken)
     {
-        var refusal = FaultOf(response) is { } fault ? new CallStatus(CallCode.InvalidArgument, fault) : null;
-        if (refusal is null && await _importer.ImportAsync(response, cancellationToken) is { } error)
+        var rejection = Validate(response) is { } fault ? new CallStatus(CallCode.InvalidArgument, fault) : null;
+        if (rejection is null && await _importer.ImportAsync(response, cancellationToken) is { } error)
         {
             if (error.Kind == RpcErrorKind.LeaderUnavailable)
             {
                 // Close the stream. A peer resends nothing after a NACK, but resends everything on a new stream.
-                return OutcomeInState(null) ?? StreamOutcome.Of(CallCode.Unavailable, error.Text);
+                return OutcomeInState(null) ?? StreamOutcome.Create(CallCode.Unavailable, error.Text);
             }
 
             var text = $"upsert error, ResourceURL: {Quoted(response.Url)}, ResourceID: {Quoted(response.Id)}: ";
-            refusal = new(CallCode.Internal, StreamOutcome.Printable(text + error.Text));
+            rejection = new(CallCode.Internal, StreamOutcome.Printable(text + error.Text));
         }
 
         if (response.Resource is RootsResource)
         {
-            _refusedRoots = refusal?.Code == CallCode.Internal ? response : null;
+            _rejectedRoots = rejection?.Code == CallCode.Internal ? response : null;
         }
 
-        NoteReceived(response, refusal);
-        Post(new(new PeerRequest(response.Url) { Nonce = response.Nonce, Error = refusal }, null));
+        NoteReceived(response, rejection);
+        Post(new(new PeerRequest(response.Url) { Nonce = response.Nonce, Error = rejection }, null));
         return null;
     }
 
     private async ValueTask RetryRootsAsync(CancellationToken cancellationToken)
     {
-        if (_refusedRoots is { } roots && await _importer.ImportAsync(roots, cancellationToken) is null)
+        if (_rejectedRoots is { } roots && await _importer.ImportAsync(roots, cancellationToken) is null)
         {
-            _refusedRoots = null;
-            NoteReceived(roots, refusal: null);
+            _rejectedRoots = null;
+            NoteReceived(roots, rejection: null);
         }
     }
 
-    private static string? FaultOf(PeerResponse response)
+    private static string? Validate(PeerResponse response)
     {
         if (!ResourceUrls.IsKnown(response.Url))
         {
@@ -202,25 +202,25 @@ internal sealed partial class StreamSession
         return null;
     }
 
-    private void NoteReceived(PeerResponse response, CallStatus? refusal)
+    private void NoteReceived(PeerResponse response, CallStatus? rejection)
     {
-        var names = refusal is null ? (response.Resource as NamesResource)?.Names : null;
+        var names = rejection is null ? (response.Resource as NamesResource)?.Names : null;
         var id = StreamOutcome.Printable(response.Id);
         Note(
             (status, now) =>
                 (names is null ? status : status.Listed(names)).RecordResponse(
                     response.Url,
                     id,
-                    refusal?.Text,
+                    rejection?.Text,
                     now
                 ) with
                 {
                     LastReceive = now,
                 }
         );
-        if (refusal is not null && Refusals.IsDue(out _))
+        if (rejection is not null && Rejections.IsDue(out _))
         {
-            _parts.Logger.LogRefused(_peering.Name, refusal.Text);
+            _parts.Logger.LogRejected(_peering.Name, rejection.Text);
         }
     }
 

@@ -145,10 +145,10 @@ internal sealed partial class StreamSession
         return view.PeeringById(watch, _peering.Id).Value switch
         {
             // The imports are those of the snapshot now, and the peer sends everything again only on a new stream.
-            _ when view.Version.Epoch != _epoch => StreamOutcome.Of(CallCode.Aborted, "a snapshot was restored"),
+            _ when view.Version.Epoch != _epoch => StreamOutcome.Create(CallCode.Aborted, "a snapshot was restored"),
             { State: PeeringState.Terminated } => StreamOutcome.Terminated,
             null or { IsActive: false } => StreamOutcome.Deleted,
-            { PeerId: var id } when id != _peering.PeerId => StreamOutcome.Of(
+            { PeerId: var id } when id != _peering.PeerId => StreamOutcome.Create(
                 CallCode.Aborted,
                 "the peering has been established again with a different peering token"
             ),
@@ -225,7 +225,7 @@ internal sealed partial class StreamSession
     {
         if (_outbox.Writer.TryWrite(work) && _outbox.Reader.Count > UnsentMax)
         {
-            End(StreamOutcome.Of(CallCode.ResourceExhausted, "the peer keeps sending but does not read the replies"));
+            End(StreamOutcome.Create(CallCode.ResourceExhausted, "the peer keeps sending but does not read the replies"));
         }
     }
 
@@ -268,7 +268,7 @@ internal sealed partial class StreamSession
         catch (Exception unexpected)
         {
             _parts.Logger.LogUnexpected(_peering.Name, unexpected);
-            End(StreamOutcome.Of(CallCode.Internal, "unexpected exception; see the log of the leader"));
+            End(StreamOutcome.Create(CallCode.Internal, "unexpected exception; see the log of the leader"));
         }
     }
 

@@ -65,9 +65,9 @@ internal sealed class EstablishHandler(
 
         // 3. Ignore cancellation from here on, because an exchanged secret is lost unless it is stored.
         var exchange = new SecretExchange(seams.Peers, peering.ToStored(), token.EstablishmentSecret, seams.Time);
-        if (!(await exchange.RunAsync(gateways)).TryGet(out var secret, out var refusal))
+        if (!(await exchange.RunAsync(gateways)).TryGet(out var secret, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         // 4. The write would bring back a peering that was deleted during the exchange.
@@ -99,22 +99,22 @@ internal sealed class EstablishHandler(
 
     private RpcResult<PeeringToken> TokenOf(EstablishPeeringRequest request, Caller caller, Peering? present)
     {
-        var refusal =
-            PeeringRules.FaultOfWrite(settings, caller, proposals)
-            ?? PeeringRules.FaultOf(request.PeerName, request.Meta);
-        if (refusal is not null || !PeeringToken.Decode(request.PeeringToken).TryGet(out var token, out refusal))
+        var rejection =
+            PeeringRules.ValidateWrite(settings, caller, proposals)
+            ?? PeeringRules.Validate(request.PeerName, request.Meta);
+        if (rejection is not null || !PeeringToken.Decode(request.PeeringToken).TryGet(out var token, out rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         var fault =
-            (token.CA ?? []).Select(FaultOfRoot).FirstOrDefault(static it => it is not null)
+            (token.CA ?? []).Select(ValidateRoot).FirstOrDefault(static it => it is not null)
             ?? token.Fault()
-            ?? FaultOfConflict(request, token, present);
+            ?? ValidateNoConflict(request, token, present);
         return fault is null ? token : RpcError.Invalid(fault);
     }
 
-    private string? FaultOfConflict(EstablishPeeringRequest request, PeeringToken token, Peering? present)
+    private string? ValidateNoConflict(EstablishPeeringRequest request, PeeringToken token, Peering? present)
     {
         if (token.ServerName == PeeringRules.ServerName(store.View(), settings))
         {
@@ -129,11 +129,11 @@ internal sealed class EstablishHandler(
         return null;
     }
 
-    private string? FaultOfRoot(string root)
+    private string? ValidateRoot(string root)
     {
         try
         {
-            seams.Certificates.DetailsOf(root);
+            seams.Certificates.GetDetails(root);
             return null;
         }
         catch (CryptographicException unusable)

@@ -50,7 +50,7 @@ internal static class PeerAddresses
             let meta = it.Service?.Meta
             let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
             where port > 0
-            let host = InstanceAddress.Of(it with { Service = null }, isRemote: true).Host
+            let host = InstanceAddress.Get(it with { Service = null }, isRemote: true).Host
             select (it.Node?.Name ?? "", HostPort.Join(host, port)),
         ];
 
@@ -69,13 +69,13 @@ internal static class PeerAddresses
                 [.. OfServers(view, null).Select(static it => it.Address)],
                 "a grpc bind port must be specified in the configuration for all servers"
             );
-        return addresses.Count > 0 ? RpcResult.Of(addresses) : new RpcError(RpcErrorCode.Internal, whenEmpty);
+        return addresses.Count > 0 ? RpcResult.Success(addresses) : new RpcError(RpcErrorCode.Internal, whenEmpty);
     }
 
     private static List<string> Gateways(StateView view, WatchSet? watch, bool isWan) =>
         [
             .. from gateway in view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value
-            let address = InstanceAddress.Of(gateway, isRemote: isWan)
+            let address = InstanceAddress.Get(gateway, isRemote: isWan)
             select HostPort.Join(address.Host, address.Port),
         ];
 

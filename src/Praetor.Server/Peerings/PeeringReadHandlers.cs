@@ -33,7 +33,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         queries.RunCheckedAsync<IndexedPeering>(
             request,
             caller,
-            _ => PeeringRules.FaultOfCall(settings, caller, AclAccess.Read),
+            _ => PeeringRules.ValidateCall(settings, caller, AclAccess.Read),
             (view, watch, _) =>
             {
                 var (index, peering) = view.PeeringByName(watch, request.Name);
@@ -50,7 +50,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         queries.RunCheckedAsync<IndexedPeerings>(
             request,
             caller,
-            _ => PeeringRules.FaultOfCall(settings, caller, AclAccess.Read),
+            _ => PeeringRules.ValidateCall(settings, caller, AclAccess.Read),
             (view, watch, _) =>
             {
                 var (index, peerings) = view.Peerings(watch);
@@ -89,7 +89,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
                 return new IndexedTrustBundle
                 {
                     Index = index,
-                    Bundle = bundle is null ? null : TrustBundle.Of(bundle),
+                    Bundle = bundle is null ? null : TrustBundle.From(bundle),
                 };
             },
             cancellationToken
@@ -115,7 +115,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
                     return denial;
                 }
 
-                return FaultOf(request);
+                return Validate(request);
             },
             (view, watch, _) => BundlesOf(view, watch, request),
             cancellationToken
@@ -146,11 +146,11 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         return new()
         {
             Index = index,
-            Bundles = [.. bundles.Where(it => peers.Contains(it.PeerName)).Select(TrustBundle.Of)],
+            Bundles = [.. bundles.Where(it => peers.Contains(it.PeerName)).Select(TrustBundle.From)],
         };
     }
 
-    private static RpcError? FaultOf(TrustBundleQuery request) =>
+    private static RpcError? Validate(TrustBundleQuery request) =>
         request.Kind == ServiceKinds.MeshGateway || request.ServiceName.Length > 0 ? null
         : request.Kind.Length > 0 ? RpcError.Invalid("kind must be mesh-gateway if set")
         : RpcError.Invalid("one of service or kind is required");

@@ -22,15 +22,15 @@ internal static class PeeringRules
     public static RpcError Disabled { get; } = new(RpcErrorCode.FeatureDisabled, WellKnownErrors.PeeringDisabled);
 
     /// <summary>Returns null if peering is enabled and the caller has the permission.</summary>
-    public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>
+    public static RpcError? ValidateCall(ServerSettings settings, Caller caller, AclAccess access) =>
         settings.IsPeeringEnabled ? caller.Permissions.Require(AclResource.Peering, access) : Disabled;
 
     /// <summary>
     /// Checks a write. Writes depend on the state, so a new leader holds them until it has applied its log.
     /// </summary>
-    public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals)
+    public static RpcError? ValidateWrite(ServerSettings settings, Caller caller, Proposals proposals)
     {
-        if (FaultOfCall(settings, caller, AclAccess.Write) is { } fault)
+        if (ValidateCall(settings, caller, AclAccess.Write) is { } fault)
         {
             return fault;
         }
@@ -43,7 +43,7 @@ internal static class PeeringRules
         PeeringToken.ServerNameOf(settings.Datacenter, view.CARoots(null).TrustDomain);
 
     /// <summary>Validates a peering's name and metadata. Returns the error, or null.</summary>
-    public static RpcError? FaultOf(string name, IReadOnlyDictionary<string, string>? meta)
+    public static RpcError? Validate(string name, IReadOnlyDictionary<string, string>? meta)
     {
         if (
             name is not [not '-', ..] or [.., '-'] or { Length: > NameLengthMax }
@@ -55,7 +55,7 @@ internal static class PeeringRules
             );
         }
 
-        if (MetadataRules.FaultOfService(ServiceKinds.Typical, meta) is { } fault)
+        if (MetadataRules.ValidateService(ServiceKinds.Typical, meta) is { } fault)
         {
             return RpcError.Invalid($"meta tags failed validation: {fault}");
         }

@@ -42,7 +42,7 @@ internal sealed partial class PeeringTokenHandlers(
     )
     {
         var view = store.View();
-        if ((PeeringRules.FaultOfWrite(settings, caller, proposals) ?? FaultOf(request, view)) is { } fault)
+        if ((PeeringRules.ValidateWrite(settings, caller, proposals) ?? Validate(request, view)) is { } fault)
         {
             return fault;
         }
@@ -71,7 +71,7 @@ internal sealed partial class PeeringTokenHandlers(
                 : error;
         }
 
-        if (PeeringToken.FaultOf(request.ServerExternalAddresses ?? []) is not null)
+        if (PeeringToken.Validate(request.ServerExternalAddresses ?? []) is not null)
         {
             LogInvalidExternalAddress(logger, request.PeerName);
         }
@@ -81,10 +81,10 @@ internal sealed partial class PeeringTokenHandlers(
             : unreachable;
     }
 
-    private RpcError? FaultOf(PeeringTokenRequest request, StateView view) =>
-        PeeringRules.FaultOf(request.PeerName, request.Meta) ?? FaultOfCluster(request, view);
+    private RpcError? Validate(PeeringTokenRequest request, StateView view) =>
+        PeeringRules.Validate(request.PeerName, request.Meta) ?? ValidateCluster(request, view);
 
-    private RpcError? FaultOfCluster(PeeringTokenRequest request, StateView view)
+    private RpcError? ValidateCluster(PeeringTokenRequest request, StateView view)
     {
         if (!settings.IsMeshEnabled)
         {

@@ -34,7 +34,7 @@ internal sealed class PeeringWriteHandlers(
     )
     {
         var peering = request.Peering;
-        if ((FaultOfWrite(caller) ?? PeeringRules.FaultOf(peering.Name, peering.Meta)) is { } fault)
+        if ((ValidateWrite(caller) ?? PeeringRules.Validate(peering.Name, peering.Meta)) is { } fault)
         {
             return fault;
         }
@@ -49,7 +49,7 @@ internal sealed class PeeringWriteHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (FaultOfWrite(caller) is { } fault)
+        if (ValidateWrite(caller) is { } fault)
         {
             return fault;
         }
@@ -72,7 +72,7 @@ internal sealed class PeeringWriteHandlers(
         return await proposals.WritePeeringAsync(marked, null, cancellationToken);
     }
 
-    private RpcError? FaultOfWrite(Caller caller) => PeeringRules.FaultOfWrite(settings, caller, proposals);
+    private RpcError? ValidateWrite(Caller caller) => PeeringRules.ValidateWrite(settings, caller, proposals);
 }
 
 /// <summary>Proposes the log entry that writes a peering's record.</summary>
@@ -88,10 +88,10 @@ internal static class PeeringProposals
     {
         var write = new PeeringWriteRequest { Peering = peering, SecretsRequest = secrets };
         var result = await proposals.ProposeMessageAsync(MessageType.PeeringWrite, write, cancellationToken);
-        return result.Error is { Kind: RpcErrorKind.Other } refused
-            ? refused with
+        return result.Error is { Kind: RpcErrorKind.Other } rejected
+            ? rejected with
             {
-                Text = $"failed to write peering: {refused.Text}",
+                Text = $"failed to write peering: {rejected.Text}",
             }
             : result;
     }

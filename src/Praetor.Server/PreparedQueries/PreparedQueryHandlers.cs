@@ -19,10 +19,10 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
 {
     // Limits a session's queries for callers without query:write. It is enough for hundreds of typical queries. A
     // session ID is not secret, because every reader of a lock sees it.
-    private const int BytesWithoutRightMax = 256 * 1024;
+    private const int UnprivilegedBytesMax = 256 * 1024;
 
     // Serializes writes without query:write, so that each size check sees the previous write.
-    private readonly AsyncSlots _turnWithoutRight = new(1);
+    private readonly AsyncSlots _unprivilegedSlot = new(1);
 
     public void AddTo(MethodTable table)
     {
@@ -42,7 +42,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
             return await ProposeAsync(request, caller, cancellationToken);
         }
 
-        await _turnWithoutRight.AcquireAsync(cancellationToken);
+        await _unprivilegedSlot.AcquireAsync(cancellationToken);
         try
         {
             // Hold the slot until the entry is applied, even if the client disconnects.
@@ -50,7 +50,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
         }
         finally
         {
-            _turnWithoutRight.Release();
+            _unprivilegedSlot.Release();
         }
     }
 
@@ -60,9 +60,9 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
         CancellationToken cancellationToken
     )
     {
-        if (!Decide(request, caller.Permissions).TryGet(out var decided, out var refusal))
+        if (!Decide(request, caller.Permissions).TryGet(out var decided, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         var result = await proposals.ProposeAsync(MessageType.PreparedQuery, decided, caller.Author, cancellationToken);
@@ -87,9 +87,9 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
 
             query = query with { ID = ids.NewUuid() };
         }
-        else if (FaultOfChange(query.ID, permissions) is { } refusal)
+        else if (ValidateChange(query.ID, permissions) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         if (request.Op == PreparedQueryOp.Delete)
@@ -102,22 +102,22 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
             return RpcError.Invalid($"Unknown prepared query operation: {request.Op}");
         }
 
-        return FaultOfDefinition(query, permissions) ?? RpcResult.Of(request with { Query = query });
+        return ValidateDefinition(query, permissions) ?? RpcResult.Success(request with { Query = query });
     }
 
-    private RpcError? FaultOfDefinition(PreparedQuery query, Authorizer permissions)
+    private RpcError? ValidateDefinition(PreparedQuery query, Authorizer permissions)
     {
         if (permissions.RequireWrite(query) is { } denial)
         {
             return denial;
         }
 
-        if (QueryRules.FaultOf(query) is { } fault)
+        if (QueryRules.Validate(query) is { } fault)
         {
             return RpcError.Invalid($"Invalid prepared query: {fault}");
         }
 
-        if (DenialOfQuery(query, permissions) is { } excess)
+        if (AuthorizeQuery(query, permissions) is { } excess)
         {
             return excess;
         }
@@ -142,7 +142,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
     /// Checks the session and the size limit for callers without <c>query:write</c>. An unnamed query needs only a
     /// session, so it could otherwise fill the log or the state store.
     /// </summary>
-    private RpcError? DenialOfQuery(PreparedQuery query, Authorizer permissions)
+    private RpcError? AuthorizeQuery(PreparedQuery query, Authorizer permissions)
     {
         if (permissions.AllowsAny(AclResource.Query, AclAccess.Write))
         {
@@ -160,13 +160,13 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
             .Where(it => permissions.CanRead(it))
             .Append(query)
             .Select(static it => (long)WireRecords.Encode(it).Length);
-        return sizes.Sum() > BytesWithoutRightMax ? permissions.Denial(AclResource.Query, AclAccess.Write) : null;
+        return sizes.Sum() > UnprivilegedBytesMax ? permissions.Denial(AclResource.Query, AclAccess.Write) : null;
     }
 
     /// <summary>Why the query with the ID cannot be changed or deleted; null if it can.</summary>
-    private RpcError? FaultOfChange(string id, Authorizer permissions)
+    private RpcError? ValidateChange(string id, Authorizer permissions)
     {
-        if (QueryRules.FaultOfId(id) is { } fault)
+        if (QueryRules.ValidateId(id) is { } fault)
         {
             return RpcError.Invalid($"Prepared Query lookup failed: {fault}");
         }
@@ -185,7 +185,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
         CancellationToken cancellationToken
     )
     {
-        if (QueryRules.FaultOfId(request.QueryID) is { } fault)
+        if (QueryRules.ValidateId(request.QueryID) is { } fault)
         {
             return RpcError.Invalid(fault);
         }

@@ -85,7 +85,7 @@ internal sealed class QueryExecutionHandlers(
     ) =>
         (await PermissionsForAsync(request.Query, caller, cancellationToken)).TryGet(
             out var permissions,
-            out var refusal
+            out var rejection
         )
             ? await ReadAsync<PreparedQueryExecuteResponse>(
                 request,
@@ -94,7 +94,7 @@ internal sealed class QueryExecutionHandlers(
                     Limited(lookup.Execute(view, request.Query, request.Connect, permissions), request.Limit),
                 cancellationToken
             )
-            : refusal;
+            : rejection;
 
     private ValueTask<RpcResult<PreparedQueryExplainResponse>> ExplainAsync(
         PreparedQueryExecuteRequest request,

@@ -17,7 +17,7 @@ internal static class QueryRules
     public const string HiddenToken = AclToken.HiddenSecret;
 
     /// <summary>Returns the definition's validation error, or null.</summary>
-    public static string? FaultOf(PreparedQuery query)
+    public static string? Validate(PreparedQuery query)
     {
         if (query is { Name: "", Session: "", Template.Type: "" })
         {
@@ -29,13 +29,13 @@ internal static class QueryRules
             return $"Bad Token '{HiddenToken}', it looks like a query definition with a redacted token was submitted";
         }
 
-        return FaultOf(query.Service) ?? FaultOfTtl(query.Dns.Ttl);
+        return Validate(query.Service) ?? ValidateTtl(query.Dns.Ttl);
     }
 
     /// <summary>Returns an error text if the ID is invalid, or null.</summary>
-    public static string? FaultOfId(string id) => UuidText.FaultOfLookup(id, "prepared query");
+    public static string? ValidateId(string id) => UuidText.ValidateLookup(id, "prepared query");
 
-    private static string? FaultOf(ServiceQuery service)
+    private static string? Validate(ServiceQuery service)
     {
         if (service.Service.Length == 0)
         {
@@ -73,13 +73,13 @@ internal static class QueryRules
             return SizeLimits.Reject($"Failover cannot have more than {SizeLimits.Requests.QueryTargets} Targets");
         }
 
-        return FaultOfMeta(service.NodeMeta) ?? FaultOfMeta(service.ServiceMeta);
+        return ValidateMeta(service.NodeMeta) ?? ValidateMeta(service.ServiceMeta);
     }
 
-    private static string? FaultOfMeta(IReadOnlyDictionary<string, string>? meta) =>
-        meta is null ? null : MetadataRules.FaultOf(meta, allowsReserved: true);
+    private static string? ValidateMeta(IReadOnlyDictionary<string, string>? meta) =>
+        meta is null ? null : MetadataRules.Validate(meta, allowsReserved: true);
 
-    private static string? FaultOfTtl(string text)
+    private static string? ValidateTtl(string text)
     {
         if (text.Length == 0)
         {

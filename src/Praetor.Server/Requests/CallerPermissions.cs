@@ -62,11 +62,11 @@ internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, 
         if (
             !(await tokens.ResolveAsync(unresolved.Token, cancellationToken)).TryGet(
                 out var permissions,
-                out var refusal
+                out var rejection
             )
         )
         {
-            return refusal;
+            return rejection;
         }
 
         var caller = unresolved with { Permissions = permissions, IsAuthor = namesAuthors && !method.Method.IsRead };

@@ -33,9 +33,9 @@ internal sealed class IncomingLink(
         CancellationToken cancellationToken
     )
     {
-        if (limiter.FaultOf(method) is { } refusal)
+        if (limiter.Admit(method) is { } rejection)
         {
-            return ValueTask.FromResult<RpcResult<TReply>>(refusal);
+            return ValueTask.FromResult<RpcResult<TReply>>(rejection);
         }
 
         if (metrics.MeasuresCalls)

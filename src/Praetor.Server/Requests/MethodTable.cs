@@ -39,7 +39,7 @@ internal sealed class MethodTable(MethodMetrics metrics)
         Func<TRequest, TRequest>? redirect = null
     )
     {
-        Invariant.Check(!_entries.ContainsKey(method), "A method is answered in one place.");
+        Invariant.Check(!_entries.ContainsKey(method), "A method has only one handler.");
         _entries[method] = new MethodEntry<TRequest, TReply>(
             method,
             servedBy,

@@ -55,7 +55,7 @@ internal sealed class RequestForwarding(
         }
 
         var address = AddressOf(leader);
-        var result = await CallAsync(address, method, request, FaultOfServer, cancellationToken);
+        var result = await CallAsync(address, method, request, ValidateServer, cancellationToken);
         return result.Error switch
         {
             null => result,
@@ -66,7 +66,7 @@ internal sealed class RequestForwarding(
 
         // Also check the last contact. If only the server port is cut off, the follower learns of no new leader and
         // gossip detects no failure.
-        string? FaultOfServer() =>
+        string? ValidateServer() =>
             raft.View switch
             {
                 { Leader: not null } view => view.Term != requested.Term ? WellKnownErrors.LeadershipLost : null,
@@ -97,7 +97,7 @@ internal sealed class RequestForwarding(
         // An older server would drop a TTL and report success. The receiving agent knows only its own datacenter.
         if (
             request is KvsRequest or TxnRequest
-            && FeatureSearch.In(request)?.RejectionBy(known.Select(static it => VersionLimit.Of(it.Server)))
+            && FeatureSearch.In(request)?.RejectionBy(known.Select(static it => VersionLimit.From(it.Server)))
                 is { } rejection
         )
         {
@@ -134,14 +134,14 @@ internal sealed class RequestForwarding(
     /// <summary>Whether a server of another datacenter was alive when it was chosen, and no longer is.</summary>
     private bool HasFailedSince(string name, KnownServer chosen) =>
         chosen.IsAlive
-        && !directory.ServersOf(name).Any(it => it.IsAlive && it.Server.Address == chosen.Server.Address);
+        && !directory.GetServers(name).Any(it => it.IsAlive && it.Server.Address == chosen.Server.Address);
 
     private async Task<IEnumerable<KnownServer>> FailedThatRespondAsync(
         string name,
         CancellationToken cancellationToken
     )
     {
-        var failed = directory.ServersOf(name).Where(static it => !it.IsAlive).ToList();
+        var failed = directory.GetServers(name).Where(static it => !it.IsAlive).ToList();
         var responses = await Task.WhenAll(failed.Select(it => RespondsAsync(it.Server.Address, cancellationToken)));
         return failed.Where((_, at) => responses[at]);
     }
@@ -165,7 +165,7 @@ internal sealed class RequestForwarding(
             return RpcError.NoLeader;
         }
 
-        return RpcResult.Of<IReadOnlyList<SnapshotServer>>([new(AddressOf(leader), IsLost)]);
+        return RpcResult.Success<IReadOnlyList<SnapshotServer>>([new(AddressOf(leader), IsLost)]);
 
         // Compare IDs instead of terms, because a re-elected leader continues to work on the snapshot.
         bool IsLost() => raft.View.Leader is { } current ? current.Id != leader.Id : HasFailed(leader);
@@ -184,7 +184,7 @@ internal sealed class RequestForwarding(
             where it.IsAlive
             select new SnapshotServer(it.Server.Address, () => HasFailedSince(name, it)),
         ];
-        return alive.Count > 0 ? RpcResult.Of(alive)
+        return alive.Count > 0 ? RpcResult.Success(alive)
             : known.Count > 0 ? Unreachable
             : NoPath;
     }
@@ -211,14 +211,14 @@ internal sealed class RequestForwarding(
     /// Returns a server of another datacenter for a subscription, and a function that detects the server's failure.
     /// Returns null if no server is known.
     /// </summary>
-    public (ServerAddress Server, Func<string?> FaultOfServer)? ServerForSubscription(string name) =>
+    public (ServerAddress Server, Func<string?> ValidateServer)? ServerForSubscription(string name) =>
         InTurn(name) is [var first, ..] ? (first.Server.Address, WatchOf(name, first)) : null;
 
     /// <summary>Lists a datacenter's servers in round-robin order, with alive servers first.</summary>
     private List<KnownServer> InTurn(string name)
     {
         var turn = (uint)Interlocked.Increment(ref _turn);
-        var known = directory.ServersOf(name);
+        var known = directory.GetServers(name);
         return [.. Rotated(isAlive: true), .. Rotated(isAlive: false)];
 
         IEnumerable<KnownServer> Rotated(bool isAlive)

@@ -33,13 +33,13 @@ internal sealed partial class RequestLimiter(
     }
 
     /// <summary>The error for a request above its limit; null if it may pass. Counts the request.</summary>
-    public RpcError? FaultOf(RpcMethod method) =>
-        method.Priority == CallPriority.Probe ? null : FaultOf(method.Name, method.IsRead);
+    public RpcError? Admit(RpcMethod method) =>
+        method.Priority == CallPriority.Probe ? null : Admit(method.Name, method.IsRead);
 
     /// <summary>Applies the limits to a call that has no <see cref="RpcMethod"/>. The name is only reported.</summary>
-    public RpcError? FaultOf(string method, bool isRead) => _rates is { } rates ? FaultOf(rates, method, isRead) : null;
+    public RpcError? Admit(string method, bool isRead) => _rates is { } rates ? Admit(rates, method, isRead) : null;
 
-    private RpcError? FaultOf(Rates rates, string method, bool isRead)
+    private RpcError? Admit(Rates rates, string method, bool isRead)
     {
         if ((isRead ? rates.Reads : rates.Writes).TryTake())
         {

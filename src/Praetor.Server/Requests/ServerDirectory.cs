@@ -94,7 +94,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         ];
 
     /// <summary>The servers of another datacenter that did not leave; empty if the datacenter is not known.</summary>
-    public IReadOnlyList<KnownServer> ServersOf(string name)
+    public IReadOnlyList<KnownServer> GetServers(string name)
     {
         var all = Others().ToList();
         return
@@ -147,7 +147,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     private static IEnumerable<KnownServer> Of(GossipPool pool, bool hasLeft = false) =>
         from member in pool.View.Members
         where (member.Status == MemberStatus.Left) == hasLeft
-        let server = ServerMember.Of(member.Name, member.Address, member.Tags)
+        let server = ServerMember.From(member.Name, member.Address, member.Tags)
         where server is not null
         select new KnownServer(server, member.Status == MemberStatus.Alive);
 

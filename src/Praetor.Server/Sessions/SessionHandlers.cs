@@ -56,12 +56,12 @@ internal sealed class SessionHandlers(
             return RpcError.Invalid("Must provide Node");
         }
 
-        if (DenialOfWrite(caller, session) is { } denial)
+        if (AuthorizeWrite(caller, session) is { } denial)
         {
             return denial;
         }
 
-        if (FaultOfSize(session) is { } excess)
+        if (ValidateSize(session) is { } excess)
         {
             return RpcError.Invalid(excess);
         }
@@ -97,7 +97,7 @@ internal sealed class SessionHandlers(
             return "";
         }
 
-        return DenialOfWrite(caller, session) ?? await ProposeAsync(request, caller, cancellationToken);
+        return AuthorizeWrite(caller, session) ?? await ProposeAsync(request, caller, cancellationToken);
     }
 
     private async ValueTask<RpcResult<string>> ProposeAsync(
@@ -170,7 +170,7 @@ internal sealed class SessionHandlers(
             return result;
         }
 
-        if (DenialOfWrite(caller, session) is { } denial)
+        if (AuthorizeWrite(caller, session) is { } denial)
         {
             return denial;
         }
@@ -209,10 +209,10 @@ internal sealed class SessionHandlers(
             cancellationToken
         );
 
-    private RpcError? DenialOfWrite(Caller caller, Session session) =>
+    private RpcError? AuthorizeWrite(Caller caller, Session session) =>
         caller.Permissions.RequireWriteOnNode(store.View(), AclResource.Session, session.Node);
 
-    private static string? FaultOfSize(Session session)
+    private static string? ValidateSize(Session session)
     {
         var checks =
             (session.Checks?.Count ?? 0) + (session.NodeChecks?.Count ?? 0) + (session.ServiceChecks?.Count ?? 0);
@@ -222,15 +222,15 @@ internal sealed class SessionHandlers(
         // The leader parses the TTL of every session again when one is created or destroyed.
         return checks > checksMax
             ? SizeLimits.Reject($"A session of this node cannot have more than {checksMax} checks")
-            : NameLength.FaultOf(("Session TTL", session.Ttl));
+            : NameLength.Validate(("Session TTL", session.Ttl));
     }
 
-    private bool TryCheck(Session session, out string refusal)
+    private bool TryCheck(Session session, out string rejection)
     {
-        refusal = "";
+        rejection = "";
         if (session.Behavior is not ("" or SessionBehavior.Release or SessionBehavior.Delete))
         {
-            refusal = $"Invalid Behavior setting '{session.Behavior}'";
+            rejection = $"Invalid Behavior setting '{session.Behavior}'";
             return false;
         }
 
@@ -241,14 +241,14 @@ internal sealed class SessionHandlers(
 
         if (!GoDuration.TryParse(session.Ttl, out var parsed, out var error))
         {
-            refusal = $"Session TTL '{session.Ttl}' invalid: {error}";
+            rejection = $"Session TTL '{session.Ttl}' invalid: {error}";
             return false;
         }
 
         var ttl = parsed.ToTimeSpan();
         if (parsed != GoDuration.Zero && (ttl < settings.SessionTtlMin || ttl > TtlMax))
         {
-            refusal =
+            rejection =
                 $"Invalid Session TTL '{parsed.Nanoseconds}', must be between "
                 + $"[{GoDuration.From(settings.SessionTtlMin)}={GoDuration.From(TtlMax)}]";
             return false;

@@ -115,9 +115,9 @@ internal sealed class SnapshotHandlers(
             return await others.RestoreAsync(request, archive, cancellationToken);
         }
 
-        if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var permissions, out var refusal))
+        if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var permissions, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         try

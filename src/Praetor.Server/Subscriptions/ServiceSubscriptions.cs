@@ -49,7 +49,7 @@ internal sealed partial class ServiceSubscriptions(
                 : EndAsync(NoAddresses);
         }
 
-        return SubscriptionRules.FaultOf(request) is { } fault
+        return SubscriptionRules.Validate(request) is { } fault
             ? EndAsync(fault)
             : ServeAsync(request, cancellationToken);
     }
@@ -100,9 +100,9 @@ internal sealed partial class ServiceSubscriptions(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var permissions, out var refusal))
+        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var permissions, out var rejection))
         {
-            yield return new SubscriptionEnd(new CallStatus(CallCode.Unknown, refusal.Text));
+            yield return new SubscriptionEnd(new CallStatus(CallCode.Unknown, rejection.Text));
             yield break;
         }
 

@@ -7,7 +7,7 @@ namespace Praetor.Server.Subscriptions;
 internal static class SubscriptionRules
 {
     /// <summary>Returns the validation error, or null.</summary>
-    public static CallStatus? FaultOf(SubscribeRequest request)
+    public static CallStatus? Validate(SubscribeRequest request)
     {
         var topic = request.Topic;
         if (request.IsWildcard)
@@ -38,7 +38,7 @@ internal static class SubscriptionRules
         };
     }
 
-    /// <summary>The kind of the configuration entries of a topic; null if it is about something else.</summary>
+    /// <summary>The kind of the config entries of a topic; null if it is about something else.</summary>
     public static string? KindOf(SubscriptionTopic topic) =>
         topic switch
         {

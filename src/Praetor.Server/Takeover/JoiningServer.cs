@@ -41,7 +41,7 @@ public sealed partial class JoiningServer(
         CancellationToken cancellationToken
     ) =>
         !_isReady && ReferenceEquals(method, StatusMethods.Leader)
-            ? ValueTask.FromResult(RpcResult.Of((TReply)(object)""))
+            ? ValueTask.FromResult(RpcResult.Success((TReply)(object)""))
             : inner.CallAsync(method, request, cancellationToken);
 
     public async Task RunAsync(CancellationToken stopping)

@@ -33,7 +33,7 @@ public sealed partial class OldServerRemoval(
         {
             await Task.Delay(Interval, time, cancellationToken);
             var servers = GroupMember
-                .Of(observer.View.Members, settings.Datacenter)
+                .From(observer.View.Members, settings.Datacenter)
                 .Where(static it => it.IsAlive)
                 .Select(static it => it.Server.Address);
             var step = await survey.NextAsync(settings.NodeName, [.. servers], cancellationToken);

@@ -64,7 +64,7 @@ internal sealed class TxnHandlers(
         using var hold = await locks.LockAsync(
             operations.SelectMany(RecordsOf),
             caller,
-            () => DenialOf(operations, caller.Permissions)
+            () => Authorize(operations, caller.Permissions)
         );
         return hold.Denial ?? await ProposeAsync(request, operations, caller);
     }
@@ -80,7 +80,7 @@ internal sealed class TxnHandlers(
             _ => [],
         };
 
-    private RpcError? DenialOf(IReadOnlyList<TxnOp> operations, Authorizer permissions) =>
+    private RpcError? Authorize(IReadOnlyList<TxnOp> operations, Authorizer permissions) =>
         Prepare(operations, permissions).Errors is [var first, ..] ? RpcError.FromRejection(first.What) : null;
 
     private async ValueTask<RpcResult<TxnResponse>> ProposeAsync(
@@ -98,7 +98,7 @@ internal sealed class TxnHandlers(
             return new TxnResponse { Errors = [excess] };
         }
 
-        if (FaultOfSize(view, operations) is { } fault)
+        if (ValidateSize(view, operations) is { } fault)
         {
             return new TxnResponse { Errors = [new TxnError { OpIndex = operations.Count - 1, What = fault }] };
         }
@@ -120,7 +120,7 @@ internal sealed class TxnHandlers(
             : error;
     }
 
-    private static string? FaultOfSize(StateView view, IReadOnlyList<TxnOp> operations)
+    private static string? ValidateSize(StateView view, IReadOnlyList<TxnOp> operations)
     {
         var services = new List<(string, NodeService)>();
         var checks = new List<HealthCheck>();
@@ -146,7 +146,7 @@ internal sealed class TxnHandlers(
             }
         }
 
-        return CatalogLimits.FaultOf(view, services, checks, nodes);
+        return CatalogLimits.Validate(view, services, checks, nodes);
     }
 
     private ValueTask<RpcResult<TxnReadResponse>> ReadAsync(
@@ -211,11 +211,11 @@ internal sealed class TxnHandlers(
         var errors = new List<TxnError>();
         for (var i = 0; i < operations.Count; i++)
         {
-            if (!CatalogRules.Apply(operations[i], settings.Datacenter).TryGet(out var operation, out var refusal))
+            if (!CatalogRules.Apply(operations[i], settings.Datacenter).TryGet(out var operation, out var rejection))
             {
-                errors.Add(new TxnError { OpIndex = i, What = refusal.Text });
+                errors.Add(new TxnError { OpIndex = i, What = rejection.Text });
             }
-            else if (FaultOf(operation, needs.DenialOf(operation, prepared)) is { } fault)
+            else if (Validate(operation, needs.Authorize(operation, prepared)) is { } fault)
             {
                 errors.Add(new TxnError { OpIndex = i, What = fault });
             }
@@ -228,12 +228,12 @@ internal sealed class TxnHandlers(
         return (prepared, errors);
     }
 
-    private string? FaultOf(TxnOp operation, RpcError? denial) =>
+    private string? Validate(TxnOp operation, RpcError? denial) =>
         operation switch
         {
             { KV: { Entry.Key.IsEmpty: true, Verb: not KvOp.DeleteTree } } => "Must provide key",
             _ when denial is not null => denial.Text,
-            { KV: { } kv } when KvTtl.FaultOf(kv.Verb, kv.Entry, kv.Ttl) is { } fault => fault,
+            { KV: { } kv } when KvTtl.Validate(kv.Verb, kv.Entry, kv.Ttl) is { } fault => fault,
             { KV: { Verb: KvOp.Lock, Entry.Key: var key } } when lockDelays.IsDelayed(key) =>
                 $"failed to lock key {GoQuote.Quote(key.Span)} due to lock delay",
             _ => null,

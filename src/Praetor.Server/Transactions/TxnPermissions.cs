@@ -20,12 +20,12 @@ internal sealed class TxnPermissions(Authorizer permissions, StateView view, Acl
     /// <summary>Why the operation is denied; null if it is allowed.</summary>
     /// <param name="operation">The operation, completed by <see cref="CatalogRules"/>.</param>
     /// <param name="earlier">The allowed operations before it, which may register the service of a check.</param>
-    public RpcError? DenialOf(TxnOp operation, IReadOnlyList<TxnOp> earlier) =>
+    public RpcError? Authorize(TxnOp operation, IReadOnlyList<TxnOp> earlier) =>
         // In the order in which the state looks at the members: a request may set several.
         operation switch
         {
             _ when permissions.AllowsEverything => null,
-            { KV: { } kv } => DenialOf(kv),
+            { KV: { } kv } => Authorize(kv),
             { Node: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteNode(it.Node),
             { Service: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteService(it.Node, it.Service),
             { Check: { } it } => it.Verb == TxnVerb.Get
@@ -43,7 +43,7 @@ internal sealed class TxnPermissions(Authorizer permissions, StateView view, Acl
     public static IReadOnlyList<TxnResult>? Readable(IReadOnlyList<TxnResult>? results, Authorizer permissions) =>
         results is null ? null : permissions.Readable(results, CanRead);
 
-    private RpcError? DenialOf(TxnKvOp operation) =>
+    private RpcError? Authorize(TxnKvOp operation) =>
         operation.Verb switch
         {
             KvOp.Get or KvOp.GetOrEmpty => null,

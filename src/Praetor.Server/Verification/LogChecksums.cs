@@ -23,8 +23,8 @@ internal static class LogChecksums
             (range, caller, _) =>
                 ValueTask.FromResult(
                     caller.Permissions.Require(AclResource.Operator, AclAccess.Write)
-                        ?? FaultOfRange(range)
-                        ?? RpcResult.Of(Read(raft, range))
+                        ?? ValidateRange(range)
+                        ?? RpcResult.Success(Read(raft, range))
                 )
         );
 
@@ -47,7 +47,7 @@ internal static class LogChecksums
         }
     }
 
-    private static RpcError? FaultOfRange(LogChecksumRequest range) =>
+    private static RpcError? ValidateRange(LogChecksumRequest range) =>
         range.LastIndex < range.FirstIndex || range.LastIndex - range.FirstIndex >= EntriesMax
             ? RpcError.Invalid($"the range must have 1 to {EntriesMax} entries")
             : null;

@@ -63,8 +63,8 @@ internal static class UnenforcedRules
         {
             yield return Rule(
                 "intention",
-                NameOf(deciding),
-                $"precedence over the {exception.Action} intention {NameOf(exception)}, which Consul ignores"
+                GetName(deciding),
+                $"precedence over the {exception.Action} intention {GetName(exception)}, which Consul ignores"
             );
         }
 
@@ -72,7 +72,7 @@ internal static class UnenforcedRules
         {
             yield return Rule(
                 "intention",
-                NameOf(intention),
+                GetName(intention),
                 "a path rule, which a path such as /x/../admin bypasses under Consul"
             );
         }
@@ -87,7 +87,7 @@ internal static class UnenforcedRules
             {
                 yield return Rule(
                     "intention",
-                    NameOf(intention),
+                    GetName(intention),
                     "a JWT requirement, which Consul ignores under default allow and for TCP services"
                 );
             }

@@ -28,7 +28,7 @@ internal sealed partial class VersionChanges(
     private readonly TokenBucket _conflictLogs = new(perSecond: 1.0 / 60, burst: 1, time);
 
     /// <summary>Says why a server is too old for the stored records. Returns null if it can store them all.</summary>
-    public string? FaultOfPeer(ServerMember server, bool namesRecords)
+    public string? ValidatePeer(ServerMember server, bool namesRecords)
     {
         var cause =
             server.Version is { Major: 1, Minor: < 9 } && limits.Stored != default
@@ -54,7 +54,7 @@ internal sealed partial class VersionChanges(
         }
 
         // This first search keeps a server that cannot join from closing the gate at every attempt.
-        if (FaultOfPeer(server, namesRecords: true) is { } conflict)
+        if (ValidatePeer(server, namesRecords: true) is { } conflict)
         {
             if (_conflictLogs.TryTake())
             {

@@ -50,7 +50,7 @@ internal sealed class VersionHandlers(
 
         var stored = limits.Stored;
         var lower = limits.OfRaising().Where(static it => it.Version < ClusterVersions.Latest);
-        var conflicts = limits.AliveServers().Select(it => changes.FaultOfPeer(it, MaySeeAllRecords(caller)));
+        var conflicts = limits.AliveServers().Select(it => changes.ValidatePeer(it, MaySeeAllRecords(caller)));
         return new ClusterVersionStatus
         {
             Version = stored.Version,

@@ -42,7 +42,7 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
         {
             // Every peer supported the stored version when it was added or when the version rose.
             yield return directory.Find(peer) is { } known
-                ? VersionLimit.Of(known.Server)
+                ? VersionLimit.From(known.Server)
                 : new VersionLimit(
                     stored.Version,
                     $"the version of the Raft peer at {peer.Address} is unknown",
@@ -52,10 +52,10 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     }
 
     /// <summary>A server that is not a peer yet counts too, so that the version stays low while it joins.</summary>
-    public IEnumerable<VersionLimit> OfRaising() => OfCluster().Concat(AliveServers().Select(VersionLimit.Of));
+    public IEnumerable<VersionLimit> OfRaising() => OfCluster().Concat(AliveServers().Select(VersionLimit.From));
 
     public IEnumerable<VersionLimit> OfOtherDatacenters() =>
-        directory.Datacenters().Skip(1).SelectMany(directory.ServersOf).Select(static it => VersionLimit.Of(it.Server));
+        directory.Datacenters().Skip(1).SelectMany(directory.GetServers).Select(static it => VersionLimit.From(it.Server));
 
     public IEnumerable<ServerMember> AliveServers() =>
         directory.Own().Where(static it => it.IsAlive).Select(static it => it.Server);

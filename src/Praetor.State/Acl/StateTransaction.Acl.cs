@@ -15,7 +15,7 @@ public sealed partial class StateTransaction
     {
         if (IndexTable.Find(_store, IndexTable.AclBootstrap) is { } done && done != resetIndex)
         {
-            return WriteOutcome.Refused(
+            return WriteOutcome.Rejected(
                 resetIndex == 0
                     ? $"{AclErrors.BootstrapDone} (reset index: {done})"
                     : $"Invalid bootstrap reset index (specified {resetIndex}, reset index: {done})"
@@ -23,7 +23,7 @@ public sealed partial class StateTransaction
         }
 
         var outcome = SetAclToken(token, AclTokenSetEntry.Empty);
-        if (!outcome.IsRefused)
+        if (!outcome.IsRejected)
         {
             IndexTable.Set(_store, IndexTable.AclBootstrap, Index);
         }
@@ -34,15 +34,15 @@ public sealed partial class StateTransaction
     /// <summary>Writes a token, with the names of the policies and roles that it links to by ID.</summary>
     public WriteOutcome SetAclToken(AclToken token, AclTokenSetEntry conditions)
     {
-        var present = Schema.AclTokensByAccessor.Find(_store, Keys.Of(token.AccessorID));
+        var present = Schema.AclTokensByAccessor.Find(_store, Keys.Create(token.AccessorID));
         if (conditions.CompareAndSet && (present?.ModifyIndex ?? 0) != token.ModifyIndex)
         {
             return WriteOutcome.NotDone;
         }
 
-        if ((FaultOfIdentifiers(token, present, conditions) ?? FaultOfLinks(token, conditions)) is { } fault)
+        if ((ValidateIdentifiers(token, present, conditions) ?? ValidateLinks(token, conditions)) is { } fault)
         {
-            return WriteOutcome.Refused(fault);
+            return WriteOutcome.Rejected(fault);
         }
 
         token = token with
@@ -57,7 +57,7 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    private string? FaultOfIdentifiers(AclToken token, AclToken? present, AclTokenSetEntry conditions)
+    private string? ValidateIdentifiers(AclToken token, AclToken? present, AclTokenSetEntry conditions)
     {
         if (token.AccessorID.Length == 0 || token.SecretID.Length == 0)
         {
@@ -70,16 +70,16 @@ public sealed partial class StateTransaction
         }
 
         // A replicated token replaces a token with the same secret, because a rejection would stop all replication.
-        return conditions.FromReplication || Schema.AclTokens.Find(_store, Schema.AclTokens.KeyOf(token)) is null
+        return conditions.FromReplication || Schema.AclTokens.Find(_store, Schema.AclTokens.GetKey(token)) is null
             ? null
             : "Invalid Token: SecretID is already in use";
     }
 
-    private string? FaultOfLinks(AclToken token, AclTokenSetEntry conditions)
+    private string? ValidateLinks(AclToken token, AclTokenSetEntry conditions)
     {
         if (
             !conditions.AllowMissingLinks
-            && (FaultOfLinks(token.Policies, PolicyName, "policy") ?? FaultOfLinks(token.Roles, RoleName, "role"))
+            && (ValidateLinks(token.Policies, PolicyName, "policy") ?? ValidateLinks(token.Roles, RoleName, "role"))
                 is { } missing
         )
         {
@@ -102,9 +102,9 @@ public sealed partial class StateTransaction
     /// <summary>Deletes the token with the accessor ID, if it exists.</summary>
     public void DeleteAclToken(string accessor)
     {
-        if (Schema.AclTokensByAccessor.Find(_store, Keys.Of(accessor)) is { } token)
+        if (Schema.AclTokensByAccessor.Find(_store, Keys.Create(accessor)) is { } token)
         {
-            RemoveRecord(Schema.AclTokens, Schema.AclTokens.KeyOf(token), IndexTable.AclTokens);
+            RemoveRecord(Schema.AclTokens, Schema.AclTokens.GetKey(token), IndexTable.AclTokens);
         }
     }
 
@@ -112,18 +112,18 @@ public sealed partial class StateTransaction
     public WriteOutcome SetAclPolicy(AclPolicy policy)
     {
         if (
-            Schema.AclPoliciesByName.Find(_store, Keys.Of(policy.Name)) is { } named
+            Schema.AclPoliciesByName.Find(_store, Keys.Create(policy.Name)) is { } named
             && !NameCase.Same(named.ID, policy.ID)
         )
         {
-            return WriteOutcome.Refused($"A policy with name \"{policy.Name}\" already exists");
+            return WriteOutcome.Rejected($"A policy with name \"{policy.Name}\" already exists");
         }
 
         Schema.AclPolicies.Put(
             _store,
             policy with
             {
-                CreateIndex = CreateIndexOf(Schema.AclPolicies, policy),
+                CreateIndex = GetCreateIndex(Schema.AclPolicies, policy),
                 ModifyIndex = Index,
             }
         );
@@ -132,21 +132,21 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Deletes a policy, if it exists. Tokens and roles keep their links to it; readers skip those.</summary>
-    public void DeleteAclPolicy(string id) => RemoveRecord(Schema.AclPolicies, Keys.Of(id), IndexTable.AclPolicies);
+    public void DeleteAclPolicy(string id) => RemoveRecord(Schema.AclPolicies, Keys.Create(id), IndexTable.AclPolicies);
 
     /// <summary>
     /// Writes a role, and fills in the names of its linked policies. Fails if another role has the same name.
     /// </summary>
     public WriteOutcome SetAclRole(AclRole role, bool allowMissingLinks)
     {
-        if (Schema.AclRolesByName.Find(_store, Keys.Of(role.Name)) is { } named && !NameCase.Same(named.ID, role.ID))
+        if (Schema.AclRolesByName.Find(_store, Keys.Create(role.Name)) is { } named && !NameCase.Same(named.ID, role.ID))
         {
-            return WriteOutcome.Refused($"A role with name \"{role.Name}\" already exists");
+            return WriteOutcome.Rejected($"A role with name \"{role.Name}\" already exists");
         }
 
-        if (!allowMissingLinks && FaultOfLinks(role.Policies, PolicyName, "policy") is { } missing)
+        if (!allowMissingLinks && ValidateLinks(role.Policies, PolicyName, "policy") is { } missing)
         {
-            return WriteOutcome.Refused(missing);
+            return WriteOutcome.Rejected(missing);
         }
 
         role = role with { Policies = Named(role.Policies, PolicyName) };
@@ -154,7 +154,7 @@ public sealed partial class StateTransaction
             _store,
             role with
             {
-                CreateIndex = CreateIndexOf(Schema.AclRoles, role),
+                CreateIndex = GetCreateIndex(Schema.AclRoles, role),
                 ModifyIndex = Index,
             }
         );
@@ -163,21 +163,21 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Deletes a role, if it exists. Tokens keep their links to it; readers skip those.</summary>
-    public void DeleteAclRole(string id) => RemoveRecord(Schema.AclRoles, Keys.Of(id), IndexTable.AclRoles);
+    public void DeleteAclRole(string id) => RemoveRecord(Schema.AclRoles, Keys.Create(id), IndexTable.AclRoles);
 
     /// <summary>Writes a binding rule, if its auth method exists.</summary>
     public WriteOutcome SetAclBindingRule(AclBindingRule rule)
     {
         if (!HasAuthMethod(rule.AuthMethod))
         {
-            return WriteOutcome.Refused("failed inserting acl binding rule: auth method not found");
+            return WriteOutcome.Rejected("failed inserting acl binding rule: auth method not found");
         }
 
         Schema.AclBindingRules.Put(
             _store,
             rule with
             {
-                CreateIndex = CreateIndexOf(Schema.AclBindingRules, rule),
+                CreateIndex = GetCreateIndex(Schema.AclBindingRules, rule),
                 ModifyIndex = Index,
             }
         );
@@ -187,7 +187,7 @@ public sealed partial class StateTransaction
 
     /// <summary>Deletes a binding rule, if it exists.</summary>
     public void DeleteAclBindingRule(string id) =>
-        RemoveRecord(Schema.AclBindingRules, Keys.Of(id), IndexTable.AclBindingRules);
+        RemoveRecord(Schema.AclBindingRules, Keys.Create(id), IndexTable.AclBindingRules);
 
     public void SetAclAuthMethod(AclAuthMethod method)
     {
@@ -195,7 +195,7 @@ public sealed partial class StateTransaction
             _store,
             method with
             {
-                CreateIndex = CreateIndexOf(Schema.AclAuthMethods, method),
+                CreateIndex = GetCreateIndex(Schema.AclAuthMethods, method),
                 ModifyIndex = Index,
             }
         );
@@ -212,13 +212,13 @@ public sealed partial class StateTransaction
             return;
         }
 
-        var key = Keys.Of(name);
-        foreach (var rule in StateView.ListOf(Schema.AclBindingRulesByAuthMethod.Prefix(_store, key)))
+        var key = Keys.Create(name);
+        foreach (var rule in StateView.ToList(Schema.AclBindingRulesByAuthMethod.Prefix(_store, key)))
         {
             DeleteAclBindingRule(rule.ID);
         }
 
-        foreach (var token in StateView.ListOf(Schema.AclTokensByAuthMethod.Prefix(_store, key)))
+        foreach (var token in StateView.ToList(Schema.AclTokensByAuthMethod.Prefix(_store, key)))
         {
             DeleteAclToken(token.AccessorID);
         }
@@ -226,16 +226,16 @@ public sealed partial class StateTransaction
         RemoveRecord(Schema.AclAuthMethods, key, IndexTable.AclAuthMethods);
     }
 
-    private bool HasAuthMethod(string name) => Schema.AclAuthMethods.Find(_store, Keys.Of(name)) is not null;
+    private bool HasAuthMethod(string name) => Schema.AclAuthMethods.Find(_store, Keys.Create(name)) is not null;
 
-    private string? PolicyName(AclLink link) => Schema.AclPolicies.Find(_store, Keys.Of(link.ID))?.Name;
+    private string? PolicyName(AclLink link) => Schema.AclPolicies.Find(_store, Keys.Create(link.ID))?.Name;
 
-    private string? RoleName(AclLink link) => Schema.AclRoles.Find(_store, Keys.Of(link.ID))?.Name;
+    private string? RoleName(AclLink link) => Schema.AclRoles.Find(_store, Keys.Create(link.ID))?.Name;
 
-    private ulong CreateIndexOf<T>(Table<T> table, T record)
-        where T : class, IRaftIndexed => table.Find(_store, table.KeyOf(record))?.CreateIndex ?? Index;
+    private ulong GetCreateIndex<T>(Table<T> table, T record)
+        where T : class, IRaftIndexed => table.Find(_store, table.GetKey(record))?.CreateIndex ?? Index;
 
-    private static string? FaultOfLinks(IReadOnlyList<AclLink>? links, Func<AclLink, string?> nameOf, string kind) =>
+    private static string? ValidateLinks(IReadOnlyList<AclLink>? links, Func<AclLink, string?> nameOf, string kind) =>
         links?.FirstOrDefault(link => nameOf(link) is null) is { } missing
             ? $"No such {kind} with ID: {missing.ID}"
             : null;

@@ -60,30 +60,30 @@ public sealed partial class StateView
 
     /// <summary>All tokens, by secret.</summary>
     public IReadOnlyList<AclToken> AclTokens(WatchSet? watch = null) =>
-        AllOf(Schema.AclTokens.Prefix(_view, []), IndexTable.AclTokens, watch);
+        GetAll(Schema.AclTokens.Prefix(_view, []), IndexTable.AclTokens, watch);
 
     /// <summary>All policies, by name.</summary>
     public IReadOnlyList<AclPolicy> AclPolicies(WatchSet? watch = null) =>
-        AllOf(Schema.AclPoliciesByName.Prefix(_view, []), IndexTable.AclPolicies, watch);
+        GetAll(Schema.AclPoliciesByName.Prefix(_view, []), IndexTable.AclPolicies, watch);
 
     /// <summary>All roles, by name.</summary>
     public IReadOnlyList<AclRole> AclRoles(WatchSet? watch = null) =>
-        AllOf(Schema.AclRolesByName.Prefix(_view, []), IndexTable.AclRoles, watch);
+        GetAll(Schema.AclRolesByName.Prefix(_view, []), IndexTable.AclRoles, watch);
 
     /// <summary>All binding rules, by ID.</summary>
     public IReadOnlyList<AclBindingRule> AclBindingRules(WatchSet? watch = null) =>
-        AllOf(Schema.AclBindingRules.Prefix(_view, []), IndexTable.AclBindingRules, watch);
+        GetAll(Schema.AclBindingRules.Prefix(_view, []), IndexTable.AclBindingRules, watch);
 
     /// <summary>All auth methods, by name.</summary>
     public IReadOnlyList<AclAuthMethod> AclAuthMethods(WatchSet? watch = null) =>
-        AllOf(Schema.AclAuthMethods.Prefix(_view, []), IndexTable.AclAuthMethods, watch);
+        GetAll(Schema.AclAuthMethods.Prefix(_view, []), IndexTable.AclAuthMethods, watch);
 
     /// <summary>The binding rules of one auth method, by ID.</summary>
     public IReadOnlyList<AclBindingRule> AclBindingRulesOf(string authMethod, WatchSet? watch = null)
     {
-        var key = Keys.Of(authMethod);
+        var key = Keys.Create(authMethod);
         watch?.AddPrefix(this, Schema.AclBindingRulesByAuthMethod.Tree, key);
-        return ListOf(Schema.AclBindingRulesByAuthMethod.Prefix(_view, key));
+        return ToList(Schema.AclBindingRulesByAuthMethod.Prefix(_view, key));
     }
 
     /// <summary>The local or the global tokens that have an expiration time, the earliest first.</summary>
@@ -105,10 +105,10 @@ public sealed partial class StateView
         return (T?)_view.Tree(tree).Find(key.Written)?.Value;
     }
 
-    private List<T> AllOf<T>(TableCursor<T> records, string index, WatchSet? watch)
+    private List<T> GetAll<T>(TableCursor<T> records, string index, WatchSet? watch)
         where T : class
     {
         WatchIndex(watch, index);
-        return ListOf(records);
+        return ToList(records);
     }
 }

@@ -5,7 +5,7 @@ namespace Praetor.State.Catalog;
 /// <summary>The node that a registration describes, with the indexes that a snapshot's registrations carry.</summary>
 public static class RegisteredNode
 {
-    public static Node Of(RegisterRequest request) =>
+    public static Node From(RegisterRequest request) =>
         new()
         {
             ID = request.ID,

@@ -13,13 +13,13 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome EnsureRegistration(RegisterRequest request)
     {
-        var node = RegisteredNode.Of(request);
+        var node = RegisteredNode.From(request);
         var present = NodeByName(request.Node, request.PeerName);
         var outcome =
             present is null || (!request.SkipNodeUpdate && !IsUnchanged(present, node))
                 ? EnsureNode(node).Within("failed inserting node")
                 : WriteOutcome.Done;
-        if (!outcome.IsRefused && request.Service is { } service)
+        if (!outcome.IsRejected && request.Service is { } service)
         {
             outcome = EnsureService(request.Node, service with { PeerName = request.PeerName })
                 .Within("failed inserting service");
@@ -27,7 +27,7 @@ public sealed partial class StateTransaction
 
         foreach (var check in request.Check is null ? request.Checks ?? [] : [request.Check, .. request.Checks ?? []])
         {
-            if (outcome.IsRefused)
+            if (outcome.IsRejected)
             {
                 break;
             }
@@ -72,12 +72,12 @@ public sealed partial class StateTransaction
         var node = check.Node.Length == 0 ? request.Node : check.Node;
         if (!NameCase.Same(node, request.Node))
         {
-            return WriteOutcome.Refused(
+            return WriteOutcome.Rejected(
                 $"check node {GoQuote.Quote(check.Node)} does not match node {GoQuote.Quote(request.Node)}"
             );
         }
 
         var outcome = EnsureCheck(check with { Node = node, PeerName = request.PeerName });
-        return outcome.IsRefused ? outcome.Within($"failed inserting check on node {GoQuote.Quote(node)}") : outcome;
+        return outcome.IsRejected ? outcome.Within($"failed inserting check on node {GoQuote.Quote(node)}") : outcome;
     }
 }

@@ -14,7 +14,7 @@ public sealed partial class StateTransaction
     {
         if (check.CheckID.Length == 0)
         {
-            return WriteOutcome.Refused(
+            return WriteOutcome.Rejected(
                 "failed health check lookup: index error: object is missing a value for this index"
             );
         }
@@ -23,10 +23,10 @@ public sealed partial class StateTransaction
         var node = NodeByName(check.Node, peer);
         if (node is null)
         {
-            return WriteOutcome.Refused(MissingNode);
+            return WriteOutcome.Rejected(MissingNode);
         }
 
-        var key = Keys.Of(peer, check.Node, check.CheckID);
+        var key = Keys.Create(peer, check.Node, check.CheckID);
         var present = Schema.Checks.Find(_store, key);
         var written = check with
         {
@@ -36,10 +36,10 @@ public sealed partial class StateTransaction
         };
         if (written.ServiceID.Length > 0)
         {
-            var service = Schema.Services.Find(_store, Keys.Of(peer, check.Node, written.ServiceID));
+            var service = Schema.Services.Find(_store, Keys.Create(peer, check.Node, written.ServiceID));
             if (service is null)
             {
-                return WriteOutcome.Refused("Missing service registration");
+                return WriteOutcome.Rejected("Missing service registration");
             }
 
             written = written with { ServiceName = service.Service.Service, ServiceTags = service.Service.Tags };
@@ -77,7 +77,7 @@ public sealed partial class StateTransaction
     /// <summary>Writes a check if its ModifyIndex matches. Index 0 requires that the check does not exist.</summary>
     public WriteOutcome EnsureCheckIfUnchanged(HealthCheck check, ulong modifyIndex)
     {
-        var present = Schema.Checks.Find(_store, Keys.Of(check.PeerName, check.Node, check.CheckID));
+        var present = Schema.Checks.Find(_store, Keys.Create(check.PeerName, check.Node, check.CheckID));
         return IsAt(present?.ModifyIndex, modifyIndex) ? EnsureCheck(check) : WriteOutcome.NotDone;
     }
 
@@ -110,7 +110,7 @@ public sealed partial class StateTransaction
     /// </summary>
     private HealthCheck? RemoveCheck(string node, string id, string peer)
     {
-        var check = Schema.Checks.Remove(_store, Keys.Of(peer, node, id));
+        var check = Schema.Checks.Remove(_store, Keys.Create(peer, node, id));
         if (check is null)
         {
             return null;
@@ -132,8 +132,8 @@ public sealed partial class StateTransaction
     }
 
     private List<HealthCheck> ChecksOfNode(string node, string peer) =>
-        StateView.ListOf(Schema.Checks.Prefix(_store, Keys.Of(peer, node)));
+        StateView.ToList(Schema.Checks.Prefix(_store, Keys.Create(peer, node)));
 
     private List<HealthCheck> ChecksOfService(string node, string service, string peer) =>
-        StateView.ListOf(Schema.ChecksByService.Prefix(_store, Keys.Of(peer, node, service)));
+        StateView.ToList(Schema.ChecksByService.Prefix(_store, Keys.Create(peer, node, service)));
 }

@@ -31,7 +31,7 @@ public sealed partial class StateTransaction
         }
         else if (
             JoinLater(check.Node, check.ServiceID, check.PeerName)
-            && Schema.Services.Find(_store, Keys.Of(check.PeerName, check.Node, check.ServiceID)) is { } record
+            && Schema.Services.Find(_store, Keys.Create(check.PeerName, check.Node, check.ServiceID)) is { } record
         )
         {
             MoveIndexes(record.Service);
@@ -86,7 +86,7 @@ public sealed partial class StateTransaction
             }
             else if (
                 !_unjoined.Contains(unjoined with { Service = null })
-                && Schema.Services.Find(_store, Keys.Of(peer, node, id)) is { } record
+                && Schema.Services.Find(_store, Keys.Create(peer, node, id)) is { } record
             )
             {
                 Instances.Join(_store, record);

@@ -21,7 +21,7 @@ public sealed partial class StateTransaction
             if (node.ID.Length > 0 && NameTakenBy(node, maySucceedNameless: present is null) is { } owner)
             {
                 var whose = present is null ? "" : $" ({node.Address})";
-                return WriteOutcome.Refused(
+                return WriteOutcome.Rejected(
                     $"Error while renaming Node ID: {GoQuote.Quote(node.ID)}{whose}: Node name {node.Name} is reserved"
                         + $" by node {owner.ID} with name {owner.Name} ({owner.Address})"
                 );
@@ -77,7 +77,7 @@ public sealed partial class StateTransaction
 
         if (peer.Length == 0)
         {
-            if (Schema.Coordinates.RemovePrefix(_store, Keys.Of(name)) > 0)
+            if (Schema.Coordinates.RemovePrefix(_store, Keys.Create(name)) > 0)
             {
                 IndexTable.Set(_store, IndexTable.Coordinates, Index);
             }
@@ -86,7 +86,7 @@ public sealed partial class StateTransaction
         }
 
         Instances.ForgetNodeChecks(_store, name, peer);
-        Schema.Nodes.Remove(_store, Keys.Of(peer, name));
+        Schema.Nodes.Remove(_store, Keys.Create(peer, name));
         IndexTable.SetScoped(_store, IndexTable.Nodes, peer, Index);
         IndexTable.Remove(_store, IndexTable.OfNode(name, peer));
         IndexTable.Set(_store, IndexTable.NodeExtinction(peer), Index);
@@ -104,9 +104,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    private Node? NodeByName(string name, string peer) => Schema.Nodes.Find(_store, Keys.Of(peer, name));
+    private Node? NodeByName(string name, string peer) => Schema.Nodes.Find(_store, Keys.Create(peer, name));
 
-    private Node? NodeById(string id, string peer) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
+    private Node? NodeById(string id, string peer) => Schema.NodesById.Find(_store, Keys.Create(peer, id));
 
     /// <summary>
     /// A name that differs only in case does not count as a change. The stored spelling stays until another field
@@ -130,7 +130,7 @@ public sealed partial class StateTransaction
             return null;
         }
 
-        var serf = Schema.Checks.Find(_store, Keys.Of(owner.PeerName, owner.Name, SerfHealth));
+        var serf = Schema.Checks.Find(_store, Keys.Create(owner.PeerName, owner.Name, SerfHealth));
         return serf is null || serf.Status == HealthStatus.Critical ? null : owner;
     }
 }

@@ -14,22 +14,22 @@ public sealed partial class StateTransaction
     public WriteOutcome EnsureService(string node, NodeService service)
     {
         // Consul's leader writes such a service to the log, and each server rejects it.
-        if (MetadataRules.FaultOfService(service.Kind, service.Meta) is { } fault)
+        if (MetadataRules.ValidateService(service.Kind, service.Meta) is { } fault)
         {
-            return WriteOutcome.Refused($"Invalid Service Meta for node {node} and serviceID {service.ID}: {fault}");
+            return WriteOutcome.Rejected($"Invalid Service Meta for node {node} and serviceID {service.ID}: {fault}");
         }
 
         var owner = NodeByName(node, service.PeerName);
         if (owner is null)
         {
-            return WriteOutcome.Refused(MissingNode);
+            return WriteOutcome.Rejected(MissingNode);
         }
 
-        var key = Keys.Of(service.PeerName, node, service.ID);
+        var key = Keys.Create(service.PeerName, node, service.ID);
         var present = Schema.Services.Find(_store, key);
         var written = WithVirtualAddresses(node, service) with
         {
-            Weights = service.Weights is { } weights && weights.FaultOfRange() is null ? weights : WeightsDefault,
+            Weights = service.Weights is { } weights && weights.ValidateRange() is null ? weights : WeightsDefault,
             // Only the registering agent uses this flag. Consul's catalog does not store it.
             LocallyRegisteredAsSidecar = false,
             CreateIndex = present?.Service.CreateIndex ?? Index,
@@ -84,7 +84,7 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome EnsureServiceIfUnchanged(string node, NodeService service, ulong modifyIndex)
     {
-        var present = Schema.Services.Find(_store, Keys.Of(service.PeerName, node, service.ID));
+        var present = Schema.Services.Find(_store, Keys.Create(service.PeerName, node, service.ID));
         return IsAt(present?.Service.ModifyIndex, modifyIndex) ? EnsureService(node, service) : WriteOutcome.NotDone;
     }
 
@@ -94,7 +94,7 @@ public sealed partial class StateTransaction
     /// <param name="peer">The peer it was imported from; empty for our own.</param>
     public void DeleteService(string node, string id, string peer)
     {
-        var key = Keys.Of(peer, node, id);
+        var key = Keys.Create(peer, node, id);
         var record = Schema.Services.Find(_store, key);
         if (record is null)
         {
@@ -142,10 +142,10 @@ public sealed partial class StateTransaction
     }
 
     private static byte[] InstanceKey(ServiceRecord record) =>
-        Keys.Of(record.Service.PeerName, record.Service.Service, record.Node, record.Service.ID);
+        Keys.Create(record.Service.PeerName, record.Service.Service, record.Node, record.Service.ID);
 
     private List<ServiceRecord> ServicesOfNode(string node, string peer) =>
-        StateView.ListOf(Schema.Services.Prefix(_store, Keys.Of(peer, node)));
+        StateView.ToList(Schema.Services.Prefix(_store, Keys.Create(peer, node)));
 
     /// <summary>Advances the indexes of a service name that has lost an instance, possibly its last.</summary>
     private void LeaveName(ServiceRecord record)
@@ -167,7 +167,7 @@ public sealed partial class StateTransaction
             IndexTable.Set(_store, IndexTable.MeshTopology, Index);
         }
 
-        if (Schema.Instances.Any(_store, Keys.Of(peer, name)))
+        if (Schema.Instances.Any(_store, Keys.Create(peer, name)))
         {
             IndexTable.Set(_store, IndexTable.OfService(name, peer), Index);
             return;
@@ -196,7 +196,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    private bool IsInMesh(string name, string peer) => Schema.ServicesByProxied.Any(_store, Keys.Of(peer, name));
+    private bool IsInMesh(string name, string peer) => Schema.ServicesByProxied.Any(_store, Keys.Create(peer, name));
 
     /// <summary>
     /// Whether a service calls others through the mesh. Upstreams that only hold defaults for all others do not count.

@@ -22,12 +22,12 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<Node>> Nodes(WatchSet? watch, string peer)
     {
         WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer));
-        var nodes = ListOf(Schema.Nodes.Prefix(_view, Keys.Of(peer)));
+        var nodes = ToList(Schema.Nodes.Prefix(_view, Keys.Create(peer)));
         return new(IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)), nodes);
     }
 
     /// <summary>The node with this name, regardless of case; null if there is none.</summary>
-    public Node? FindNodeByName(string name, string peer) => Schema.Nodes.Find(_view, Keys.Of(peer, name));
+    public Node? FindNodeByName(string name, string peer) => Schema.Nodes.Find(_view, Keys.Create(peer, name));
 
     /// <summary>
     /// The node that a client means: by its name, or else by its ID or a unique prefix of the ID. Null if there is none.
@@ -50,7 +50,7 @@ public sealed partial class StateView
 
     /// <summary>The virtual address of a service; empty if it has none.</summary>
     public string VirtualIPOf(string service, string peer) =>
-        Schema.VirtualIPs.Find(_view, Keys.Of(peer, service)) is { } found ? VirtualAddress.TextOf(found.IP) : "";
+        Schema.VirtualIPs.Find(_view, Keys.Create(peer, service)) is { } found ? VirtualAddress.TextOf(found.IP) : "";
 
     /// <summary>
     /// The names of all services, each with the tags that any of its instances has. All readers get the same object
@@ -69,14 +69,14 @@ public sealed partial class StateView
             index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)));
         }
 
-        return new(index, TagsByService.Of(_view, Keys.Of(peer)));
+        return new(index, TagsByService.Get(_view, Keys.Create(peer)));
     }
 
     /// <summary>Like <see cref="Services"/>, but only the wanted instances count. It tests every instance.</summary>
     public WireMap<IReadOnlyList<string>?> FilterServices(string peer, Func<ServiceNode, bool> isWanted) =>
         CollectTags(
-            from instance in ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer)))
-            where isWanted(ServiceNodeOf(instance))
+            from instance in ToList(Schema.Instances.Prefix(_view, Keys.Create(peer)))
+            where isWanted(ToServiceNode(instance))
             select instance.Service
         );
 
@@ -102,9 +102,9 @@ public sealed partial class StateView
     /// <summary>The instances of a service with the addresses of their nodes, by node and ID.</summary>
     public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(WatchSet? watch, string service, string peer)
     {
-        var instances = ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer, service)));
+        var instances = ToList(Schema.Instances.Prefix(_view, Keys.Create(peer, service)));
         var index = ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: false);
-        return new(index, instances.ConvertAll(ServiceNodeOf));
+        return new(index, instances.ConvertAll(ToServiceNode));
     }
 
     /// <summary>The instances with the given service address, sorted by service, node and ID.</summary>
@@ -124,7 +124,7 @@ public sealed partial class StateView
         WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer));
         var instances = new SortedList<string, ServiceNode>(StringComparer.Ordinal);
         var candidates = includesTagged
-            ? Schema.Services.Prefix(_view, Keys.Of(peer))
+            ? Schema.Services.Prefix(_view, Keys.Create(peer))
             : Schema.ServicesByAddress.Prefix(_view, Schema.AddressKey(address, peer));
         foreach (var record in candidates)
         {
@@ -133,9 +133,9 @@ public sealed partial class StateView
                 || (includesTagged && record.Service.TaggedAddresses?.Values.Any(it => it.Address == address) == true)
             )
             {
-                var key = Keys.Of(peer, record.Service.Service, record.Node, record.Service.ID);
+                var key = Keys.Create(peer, record.Service.Service, record.Node, record.Service.ID);
                 // Not null: every service has its instance.
-                instances.Add(Convert.ToHexString(key), ServiceNodeOf(Schema.Instances.Find(_view, key)!));
+                instances.Add(Convert.ToHexString(key), ToServiceNode(Schema.Instances.Find(_view, key)!));
             }
         }
 
@@ -149,7 +149,7 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, string service, string peer)
     {
         var (index, instances) = ConnectInstances(watch, service, peer, withChecks: false);
-        return new(index, instances.ConvertAll(ServiceNodeOf));
+        return new(index, instances.ConvertAll(ToServiceNode));
     }
 
     /// <summary>A node with its services, by ID; null if the node does not exist.</summary>
@@ -172,7 +172,7 @@ public sealed partial class StateView
 
     /// <summary>The instance with this ID on one of our own nodes; null if there is none.</summary>
     public NodeService? ServiceOn(Node node, string id) =>
-        Schema.Services.Find(_view, Keys.Of("", node.Name, id))?.Service;
+        Schema.Services.Find(_view, Keys.Create("", node.Name, id))?.Service;
 
     /// <summary>A node with the list of its services, by ID; null if the node does not exist.</summary>
     public Indexed<NodeServiceList?> NodeServiceListByNameOrId(WatchSet? watch, string nameOrId, string peer)
@@ -184,7 +184,7 @@ public sealed partial class StateView
             return new(index, null);
         }
 
-        var services = ListOf(Schema.Services.Prefix(_view, Keys.Of(peer, node.Name)));
+        var services = ToList(Schema.Services.Prefix(_view, Keys.Create(peer, node.Name)));
         return new(
             index,
             new NodeServiceList
@@ -196,7 +196,7 @@ public sealed partial class StateView
         );
     }
 
-    internal static ServiceNode ServiceNodeOf(CheckServiceNode instance)
+    internal static ServiceNode ToServiceNode(CheckServiceNode instance)
     {
         // Not null: an instance is made of a node and a service.
         var node = instance.Node!;
@@ -232,7 +232,7 @@ public sealed partial class StateView
     }
 
     private Node? NodeOf(ServiceRecord record) =>
-        Schema.Nodes.Find(_view, Keys.Of(record.Service.PeerName, record.Node));
+        Schema.Nodes.Find(_view, Keys.Create(record.Service.PeerName, record.Node));
 
     /// <summary>Finds a node by name, or else by its ID or a unique prefix of the ID.</summary>
     private Node? MatchNameOrId(WatchSet? watch, string nameOrId, string peer)
@@ -244,7 +244,7 @@ public sealed partial class StateView
         }
 
         // Removing the key's terminator byte turns the key into a prefix.
-        var prefix = Keys.Of(peer, nameOrId).AsSpan()[..^1];
+        var prefix = Keys.Create(peer, nameOrId).AsSpan()[..^1];
         watch?.AddPrefix(this, Schema.NodesById.Tree, prefix);
         var nodes = Schema.NodesById.Prefix(_view, prefix);
         var found = nodes.MoveNext() ? nodes.Current : null;

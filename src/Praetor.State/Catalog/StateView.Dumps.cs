@@ -8,14 +8,14 @@ public sealed partial class StateView
 {
     /// <summary>All nodes with their services and checks, by name.</summary>
     public Indexed<IReadOnlyList<NodeDump>> NodeDumps(WatchSet? watch, string peer) =>
-        new(CatalogIndex(watch, peer), ListOf(Schema.Nodes.Prefix(_view, Keys.Of(peer))).ConvertAll(DumpOf));
+        new(CatalogIndex(watch, peer), ToList(Schema.Nodes.Prefix(_view, Keys.Create(peer))).ConvertAll(DumpOf));
 
     /// <summary>
     /// One node with its services and checks, or none. The index is the catalog's, but only this node wakes a query.
     /// </summary>
     public Indexed<IReadOnlyList<NodeDump>> NodeDump(WatchSet? watch, string name, string peer)
     {
-        var key = Keys.Of(peer, name);
+        var key = Keys.Create(peer, name);
         watch?.AddKey(this, Schema.Nodes.Tree, key);
         watch?.AddPrefix(this, Schema.Services.Tree, key);
         watch?.AddPrefix(this, Schema.Checks.Tree, key);
@@ -24,7 +24,7 @@ public sealed partial class StateView
 
     /// <summary>The instances of all services, by service, node and ID.</summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> AllInstances(WatchSet? watch, string peer) =>
-        new(CatalogIndex(watch, peer), ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer))));
+        new(CatalogIndex(watch, peer), ToList(Schema.Instances.Prefix(_view, Keys.Create(peer))));
 
     /// <summary>
     /// The lists of <see cref="CheckServiceNodes"/> for all of our own services, by name. An unchanged service costs
@@ -33,11 +33,11 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<IReadOnlyList<CheckServiceNode>>> InstancesByService(WatchSet? watch)
     {
         var lists = new List<IReadOnlyList<CheckServiceNode>>();
-        var rest = Schema.Instances.From(_view, Keys.Of(""));
+        var rest = Schema.Instances.From(_view, Keys.Create(""));
         while (rest.MoveNext() && rest.Current.Service is { PeerName: "" } service)
         {
-            var prefix = Keys.Of("", service.Service);
-            lists.Add(InstanceLists.Of(_view, prefix));
+            var prefix = Keys.Create("", service.Service);
+            lists.Add(InstanceLists.Get(_view, prefix));
             // The first key that does not have the prefix.
             prefix[^1]++;
             rest = Schema.Instances.From(_view, prefix);
@@ -50,9 +50,9 @@ public sealed partial class StateView
     public IReadOnlyList<HealthCheck> FailingChecks()
     {
         var failing = new List<HealthCheck>();
-        var afterPassing = Keys.Of("", HealthStatus.Passing);
+        var afterPassing = Keys.Create("", HealthStatus.Passing);
         afterPassing[^1]++;
-        var rest = Schema.ChecksByStatus.From(_view, Keys.Of(""));
+        var rest = Schema.ChecksByStatus.From(_view, Keys.Create(""));
         while (rest.MoveNext() && rest.Current is { PeerName: "" } check)
         {
             if (check.Status == HealthStatus.Passing)
@@ -86,7 +86,7 @@ public sealed partial class StateView
 
     private NodeDump DumpOf(Node node)
     {
-        var key = Keys.Of(node.PeerName, node.Name);
+        var key = Keys.Create(node.PeerName, node.Name);
         return new NodeDump
         {
             ID = node.ID,
@@ -95,8 +95,8 @@ public sealed partial class StateView
             Address = node.Address,
             TaggedAddresses = node.TaggedAddresses,
             Meta = node.Meta,
-            Services = ListOf(Schema.Services.Prefix(_view, key)).ConvertAll(static record => record.Service),
-            Checks = ListOf(Schema.Checks.Prefix(_view, key)),
+            Services = ToList(Schema.Services.Prefix(_view, key)).ConvertAll(static record => record.Service),
+            Checks = ToList(Schema.Checks.Prefix(_view, key)),
         };
     }
 }

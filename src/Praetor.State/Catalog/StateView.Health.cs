@@ -14,8 +14,8 @@ public sealed partial class StateView
     /// <summary>The checks of a node and of its services, by ID.</summary>
     public Indexed<IReadOnlyList<HealthCheck>> NodeChecks(WatchSet? watch, string node, string peer)
     {
-        watch?.AddPrefix(this, Schema.Checks.Tree, Keys.Of(peer, node));
-        return new(ChecksIndex(peer), ListOf(Schema.Checks.Prefix(_view, Keys.Of(peer, node))));
+        watch?.AddPrefix(this, Schema.Checks.Tree, Keys.Create(peer, node));
+        return new(ChecksIndex(peer), ToList(Schema.Checks.Prefix(_view, Keys.Create(peer, node))));
     }
 
     /// <summary>The checks of all instances of a service, by node and ID.</summary>
@@ -30,8 +30,8 @@ public sealed partial class StateView
         IReadOnlyDictionary<string, string>? nodeMeta = null
     )
     {
-        var key = Keys.Of(peer, service);
-        var checks = ListOf(Schema.ChecksByServiceName.Prefix(_view, key));
+        var key = Keys.Create(peer, service);
+        var checks = ToList(Schema.ChecksByServiceName.Prefix(_view, key));
         if (nodeMeta is null)
         {
             watch?.AddPrefix(this, Schema.ChecksByServiceName.Tree, key);
@@ -59,13 +59,13 @@ public sealed partial class StateView
         List<HealthCheck> checks;
         if (status == HealthStatus.Any)
         {
-            watch?.AddPrefix(this, Schema.Checks.Tree, Keys.Of(peer));
-            checks = ListOf(Schema.Checks.Prefix(_view, Keys.Of(peer)));
+            watch?.AddPrefix(this, Schema.Checks.Tree, Keys.Create(peer));
+            checks = ToList(Schema.Checks.Prefix(_view, Keys.Create(peer)));
         }
         else
         {
-            watch?.AddPrefix(this, Schema.ChecksByStatus.Tree, Keys.Of(peer, status));
-            checks = ListOf(Schema.ChecksByStatus.Prefix(_view, Keys.Of(peer, status)));
+            watch?.AddPrefix(this, Schema.ChecksByStatus.Tree, Keys.Create(peer, status));
+            checks = ToList(Schema.ChecksByStatus.Prefix(_view, Keys.Create(peer, status)));
         }
 
         if (nodeMeta is null)
@@ -84,7 +84,7 @@ public sealed partial class StateView
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer)
     {
-        var instances = InstanceLists.Of(_view, Keys.In(stackalloc byte[KeyWriter.StackSize], peer, service));
+        var instances = InstanceLists.Get(_view, Keys.In(stackalloc byte[KeyWriter.StackSize], peer, service));
         return new(ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: true), instances);
     }
 
@@ -108,7 +108,7 @@ public sealed partial class StateView
     )
     {
         checks.RemoveAll(check =>
-            Schema.Nodes.Find(_view, Keys.Of(peer, check.Node)) is not { } node
+            Schema.Nodes.Find(_view, Keys.Create(peer, check.Node)) is not { } node
             || !InstanceFilter.HasMeta(node.Meta, nodeMeta)
         );
         return checks;
@@ -134,12 +134,12 @@ public sealed partial class StateView
         bool withChecks
     )
     {
-        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Of(peer, service));
+        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Create(peer, service));
         var instances = new List<CheckServiceNode>();
         var names = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var record in Schema.ServicesByProxied.Prefix(_view, Keys.Of(peer, service)))
+        foreach (var record in Schema.ServicesByProxied.Prefix(_view, Keys.Create(peer, service)))
         {
-            var key = Keys.Of(peer, record.Service.Service, record.Node, record.Service.ID);
+            var key = Keys.Create(peer, record.Service.Service, record.Node, record.Service.ID);
             // Not null: every service has its instance.
             instances.Add(Schema.Instances.Find(_view, key)!);
             names.Add(record.Service.Service);

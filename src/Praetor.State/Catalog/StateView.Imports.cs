@@ -9,7 +9,7 @@ public sealed partial class StateView
     /// <summary>The names of all services that are imported from a peer, those of proxies among them.</summary>
     public IReadOnlyList<string> NamesOfPeer(string peer) =>
         [
-            .. ListOf(Schema.KindNames.Prefix(_view, Keys.Of(peer)))
+            .. ToList(Schema.KindNames.Prefix(_view, Keys.Create(peer)))
                 .Select(static it => it.Name)
                 .Distinct(NameCase.Comparer),
         ];
@@ -17,7 +17,7 @@ public sealed partial class StateView
     /// <summary>How many instances an imported node has. It stops counting at the given number.</summary>
     public int ServiceCountOn(string node, string peer, int countMax = int.MaxValue)
     {
-        var (services, count) = (Schema.Services.Prefix(_view, Keys.Of(peer, node)), 0);
+        var (services, count) = (Schema.Services.Prefix(_view, Keys.Create(peer, node)), 0);
         while (count < countMax && services.MoveNext())
         {
             count++;
@@ -27,5 +27,5 @@ public sealed partial class StateView
     }
 
     /// <summary>How many services of a peer have a virtual address.</summary>
-    public int VirtualIPCountOf(string peer) => Instances.CountOf(Schema.VirtualIPs.Prefix(_view, Keys.Of(peer)));
+    public int VirtualIPCountOf(string peer) => Instances.CountOf(Schema.VirtualIPs.Prefix(_view, Keys.Create(peer)));
 }

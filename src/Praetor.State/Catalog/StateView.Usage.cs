@@ -25,11 +25,11 @@ public sealed partial class StateView
 
     /// <summary>How many instances of proxies and gateways there are. It reads one record for each name.</summary>
     public int CountProxies() =>
-        ListOf(Schema.KindNames.Prefix(_view, Keys.Of("")))
+        ToList(Schema.KindNames.Prefix(_view, Keys.Create("")))
             .Where(static it => it.Kind != ServiceKinds.Typical)
             .Sum(static it => it.Count);
 
-    /// <summary>How many configuration entries there are, by kind; kinds without any are missing.</summary>
+    /// <summary>How many config entries there are, by kind; kinds without any are missing.</summary>
     public IReadOnlyDictionary<string, int> ConfigEntryCounts()
     {
         var counts = new SortedList<string, int>(StringComparer.Ordinal);
@@ -57,7 +57,7 @@ public sealed partial class StateView
         };
         var names = new HashSet<string>(StringComparer.Ordinal);
         var (instances, billable) = (0, 0);
-        foreach (var record in Schema.Instances.Prefix(_view, Keys.Of("")))
+        foreach (var record in Schema.Instances.Prefix(_view, Keys.Create("")))
         {
             if (record.Service is not { } service)
             {

@@ -8,9 +8,9 @@ public sealed partial class StateTransaction
 {
     private EntrySet Entries =>
         new(
-            (kind, name) => Schema.ConfigEntries.Find(_store, Keys.Of(kind, name)),
+            (kind, name) => Schema.ConfigEntries.Find(_store, Keys.Create(kind, name)),
             EntriesOf,
-            (kind, key) => StateView.ListOf(Schema.ConfigEntriesByLink.Prefix(_store, Keys.Of(kind, key)))
+            (kind, key) => StateView.ToList(Schema.ConfigEntriesByLink.Prefix(_store, Keys.Create(kind, key)))
         );
 
     /// <summary>
@@ -21,7 +21,7 @@ public sealed partial class StateTransaction
     {
         if (entry.Name.Length == 0)
         {
-            return WriteOutcome.Refused(
+            return WriteOutcome.Rejected(
                 entry.Kind == ConfigEntryKinds.IngressGateway
                     ? "failed inserting config entry: object missing primary index"
                     : "serviceName is required"
@@ -31,15 +31,15 @@ public sealed partial class StateTransaction
         var logged = entry;
         if (entry.Kind == ConfigEntryKinds.ProxyDefaults && !ProxyProtocol.TryCopy(entry, out entry, out var fault))
         {
-            return WriteOutcome.Refused(fault);
+            return WriteOutcome.Rejected(fault);
         }
 
-        if (EntryChecks.FaultOfWrite(Entries, ProxyProtocol.AsChecked(logged)) is { } conflict)
+        if (EntryChecks.ValidateWrite(Entries, ProxyProtocol.AsChecked(logged)) is { } conflict)
         {
-            return WriteOutcome.Refused(conflict);
+            return WriteOutcome.Rejected(conflict);
         }
 
-        var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry));
+        var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.GetKey(entry));
         var written = (withStatus ? entry : entry.WithStatusOf(present)).WithIndexes(
             present?.CreateIndex ?? Index,
             Index
@@ -60,7 +60,7 @@ public sealed partial class StateTransaction
     /// <summary>Deletes a config entry, if it exists. Fails if other entries depend on it.</summary>
     public WriteOutcome DeleteConfigEntry(string kind, string name)
     {
-        var key = Keys.Of(kind, name);
+        var key = Keys.Create(kind, name);
         if (Schema.ConfigEntries.Find(_store, key) is not { } stored)
         {
             return WriteOutcome.Done;
@@ -68,9 +68,9 @@ public sealed partial class StateTransaction
 
         // The checks depend on the spelling in the log, as they do for a write.
         var named = ConfigEntry.ForDeletion(kind, name, stored.ModifyIndex);
-        if (EntryChecks.FaultOfDeletion(Entries, named) is { } conflict)
+        if (EntryChecks.ValidateDeletion(Entries, named) is { } conflict)
         {
-            return WriteOutcome.Refused(conflict);
+            return WriteOutcome.Rejected(conflict);
         }
 
         Schema.ConfigEntries.Remove(_store, key);
@@ -84,7 +84,7 @@ public sealed partial class StateTransaction
         IsAtIndexOf(entry) ? DeleteConfigEntry(entry.Kind, entry.Name) : WriteOutcome.NotDone;
 
     private bool IsAtIndexOf(ConfigEntry entry) =>
-        (Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry))?.ModifyIndex ?? 0) == entry.ModifyIndex;
+        (Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.GetKey(entry))?.ModifyIndex ?? 0) == entry.ModifyIndex;
 
     /// <summary>
     /// Updates the state that is derived from a config entry. One argument is null if the entry was created or deleted.

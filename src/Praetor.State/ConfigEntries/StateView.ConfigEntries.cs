@@ -7,27 +7,27 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    /// <summary>A configuration entry; null if it does not exist.</summary>
+    /// <summary>A config entry; null if it does not exist.</summary>
     public Indexed<ConfigEntry?> ConfigEntry(WatchSet? watch, string kind, string name)
     {
-        var key = Keys.Of(kind, name);
+        var key = Keys.Create(kind, name);
         watch?.AddKey(this, Schema.ConfigEntries.Tree, key);
         return new(ConfigEntriesIndex(), Schema.ConfigEntries.Find(_view, key));
     }
 
-    /// <summary>The configuration entries of a kind, by name.</summary>
+    /// <summary>The config entries of a kind, by name.</summary>
     public Indexed<IReadOnlyList<ConfigEntry>> ConfigEntries(WatchSet? watch, string kind)
     {
-        var prefix = Keys.Of(kind);
+        var prefix = Keys.Create(kind);
         watch?.AddPrefix(this, Schema.ConfigEntries.Tree, prefix);
-        return new(ConfigEntriesIndex(), ListOf(Schema.ConfigEntries.Prefix(_view, prefix)));
+        return new(ConfigEntriesIndex(), ToList(Schema.ConfigEntries.Prefix(_view, prefix)));
     }
 
-    /// <summary>All configuration entries, by kind and name.</summary>
+    /// <summary>All config entries, by kind and name.</summary>
     public Indexed<IReadOnlyList<ConfigEntry>> ConfigEntries(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.ConfigEntries);
-        return new(ConfigEntriesIndex(), ListOf(Schema.ConfigEntries.Prefix(_view, [])));
+        return new(ConfigEntriesIndex(), ToList(Schema.ConfigEntries.Prefix(_view, [])));
     }
 
     /// <summary>A sameness group; null if it does not exist.</summary>
@@ -41,14 +41,14 @@ public sealed partial class StateView
             new(
                 (kind, name) => ConfigEntry(watch, kind, name).Value,
                 kind => ConfigEntries(watch, kind).Value,
-                (kind, key) => LinkedEntries(watch, Keys.Of(kind, key))
+                (kind, key) => LinkedEntries(watch, Keys.Create(kind, key))
             )
         );
 
     private List<ConfigEntry> LinkedEntries(WatchSet? watch, byte[] prefix)
     {
         watch?.AddPrefix(this, Schema.ConfigEntriesByLink.Tree, prefix);
-        return ListOf(Schema.ConfigEntriesByLink.Prefix(_view, prefix));
+        return ToList(Schema.ConfigEntriesByLink.Prefix(_view, prefix));
     }
 
     private ulong ConfigEntriesIndex() => IndexTable.Max(_view, IndexTable.ConfigEntries);

@@ -27,12 +27,12 @@ public sealed partial class StateTransaction
     {
         if (entry.Session.Length == 0)
         {
-            return WriteOutcome.Refused("missing session");
+            return WriteOutcome.Rejected("missing session");
         }
 
-        if (Schema.Sessions.Find(_store, Keys.Of(entry.Session)) is null)
+        if (Schema.Sessions.Find(_store, Keys.Create(entry.Session)) is null)
         {
-            return WriteOutcome.Refused(InvalidSession(entry.Session));
+            return WriteOutcome.Rejected(InvalidSession(entry.Session));
         }
 
         var present = KvFind(entry.Key);
@@ -53,7 +53,7 @@ public sealed partial class StateTransaction
     {
         if (entry.Session.Length == 0)
         {
-            return WriteOutcome.Refused("missing session");
+            return WriteOutcome.Rejected("missing session");
         }
 
         var present = KvFind(entry.Key);

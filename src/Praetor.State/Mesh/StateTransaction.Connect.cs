@@ -37,7 +37,7 @@ public sealed partial class StateTransaction
     {
         if (roots.Count(root => root.Value.Active) != 1)
         {
-            return WriteOutcome.Refused("there must be exactly one active CA root");
+            return WriteOutcome.Rejected("there must be exactly one active CA root");
         }
 
         if (IndexTable.Max(_store, IndexTable.CARoots) != modifyIndex)
@@ -48,7 +48,7 @@ public sealed partial class StateTransaction
         var written = roots
             .Select(root =>
                 root.WithIndexes(
-                    Schema.CARoots.Find(_store, Schema.CARoots.KeyOf(root))?.Value.CreateIndex ?? Index,
+                    Schema.CARoots.Find(_store, Schema.CARoots.GetKey(root))?.Value.CreateIndex ?? Index,
                     Index
                 )
             )
@@ -86,7 +86,7 @@ public sealed partial class StateTransaction
 
     /// <summary>Deletes the built-in CA's state for an earlier configuration.</summary>
     public void DeleteCAProviderState(string id) =>
-        RemoveRecord(Schema.CAProviderStates, Keys.Of(id), IndexTable.CAProviderStates);
+        RemoveRecord(Schema.CAProviderStates, Keys.Create(id), IndexTable.CAProviderStates);
 
     /// <summary>
     /// Allocates the next certificate serial number. The counter starts at the index of the provider's last change,

@@ -18,5 +18,5 @@ public sealed partial class StateTransaction
         );
 
     public void DeleteFederationState(string datacenter) =>
-        RemoveRecord(Schema.FederationStates, Keys.Of(datacenter), IndexTable.FederationStates);
+        RemoveRecord(Schema.FederationStates, Keys.Create(datacenter), IndexTable.FederationStates);
 }

@@ -19,7 +19,7 @@ public sealed partial class StateTransaction
         [.. (gateway?.As<TerminatingGateway>().Services ?? []).Select(static service => service.Name)];
 
     private List<ConfigEntry> EntriesOf(string kind) =>
-        StateView.ListOf(Schema.ConfigEntries.Prefix(_store, Keys.Of(kind)));
+        StateView.ToList(Schema.ConfigEntries.Prefix(_store, Keys.Create(kind)));
 
     /// <summary>The entries of the terminating gateways that list the name.</summary>
     private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
@@ -28,7 +28,7 @@ public sealed partial class StateTransaction
     /// <summary>The instances that have the gateway's name. As in Consul, they may be of any kind.</summary>
     private List<(string Node, NodeService Service)> InstancesOf(ConfigEntry gateway) =>
         [
-            .. from instance in StateView.ListOf(Schema.Instances.Prefix(_store, Keys.Of("", gateway.Name)))
+            .. from instance in StateView.ToList(Schema.Instances.Prefix(_store, Keys.Create("", gateway.Name)))
             select (instance.Node!.Name, instance.Service!), // Not null: joined from the tables.
         ];
 

@@ -18,9 +18,9 @@ public sealed partial class StateTransaction
         PutRecord(Schema.Intentions, intention, IndexTable.Intentions);
 
     /// <summary>Deletes an intention from the old table, if it exists.</summary>
-    public void DeleteLegacyIntention(string id) => RemoveRecord(Schema.Intentions, Keys.Of(id), IndexTable.Intentions);
+    public void DeleteLegacyIntention(string id) => RemoveRecord(Schema.Intentions, Keys.Create(id), IndexTable.Intentions);
 
-    /// <summary>Empties the old table: from now on intentions are configuration entries.</summary>
+    /// <summary>Empties the old table: from now on intentions are config entries.</summary>
     public void DeleteLegacyIntentions()
     {
         Schema.Intentions.RemovePrefix(_store, []);
@@ -35,7 +35,7 @@ public sealed partial class StateTransaction
     public WriteOutcome MutateIntention(string op, IntentionMutation mutation) =>
         IntentionEdit.Of(Entries, op, mutation) switch
         {
-            { Fault: { } fault } => WriteOutcome.Refused(fault),
+            { Fault: { } fault } => WriteOutcome.Rejected(fault),
             { Entry: { } entry, IsDeleted: true } => DeleteConfigEntry(entry.Kind, entry.Name),
             { Entry: { } entry } => SetConfigEntry(entry),
             _ => WriteOutcome.Done,

@@ -15,9 +15,9 @@ public sealed partial class StateTransaction
     public WriteOutcome SetPeering(Peering peering)
     {
         var present = PeeringByName(peering.Name);
-        if (CheckPeeringWrite(present, peering) is { IsDone: false } refused)
+        if (CheckPeeringWrite(present, peering) is { IsDone: false } rejected)
         {
-            return refused;
+            return rejected;
         }
 
         peering = peering.Clone();
@@ -34,7 +34,7 @@ public sealed partial class StateTransaction
         PutPeering(peering);
         if (!peering.IsActive)
         {
-            Schema.PeeringSecrets.Remove(_store, Keys.Of(peering.Id));
+            Schema.PeeringSecrets.Remove(_store, Keys.Create(peering.Id));
         }
 
         return WriteOutcome.Done;
@@ -50,11 +50,11 @@ public sealed partial class StateTransaction
 
         if (peering.IsActive)
         {
-            return WriteOutcome.Refused("cannot delete a peering without first marking for deletion");
+            return WriteOutcome.Rejected("cannot delete a peering without first marking for deletion");
         }
 
-        Schema.Peerings.Remove(_store, Keys.Of(peering.Id));
-        Schema.PeeringSecrets.Remove(_store, Keys.Of(peering.Id));
+        Schema.Peerings.Remove(_store, Keys.Create(peering.Id));
+        Schema.PeeringSecrets.Remove(_store, Keys.Create(peering.Id));
         IndexTable.Set(_store, IndexTable.Peerings, Index);
         return WriteOutcome.Done;
     }
@@ -64,7 +64,7 @@ public sealed partial class StateTransaction
     /// </summary>
     public void TerminatePeering(string id)
     {
-        if (Schema.Peerings.Find(_store, Keys.Of(id))?.Copy() is { } peering)
+        if (Schema.Peerings.Find(_store, Keys.Create(id))?.Copy() is { } peering)
         {
             peering.State = PeeringState.Terminated;
             PutPeering(peering);
@@ -74,7 +74,7 @@ public sealed partial class StateTransaction
     /// <summary>Writes a peer's trust bundle, and copies its root certificates into the peering.</summary>
     public void SetPeeringTrustBundle(PeeringTrustBundle bundle)
     {
-        var present = Schema.PeeringTrustBundles.Find(_store, Keys.Of(bundle.PeerName))?.Copy();
+        var present = Schema.PeeringTrustBundles.Find(_store, Keys.Create(bundle.PeerName))?.Copy();
         Schema.PeeringTrustBundles.Put(
             _store,
             new(new PeeringTrustBundle(bundle) { CreateIndex = present?.CreateIndex ?? Index, ModifyIndex = Index })
@@ -91,7 +91,7 @@ public sealed partial class StateTransaction
     /// <summary>Deletes the root certificates of a peer, if there are any.</summary>
     public void DeletePeeringTrustBundle(string peer)
     {
-        if (Schema.PeeringTrustBundles.Remove(_store, Keys.Of(peer)) is not null)
+        if (Schema.PeeringTrustBundles.Remove(_store, Keys.Create(peer)) is not null)
         {
             IndexTable.Set(_store, IndexTable.PeeringTrustBundles, Index);
         }
@@ -109,10 +109,10 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome ExchangePeeringSecret(string peering, string establishment, string pending)
     {
-        var offered = Schema.PeeringSecrets.Find(_store, Keys.Of(peering))?.Copy().Establishment?.Secret;
+        var offered = Schema.PeeringSecrets.Find(_store, Keys.Create(peering))?.Copy().Establishment?.Secret;
         if (offered != establishment)
         {
-            return WriteOutcome.Refused("invalid establishment secret");
+            return WriteOutcome.Rejected("invalid establishment secret");
         }
 
         ChangePeeringSecrets(
@@ -137,13 +137,13 @@ public sealed partial class StateTransaction
         {
             return peering.IsActive
                 ? WriteOutcome.Done
-                : WriteOutcome.Refused("cannot create a new peering marked for deletion");
+                : WriteOutcome.Rejected("cannot create a new peering marked for deletion");
         }
 
         var (dialed, dials) = (present.IsDialer, peering.IsDialer);
         if (dialed != dials)
         {
-            return WriteOutcome.Refused(
+            return WriteOutcome.Rejected(
                 $"Cannot switch peering dialing mode from {(dials ? "false to true" : "true to false")}"
             );
         }
@@ -151,7 +151,7 @@ public sealed partial class StateTransaction
         if (present.Id is var id && id != peering.Id)
         {
             var name = GoQuote.Quote(peering.Name);
-            return WriteOutcome.Refused(
+            return WriteOutcome.Rejected(
                 $"A peering already exists with the name {name} and a different ID {GoQuote.Quote(id)}"
             );
         }
@@ -159,7 +159,7 @@ public sealed partial class StateTransaction
         return (present.State, peering.State) switch
         {
             (PeeringState.Deleting, PeeringState.Deleting or PeeringState.Terminated) => WriteOutcome.NotDone,
-            (PeeringState.Deleting, _) => WriteOutcome.Refused("cannot write to peering that is marked for deletion"),
+            (PeeringState.Deleting, _) => WriteOutcome.Rejected("cannot write to peering that is marked for deletion"),
             _ => WriteOutcome.Done,
         };
     }
@@ -168,7 +168,7 @@ public sealed partial class StateTransaction
     private void PutPeering(Peering peering)
     {
         peering.Meta.SortBy(static pair => pair.Key);
-        peering.CreateIndex = Schema.Peerings.Find(_store, Keys.Of(peering.Id))?.Copy().CreateIndex ?? Index;
+        peering.CreateIndex = Schema.Peerings.Find(_store, Keys.Create(peering.Id))?.Copy().CreateIndex ?? Index;
         peering.ModifyIndex = Index;
         Schema.Peerings.Put(_store, new(peering));
         IndexTable.Set(_store, IndexTable.Peerings, Index);
@@ -176,7 +176,7 @@ public sealed partial class StateTransaction
 
     private void ChangePeeringSecrets(string peering, Action<PeeringSecrets> change)
     {
-        var secrets = Schema.PeeringSecrets.Find(_store, Keys.Of(peering))?.Copy() ?? new() { PeerId = peering };
+        var secrets = Schema.PeeringSecrets.Find(_store, Keys.Create(peering))?.Copy() ?? new() { PeerId = peering };
         change(secrets);
         Schema.PeeringSecrets.Put(_store, new(secrets));
     }

@@ -11,7 +11,7 @@ public sealed partial class StateTransaction
     private void PutRecord<T>(Table<StoredRecord<T>> table, StoredRecord<T> record, string index)
         where T : class, IWireRecord<T>, IRaftIndexed
     {
-        var present = table.Find(_store, table.KeyOf(record));
+        var present = table.Find(_store, table.GetKey(record));
         table.Put(_store, record.WithIndexes(present?.Value.CreateIndex ?? Index, Index));
         IndexTable.Set(_store, index, Index);
     }

@@ -25,7 +25,7 @@ public sealed partial class StateTransaction
     // The offset of 255.255.255.253. The last two addresses of the range are not allocated.
     private const uint VirtualOffsetMax = 0x0ffffffd;
 
-    /// <summary>The kinds of configuration entries whose name has a virtual address.</summary>
+    /// <summary>The kinds of config entries whose name has a virtual address.</summary>
     private static readonly string[] KindsWithVirtualIP =
     [
         ConfigEntryKinds.ServiceDefaults,
@@ -46,13 +46,13 @@ public sealed partial class StateTransaction
         IReadOnlyList<string>? addresses
     )
     {
-        if (Schema.VirtualIPs.Find(_store, Keys.Of(service.Peer, service.ServiceName.Name)) is not { } own)
+        if (Schema.VirtualIPs.Find(_store, Keys.Create(service.Peer, service.ServiceName.Name)) is not { } own)
         {
             return null;
         }
 
         var losers = new List<PeeredServiceName>();
-        foreach (var other in StateView.ListOf(Schema.VirtualIPs.Prefix(_store, [])))
+        foreach (var other in StateView.ToList(Schema.VirtualIPs.Prefix(_store, [])))
         {
             var kept = (other.ManualIPs ?? []).Except(addresses ?? [], StringComparer.Ordinal).ToList();
             if (other != own && kept.Count < (other.ManualIPs?.Count ?? 0))
@@ -87,7 +87,7 @@ public sealed partial class StateTransaction
             return service;
         }
 
-        var gateway = Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.TerminatingGateway, service.Service));
+        var gateway = Schema.ConfigEntries.Find(_store, Keys.Create(ConfigEntryKinds.TerminatingGateway, service.Service));
         return WithGatewayAddresses(service, NamesListedBy(gateway));
     }
 
@@ -134,7 +134,7 @@ public sealed partial class StateTransaction
             : gateway;
 
     /// <summary>
-    /// A configuration entry was written or deleted: for some kinds its name gets a virtual address, or may lose it.
+    /// A config entry was written or deleted: for some kinds its name gets a virtual address, or may lose it.
     /// </summary>
     private void VirtualIPOfEntryChanged(ConfigEntry entry, bool isDeleted)
     {
@@ -158,7 +158,7 @@ public sealed partial class StateTransaction
     /// </summary>
     private string? EnsureVirtualIP(string service, string peer)
     {
-        if (Schema.VirtualIPs.Find(_store, Keys.Of(peer, service)) is { } present)
+        if (Schema.VirtualIPs.Find(_store, Keys.Create(peer, service)) is { } present)
         {
             return VirtualAddress.TextOf(present.IP);
         }
@@ -188,13 +188,13 @@ public sealed partial class StateTransaction
     /// </summary>
     private void ReleaseVirtualIP(string service, string peer)
     {
-        var key = Keys.Of(peer, service);
+        var key = Keys.Create(peer, service);
         if (
             Schema.VirtualIPs.Find(_store, key) is not { } released
             || Schema.Instances.Any(_store, key)
             || Array.Exists(
                 KindsWithVirtualIP,
-                kind => Schema.ConfigEntries.Find(_store, Keys.Of(kind, service)) is not null
+                kind => Schema.ConfigEntries.Find(_store, Keys.Create(kind, service)) is not null
             )
             || GatewaysListing(service).Any()
         )
@@ -218,7 +218,7 @@ public sealed partial class StateTransaction
 
         if (free is { IsCounter: false, IP: { } given })
         {
-            Schema.FreeVirtualIPs.Remove(_store, Schema.FreeVirtualIPs.KeyOf(free));
+            Schema.FreeVirtualIPs.Remove(_store, Schema.FreeVirtualIPs.GetKey(free));
             return given;
         }
 
@@ -236,7 +236,7 @@ public sealed partial class StateTransaction
 
     private void PutVirtualIP(ServiceVirtualIP address)
     {
-        var present = Schema.VirtualIPs.Find(_store, Schema.VirtualIPs.KeyOf(address));
+        var present = Schema.VirtualIPs.Find(_store, Schema.VirtualIPs.GetKey(address));
         Schema.VirtualIPs.Put(
             _store,
             address with
@@ -257,5 +257,5 @@ public sealed partial class StateTransaction
         }
     }
 
-    private bool IsFeatureEnabled(string key) => Schema.Metadata.Find(_store, Keys.Of(key))?.Value == "true";
+    private bool IsFeatureEnabled(string key) => Schema.Metadata.Find(_store, Keys.Create(key))?.Value == "true";
 }

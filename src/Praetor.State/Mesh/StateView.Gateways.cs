@@ -68,7 +68,7 @@ public sealed partial class StateView
     /// <summary>Stops at the first match, because the apply loop calls this for each change of an instance.</summary>
     private bool HasPlainInstance(string service)
     {
-        foreach (var instance in Schema.Instances.Prefix(_view, Keys.Of("", service)))
+        foreach (var instance in Schema.Instances.Prefix(_view, Keys.Create("", service)))
         {
             if (instance.Service is { Kind: ServiceKinds.Typical, Connect.Native: false })
             {

@@ -30,7 +30,7 @@ public sealed partial class StateView
             ).ToLookup(static it => it.source.Name, StringComparer.Ordinal)
     );
 
-    /// <summary>Whether a leader has noted that intentions are configuration entries.</summary>
+    /// <summary>Whether a leader has noted that intentions are config entries.</summary>
     public bool IntentionsAreEntries => SystemMetadata(null, FeatureFlags.IntentionFormat).Value is not null;
 
     /// <summary>Whether the legacy table has intentions that no leader has converted to config entries yet.</summary>
@@ -43,7 +43,7 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<Intention>> LegacyIntentions(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.Intentions);
-        var rows = ListOf(Schema.Intentions.Prefix(_view, [])).Select(static it => it.Value);
+        var rows = ToList(Schema.Intentions.Prefix(_view, [])).Select(static it => it.Value);
         return new(IndexTable.Max(_view, IndexTable.Intentions), IntentionSet.Ordered(rows));
     }
 
@@ -105,10 +105,10 @@ public sealed partial class StateView
             );
         }
 
-        var prefix = Keys.Of(ConfigEntryKinds.ServiceIntentions);
+        var prefix = Keys.Create(ConfigEntryKinds.ServiceIntentions);
         watch?.AddPrefix(this, Schema.ConfigEntries.Tree, prefix);
         WatchIndex(watch, IndexTable.Intentions);
-        var sources = LocalSources.Of(_view, prefix);
+        var sources = LocalSources.Get(_view, prefix);
         var found = IntentionSet.Ordered(
             sources[ServiceIntentions.Wildcard]
                 .Concat(source == ServiceIntentions.Wildcard ? [] : sources[source])

@@ -24,31 +24,31 @@ public sealed partial class StateView
     {
         WatchIndex(watch, IndexTable.CARoots);
         var (configured, cluster) = ClusterId(watch);
-        var roots = ListOf(Schema.CARoots.Prefix(_view, [])).ConvertAll(static root => root.Value);
+        var roots = ToList(Schema.CARoots.Prefix(_view, [])).ConvertAll(static root => root.Value);
         return new IndexedCARoots
         {
             Index = Math.Max(IndexTable.Max(_view, IndexTable.CARoots), configured),
             ActiveRootID = roots.Find(static root => root.Active)?.ID ?? "",
-            TrustDomain = cluster is null ? "" : SpiffeId.TrustDomainOf(cluster),
+            TrustDomain = cluster is null ? "" : SpiffeId.GetTrustDomain(cluster),
             Roots = roots,
         };
     }
 
     /// <summary>The roots as they are stored, and the index of their last change.</summary>
     public (IReadOnlyList<StoredRecord<CARoot>> Roots, ulong Index) StoredCARoots() =>
-        (ListOf(Schema.CARoots.Prefix(_view, [])), IndexTable.Max(_view, IndexTable.CARoots));
+        (ToList(Schema.CARoots.Prefix(_view, [])), IndexTable.Max(_view, IndexTable.CARoots));
 
     /// <summary>The configuration of the certificate authority, with its secrets; null if there is none.</summary>
     public CAConfiguration? CAConfiguration => Schema.CAConfiguration.Find(_view, [])?.Value;
 
     /// <summary>The records of the built-in certificate authority, with their keys.</summary>
     public IReadOnlyList<CAProviderState> CAProviderStates =>
-        ListOf(Schema.CAProviderStates.Prefix(_view, [])).ConvertAll(static state => state.Value);
+        ToList(Schema.CAProviderStates.Prefix(_view, [])).ConvertAll(static state => state.Value);
 
     /// <summary>The virtual addresses of one of our own services; null if it has none.</summary>
     public ServiceVirtualIP? VirtualIPs(WatchSet? watch, string service)
     {
-        var key = Keys.Of("", service);
+        var key = Keys.Create("", service);
         watch?.AddKey(this, Schema.VirtualIPs.Tree, key);
         return Schema.VirtualIPs.Find(_view, key);
     }
@@ -94,7 +94,7 @@ public sealed partial class StateView
     /// <see cref="ServiceNamesIndex"/>.
     /// </summary>
     public IEnumerable<string> MeshServiceNames() =>
-        ListOf(Schema.ServicesByProxied.Prefix(_view, Keys.Of("")))
+        ToList(Schema.ServicesByProxied.Prefix(_view, Keys.Create("")))
             .Select(static record => record.ProxiedName)
             .OfType<string>()
             .Distinct(NameCase.Comparer);

@@ -12,7 +12,7 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<Peering>> Peerings(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.Peerings);
-        var peerings = ListOf(Schema.Peerings.Prefix(_view, [])).Select(static it => it.Copy());
+        var peerings = ToList(Schema.Peerings.Prefix(_view, [])).Select(static it => it.Copy());
         return new(
             IndexTable.Max(_view, IndexTable.Peerings),
             [.. peerings.OrderBy(static it => it.Name, StringComparer.Ordinal)]
@@ -26,7 +26,7 @@ public sealed partial class StateView
     {
         // Copy only the match, because a failover to a sameness group calls this for each member.
         WatchIndex(watch, IndexTable.Peerings);
-        var peering = ListOf(Schema.Peerings.Prefix(_view, []))
+        var peering = ToList(Schema.Peerings.Prefix(_view, []))
             .Find(stored => NameCase.Same(stored.TextOf(static it => it.Name), name))
             ?.Copy();
         return new(peering?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.Peerings), peering);
@@ -37,7 +37,7 @@ public sealed partial class StateView
     /// </summary>
     public Indexed<Peering?> PeeringById(WatchSet? watch, string id)
     {
-        var key = Keys.Of(id);
+        var key = Keys.Create(id);
         watch?.AddKey(this, Schema.Peerings.Tree, key);
         var peering = Schema.Peerings.Find(_view, key)?.Copy();
         return new(peering?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.Peerings), peering);
@@ -46,7 +46,7 @@ public sealed partial class StateView
     /// <summary>The secrets of the peering with the ID; null if it has none. They have no index.</summary>
     public PeeringSecrets? SecretsOfPeering(WatchSet? watch, string id)
     {
-        var key = Keys.Of(id);
+        var key = Keys.Create(id);
         watch?.AddKey(this, Schema.PeeringSecrets.Tree, key);
         return Schema.PeeringSecrets.Find(_view, key)?.Copy();
     }
@@ -56,7 +56,7 @@ public sealed partial class StateView
     /// </summary>
     public Indexed<PeeringTrustBundle?> TrustBundle(WatchSet? watch, string peer)
     {
-        var key = Keys.Of(peer);
+        var key = Keys.Create(peer);
         watch?.AddKey(this, Schema.PeeringTrustBundles.Tree, key);
         var bundle = Schema.PeeringTrustBundles.Find(_view, key)?.Copy();
         return new(bundle?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.PeeringTrustBundles), bundle);
@@ -68,7 +68,7 @@ public sealed partial class StateView
         WatchIndex(watch, IndexTable.PeeringTrustBundles);
         return new(
             IndexTable.Max(_view, IndexTable.PeeringTrustBundles),
-            ListOf(Schema.PeeringTrustBundles.Prefix(_view, [])).ConvertAll(static it => it.Copy())
+            ToList(Schema.PeeringTrustBundles.Prefix(_view, [])).ConvertAll(static it => it.Copy())
         );
     }
 }

@@ -24,7 +24,7 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<string>> NamesOfKind(WatchSet? watch, string kind)
     {
         WatchIndex(watch, IndexTable.OfKindNames(kind));
-        var names = ListOf(Schema.KindNames.Prefix(_view, Keys.Of(""))).Where(it => it.Kind == kind);
+        var names = ToList(Schema.KindNames.Prefix(_view, Keys.Create(""))).Where(it => it.Kind == kind);
         return new(IndexTable.Max(_view, IndexTable.OfKindNames(kind)), [.. names.Select(static it => it.Name)]);
     }
 
@@ -51,7 +51,7 @@ public sealed partial class StateView
     {
         var changes = IndexTable.OfKindNames(IndexTable.KindDestination);
         WatchIndex(watch, changes);
-        return new(IndexTable.Max(_view, changes), Destinations.Of(_view, Keys.Of(ConfigEntryKinds.ServiceDefaults)));
+        return new(IndexTable.Max(_view, changes), Destinations.Get(_view, Keys.Create(ConfigEntryKinds.ServiceDefaults)));
     }
 
     /// <summary>
@@ -66,14 +66,14 @@ public sealed partial class StateView
         WatchIndex(watch, changes);
         WatchIndex(watch, IndexTable.VirtualIPs);
         var prefixes =
-            among?.OrderBy(NameCase.Lower, StringComparer.Ordinal).Select(static it => Keys.Of("", it)).ToList()
-            ?? [Keys.Of("")];
+            among?.OrderBy(NameCase.Lower, StringComparer.Ordinal).Select(static it => Keys.Create("", it)).ToList()
+            ?? [Keys.Create("")];
         var typical = prefixes
-            .SelectMany(prefix => ListOf(Schema.KindNames.Prefix(_view, prefix)))
+            .SelectMany(prefix => ToList(Schema.KindNames.Prefix(_view, prefix)))
             .Where(static it => it.Kind == ServiceKinds.Typical)
             .Select(static it => it.Name);
         var addressed = prefixes
-            .SelectMany(prefix => ListOf(Schema.VirtualIPs.Prefix(_view, prefix)))
+            .SelectMany(prefix => ToList(Schema.VirtualIPs.Prefix(_view, prefix)))
             .Select(static it => it.Service.ServiceName.Name);
         return new(
             IndexTable.Max(_view, changes, IndexTable.VirtualIPs),
@@ -92,7 +92,7 @@ public sealed partial class StateView
                 ? []
                 :
                 [
-                    .. ListOf(Schema.VirtualIPs.Prefix(_view, []))
+                    .. ToList(Schema.VirtualIPs.Prefix(_view, []))
                         .Select(static it => it.Service)
                         .Where(static it => it.Peer.Length > 0),
                 ]
@@ -102,10 +102,10 @@ public sealed partial class StateView
     /// <summary>All proxies and native instances of our own services. The index is that of all services.</summary>
     public Indexed<IReadOnlyList<NodeService>> MeshInstances(WatchSet? watch)
     {
-        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Of(""));
+        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Create(""));
         return new(
             IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Services, peer: "")),
-            ListOf(Schema.ServicesByProxied.Prefix(_view, Keys.Of(""))).ConvertAll(static it => it.Service)
+            ToList(Schema.ServicesByProxied.Prefix(_view, Keys.Create(""))).ConvertAll(static it => it.Service)
         );
     }
 
@@ -113,7 +113,7 @@ public sealed partial class StateView
     /// Whether one of our own services has a proxy or a native instance. It changes with
     /// <see cref="ServiceNamesIndex"/>.
     /// </summary>
-    public bool IsInMesh(string service) => Schema.ServicesByProxied.Any(_view, Keys.Of("", service));
+    public bool IsInMesh(string service) => Schema.ServicesByProxied.Any(_view, Keys.Create("", service));
 
     /// <summary>The federation states, by datacenter.</summary>
     public Indexed<IReadOnlyList<FederationState>> FederationStates(WatchSet? watch)
@@ -121,7 +121,7 @@ public sealed partial class StateView
         WatchIndex(watch, IndexTable.FederationStates);
         return new(
             IndexTable.Max(_view, IndexTable.FederationStates),
-            ListOf(Schema.FederationStates.Prefix(_view, [])).ConvertAll(static it => it.Value)
+            ToList(Schema.FederationStates.Prefix(_view, [])).ConvertAll(static it => it.Value)
         );
     }
 }

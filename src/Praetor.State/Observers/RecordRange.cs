@@ -11,7 +11,7 @@ public static class RecordRange
     public static RecordRange<DirEntry> ForPrefix(ByteString prefix) => new(Schema.Kv, prefix);
 
     public static RecordRange<CheckServiceNode> ForService(string service) =>
-        new(Schema.Instances, ByteString.Adopt(Keys.Of("", service)));
+        new(Schema.Instances, ByteString.Adopt(Keys.Create("", service)));
 }
 
 /// <summary>The records of a table whose primary keys have a prefix. All servers have the same keys.</summary>
@@ -70,5 +70,5 @@ public sealed class RecordRange<T>
     }
 
     // Not null: a write has at least one of its records.
-    private ByteString GetKey(RecordWrite<T> write) => ByteString.Adopt(_table.KeyOf((write.After ?? write.Before)!));
+    private ByteString GetKey(RecordWrite<T> write) => ByteString.Adopt(_table.GetKey((write.After ?? write.Before)!));
 }

@@ -11,16 +11,16 @@ public sealed partial class StateTransaction
     /// <returns>The whole command, or null while chunks are missing.</returns>
     public byte[]? AddChunk(ulong opNum, uint sequenceNum, uint count, ulong term, ReadOnlySpan<byte> data)
     {
-        foreach (var other in StateView.ListOf(Schema.Chunks.Prefix(_store, [])))
+        foreach (var other in StateView.ToList(Schema.Chunks.Prefix(_store, [])))
         {
             if (other.Term != term)
             {
-                Schema.Chunks.Remove(_store, Schema.Chunks.KeyOf(other));
+                Schema.Chunks.Remove(_store, Schema.Chunks.GetKey(other));
             }
         }
 
         Schema.Chunks.Put(_store, new CommandChunk(opNum, sequenceNum, count, term, data.ToArray()));
-        var parts = StateView.ListOf(Schema.Chunks.Prefix(_store, Keys.Of(opNum)));
+        var parts = StateView.ToList(Schema.Chunks.Prefix(_store, Keys.Create(opNum)));
         if (parts.Count < count)
         {
             return null;
@@ -31,5 +31,5 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Removes all parts of a command.</summary>
-    public void RemoveChunks(ulong opNum) => Schema.Chunks.RemovePrefix(_store, Keys.Of(opNum));
+    public void RemoveChunks(ulong opNum) => Schema.Chunks.RemovePrefix(_store, Keys.Create(opNum));
 }

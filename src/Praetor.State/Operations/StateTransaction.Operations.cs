@@ -47,7 +47,7 @@ public sealed partial class StateTransaction
             _store,
             entry with
             {
-                CreateIndex = Schema.Metadata.Find(_store, Keys.Of(entry.Key))?.CreateIndex ?? Index,
+                CreateIndex = Schema.Metadata.Find(_store, Keys.Create(entry.Key))?.CreateIndex ?? Index,
                 ModifyIndex = Index,
             }
         );
@@ -57,7 +57,7 @@ public sealed partial class StateTransaction
     /// <summary>Deletes an entry of the system metadata, if it exists.</summary>
     public void DeleteSystemMetadata(string key)
     {
-        if (Schema.Metadata.Remove(_store, Keys.Of(key)) is not null)
+        if (Schema.Metadata.Remove(_store, Keys.Create(key)) is not null)
         {
             IndexTable.Set(_store, IndexTable.SystemMetadata, Index);
         }

@@ -24,24 +24,24 @@ public sealed partial class StateView
     /// <summary>An entry of the system metadata; null if it does not exist.</summary>
     public Indexed<SystemMetadataEntry?> SystemMetadata(WatchSet? watch, string key)
     {
-        watch?.AddKey(this, Schema.Metadata.Tree, Keys.Of(key));
-        return new(IndexTable.Max(_view, IndexTable.SystemMetadata), Schema.Metadata.Find(_view, Keys.Of(key)));
+        watch?.AddKey(this, Schema.Metadata.Tree, Keys.Create(key));
+        return new(IndexTable.Max(_view, IndexTable.SystemMetadata), Schema.Metadata.Find(_view, Keys.Create(key)));
     }
 
     /// <summary>All coordinates, by node and segment.</summary>
     public Indexed<IReadOnlyList<Coordinate>> Coordinates(WatchSet? watch)
     {
         watch?.AddPrefix(this, Schema.Coordinates.Tree, []);
-        return new(IndexTable.Max(_view, IndexTable.Coordinates), ListOf(Schema.Coordinates.Prefix(_view, [])));
+        return new(IndexTable.Max(_view, IndexTable.Coordinates), ToList(Schema.Coordinates.Prefix(_view, [])));
     }
 
     /// <summary>The coordinates of one node, one for each segment.</summary>
     public Indexed<IReadOnlyList<Coordinate>> NodeCoordinates(WatchSet? watch, string node)
     {
-        watch?.AddPrefix(this, Schema.Coordinates.Tree, Keys.Of(node));
+        watch?.AddPrefix(this, Schema.Coordinates.Tree, Keys.Create(node));
         return new(
             IndexTable.Max(_view, IndexTable.Coordinates),
-            ListOf(Schema.Coordinates.Prefix(_view, Keys.Of(node)))
+            ToList(Schema.Coordinates.Prefix(_view, Keys.Create(node)))
         );
     }
 }

@@ -6,7 +6,7 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    private static readonly byte[] VersionKey = Keys.Of(VersionRecord.MetadataKey);
+    private static readonly byte[] VersionKey = Keys.Create(VersionRecord.MetadataKey);
 
     public VersionRecord ClusterVersion => VersionRecord.Read(Schema.Metadata.Find(_view, VersionKey));
 
@@ -34,7 +34,7 @@ public sealed partial class StateView
             .Concat(KvListExpiring().Select(static it => ("key", it.Key.ToString(), (object)it)));
 
     private IEnumerable<(string, string, object)> Named<T>(Table<T> table, Func<T, (string, string, object)> name)
-        where T : class => ListOf(table.Prefix(_view, [])).Select(name);
+        where T : class => ToList(table.Prefix(_view, [])).Select(name);
 
     private static string NameOnNode(string node, string id, string peer) =>
         peer.Length == 0 ? $"{node}/{id}" : $"{node}/{id} from the peer {peer}";

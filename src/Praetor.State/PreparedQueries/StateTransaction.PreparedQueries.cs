@@ -15,25 +15,25 @@ public sealed partial class StateTransaction
     {
         if (query.ID.Length == 0)
         {
-            return WriteOutcome.Refused("Missing Query ID");
+            return WriteOutcome.Rejected("Missing Query ID");
         }
 
-        if (FaultOfName(query) is { } taken)
+        if (ValidateName(query) is { } taken)
         {
-            return WriteOutcome.Refused(taken);
+            return WriteOutcome.Rejected(taken);
         }
 
-        if (query.Session.Length > 0 && Schema.Sessions.Find(_store, Keys.Of(query.Session)) is null)
+        if (query.Session.Length > 0 && Schema.Sessions.Find(_store, Keys.Create(query.Session)) is null)
         {
-            return WriteOutcome.Refused($"invalid session \"{query.Session}\"");
+            return WriteOutcome.Rejected($"invalid session \"{query.Session}\"");
         }
 
-        if (query.Template.Type.Length > 0 && FaultOfTemplate(query) is { } fault)
+        if (query.Template.Type.Length > 0 && ValidateTemplate(query) is { } fault)
         {
-            return WriteOutcome.Refused($"failed compiling template: {fault}");
+            return WriteOutcome.Rejected($"failed compiling template: {fault}");
         }
 
-        var present = Schema.PreparedQueries.Find(_store, Keys.Of(query.ID));
+        var present = Schema.PreparedQueries.Find(_store, Keys.Create(query.ID));
         Schema.PreparedQueries.Put(
             _store,
             query with
@@ -49,14 +49,14 @@ public sealed partial class StateTransaction
     /// <summary>Deletes a prepared query, if it exists.</summary>
     public void DeletePreparedQuery(string id)
     {
-        if (Schema.PreparedQueries.Remove(_store, Keys.Of(id)) is not null)
+        if (Schema.PreparedQueries.Remove(_store, Keys.Create(id)) is not null)
         {
             IndexTable.Set(_store, IndexTable.PreparedQueries, Index);
         }
     }
 
     /// <summary>Queries are executed by name or ID, so a name must not equal another query's name or ID.</summary>
-    private string? FaultOfName(PreparedQuery query)
+    private string? ValidateName(PreparedQuery query)
     {
         if (query.Name.Length == 0)
         {
@@ -65,12 +65,12 @@ public sealed partial class StateTransaction
                 : null;
         }
 
-        if (IsOther(Schema.PreparedQueriesByName.Find(_store, Keys.Of(query.Name))))
+        if (IsOther(Schema.PreparedQueriesByName.Find(_store, Keys.Create(query.Name))))
         {
             return $"name '{query.Name}' aliases an existing query name";
         }
 
-        if (Schema.PreparedQueries.Find(_store, Keys.Of(query.Name)) is not null)
+        if (Schema.PreparedQueries.Find(_store, Keys.Create(query.Name)) is not null)
         {
             return $"name '{query.Name}' aliases an existing query ID";
         }
@@ -84,7 +84,7 @@ public sealed partial class StateTransaction
     /// Accepts templates that are too large or use fractions, because Consul's servers store them. They fail when they
     /// are executed. A Praetor leader never proposes them.
     /// </summary>
-    private static string? FaultOfTemplate(PreparedQuery query)
+    private static string? ValidateTemplate(PreparedQuery query)
     {
         var regexp = GoPattern.IsTooLarge(query.Template.Regexp) ? "" : query.Template.Regexp;
         var compiled = query with { Template = query.Template with { Regexp = regexp } };
@@ -97,7 +97,7 @@ public sealed partial class StateTransaction
 
     private void DeletePreparedQueriesOfSession(string session)
     {
-        foreach (var query in StateView.ListOf(Schema.PreparedQueriesBySession.Prefix(_store, Keys.Of(session))))
+        foreach (var query in StateView.ToList(Schema.PreparedQueriesBySession.Prefix(_store, Keys.Create(session))))
         {
             DeletePreparedQuery(query.ID);
         }

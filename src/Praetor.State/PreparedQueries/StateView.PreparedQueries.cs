@@ -9,7 +9,7 @@ public sealed partial class StateView
     /// <summary>The definition with the ID; null if it does not exist.</summary>
     public Indexed<PreparedQuery?> PreparedQuery(WatchSet? watch, string id)
     {
-        var key = Keys.Of(id);
+        var key = Keys.Create(id);
         watch?.AddKey(this, Schema.PreparedQueries.Tree, key);
         return new(PreparedQueriesIndex(), Schema.PreparedQueries.Find(_view, key));
     }
@@ -18,15 +18,15 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<PreparedQuery>> PreparedQueries(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.PreparedQueries);
-        return new(PreparedQueriesIndex(), ListOf(Schema.PreparedQueries.Prefix(_view, [])));
+        return new(PreparedQueriesIndex(), ToList(Schema.PreparedQueries.Prefix(_view, [])));
     }
 
     /// <summary>
     /// Finds the query to execute: by ID, then by name, then the template with the longest matching prefix.
     /// </summary>
     public PreparedQuery? FindPreparedQuery(string idOrName) =>
-        Schema.PreparedQueries.Find(_view, Keys.Of(idOrName))
-        ?? Schema.PreparedQueriesByName.Find(_view, Keys.Of(idOrName))
+        Schema.PreparedQueries.Find(_view, Keys.Create(idOrName))
+        ?? Schema.PreparedQueriesByName.Find(_view, Keys.Create(idOrName))
         ?? Schema.QueryTemplates.FindLongestPrefix(_view, Schema.NamePrefix(idOrName));
 
     private ulong PreparedQueriesIndex() => IndexTable.Max(_view, IndexTable.PreparedQueries);

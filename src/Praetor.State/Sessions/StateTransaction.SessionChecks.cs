@@ -42,7 +42,7 @@ public sealed partial class StateTransaction
 
     private bool HasSessionNamedLike(Session ended)
     {
-        foreach (var session in Schema.SessionsByNode.Prefix(_store, Keys.Of(ended.Node)))
+        foreach (var session in Schema.SessionsByNode.Prefix(_store, Keys.Create(ended.Node)))
         {
             if (session.Name == ended.Name)
             {

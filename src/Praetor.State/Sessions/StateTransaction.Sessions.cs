@@ -19,30 +19,30 @@ public sealed partial class StateTransaction
     {
         if (session.ID.Length == 0)
         {
-            return WriteOutcome.Refused("Missing session ID");
+            return WriteOutcome.Rejected("Missing session ID");
         }
 
         if (session.Behavior is not ("" or SessionBehavior.Release or SessionBehavior.Delete))
         {
-            return WriteOutcome.Refused($"Invalid session behavior: {session.Behavior}");
+            return WriteOutcome.Rejected($"Invalid session behavior: {session.Behavior}");
         }
 
-        if (Schema.Nodes.Find(_store, Keys.Of("", session.Node)) is null)
+        if (Schema.Nodes.Find(_store, Keys.Create("", session.Node)) is null)
         {
-            return WriteOutcome.Refused(MissingNode);
+            return WriteOutcome.Rejected(MissingNode);
         }
 
         foreach (var id in SessionChecks.Of(session))
         {
-            var check = Schema.Checks.Find(_store, Keys.Of("", session.Node, id));
+            var check = Schema.Checks.Find(_store, Keys.Create("", session.Node, id));
             if (check is null)
             {
-                return WriteOutcome.Refused($"Missing check '{id}' registration");
+                return WriteOutcome.Rejected($"Missing check '{id}' registration");
             }
 
             if (check.Status == HealthStatus.Critical && Schema.SessionNameOf(check) != session.Name)
             {
-                return WriteOutcome.Refused($"Check '{id}' is in {HealthStatus.Critical} state");
+                return WriteOutcome.Rejected($"Check '{id}' is in {HealthStatus.Critical} state");
             }
         }
 
@@ -65,7 +65,7 @@ public sealed partial class StateTransaction
     /// </summary>
     public void SessionDestroy(string id)
     {
-        var session = Schema.Sessions.Remove(_store, Keys.Of(id));
+        var session = Schema.Sessions.Remove(_store, Keys.Create(id));
         if (session is null)
         {
             return;
@@ -74,7 +74,7 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.Sessions, Index);
         DeletePreparedQueriesOfSession(session.ID);
         var held = new List<DirEntry>();
-        foreach (var entry in Schema.KvBySession.Prefix(_store, Keys.Of(session.ID)))
+        foreach (var entry in Schema.KvBySession.Prefix(_store, Keys.Create(session.ID)))
         {
             held.Add(entry);
         }
@@ -102,7 +102,7 @@ public sealed partial class StateTransaction
 
     private void EndSessionsOfCheck(string node, string check, string what)
     {
-        foreach (var id in IdsOf(Schema.SessionsByCheck.Prefix(_store, Keys.Of(node, check))))
+        foreach (var id in IdsOf(Schema.SessionsByCheck.Prefix(_store, Keys.Create(node, check))))
         {
             Invalidate(id, $"check {check} of node {node} {what}");
         }
@@ -110,7 +110,7 @@ public sealed partial class StateTransaction
 
     private void EndSessionsOfNode(string node)
     {
-        foreach (var id in IdsOf(Schema.SessionsByNode.Prefix(_store, Keys.Of(node))))
+        foreach (var id in IdsOf(Schema.SessionsByNode.Prefix(_store, Keys.Create(node))))
         {
             Invalidate(id, $"node {node} was deregistered");
         }

@@ -15,34 +15,34 @@ public sealed partial class StateView
     /// <summary>One session; null if it does not exist.</summary>
     public Indexed<Session?> SessionGet(WatchSet? watch, string id)
     {
-        var key = Keys.Of(id);
+        var key = Keys.Create(id);
         watch?.AddKey(this, Schema.Sessions.Tree, key);
         return new(SessionsIndex(), Schema.Sessions.Find(_view, key));
     }
 
     /// <summary>The checks of the type <c>session</c> whose status the session sets.</summary>
     public IReadOnlyList<HealthCheck> ChecksSetBy(Session session) =>
-        ListOf(Schema.ChecksBySessionName.Prefix(_view, Keys.Of(session.Node, session.Name)))
+        ToList(Schema.ChecksBySessionName.Prefix(_view, Keys.Create(session.Node, session.Name)))
             .FindAll(check => check.Definition.SessionName == session.Name);
 
     /// <summary>All sessions, by ID.</summary>
     public Indexed<IReadOnlyList<Session>> SessionList(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.Sessions);
-        return new(SessionsIndex(), ListOf(Schema.Sessions.Prefix(_view, [])));
+        return new(SessionsIndex(), ToList(Schema.Sessions.Prefix(_view, [])));
     }
 
     /// <summary>The sessions of a node, by ID.</summary>
     public Indexed<IReadOnlyList<Session>> NodeSessions(WatchSet? watch, string node)
     {
-        var key = Keys.Of(node);
+        var key = Keys.Create(node);
         watch?.AddPrefix(this, Schema.SessionsByNode.Tree, key);
-        return new(SessionsIndex(), ListOf(Schema.SessionsByNode.Prefix(_view, key)));
+        return new(SessionsIndex(), ToList(Schema.SessionsByNode.Prefix(_view, key)));
     }
 
     private ulong SessionsIndex() => IndexTable.Max(_view, IndexTable.Sessions);
 
-    internal static List<T> ListOf<T>(TableCursor<T> records)
+    internal static List<T> ToList<T>(TableCursor<T> records)
         where T : class
     {
         var list = new List<T>();

@@ -37,7 +37,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         // Consul writes imported nodes before local nodes.
         foreach (var isPeered in (bool[])[true, false])
         {
-            var nodes = Schema.Nodes.Prefix(view, isPeered ? [] : Keys.Of(""));
+            var nodes = Schema.Nodes.Prefix(view, isPeered ? [] : Keys.Create(""));
             while (nodes.MoveNext())
             {
                 if (nodes.Current.PeerName.Length > 0 == isPeered)
@@ -130,7 +130,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
 
     private static void PutNode(StoreTransaction content, RegisterRequest request)
     {
-        if (request.ID.Length > 0 && Schema.NodesById.Find(content, Keys.Of(request.PeerName, request.ID)) is { } other)
+        if (request.ID.Length > 0 && Schema.NodesById.Find(content, Keys.Create(request.PeerName, request.ID)) is { } other)
         {
             throw new WireFormatException(
                 0,
@@ -138,7 +138,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
             );
         }
 
-        Schema.Nodes.Put(content, RegisteredNode.Of(request));
+        Schema.Nodes.Put(content, RegisteredNode.From(request));
     }
 
     private IEnumerable<ReadOnlyMemory<byte>> OfNode(StoreView view, Node node, ArrayBufferWriter<byte> output)
@@ -159,13 +159,13 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         var first = Record(output, request, WireRecords.Encode);
         var copiesLeft = first.Length > ShortLengthMax ? NodeCopiesBytesMax / first.Length : int.MaxValue;
         yield return first;
-        var services = Schema.Services.Prefix(view, Keys.Of(node.PeerName, node.Name));
+        var services = Schema.Services.Prefix(view, Keys.Create(node.PeerName, node.Name));
         while (services.MoveNext())
         {
             yield return Record(output, Next() with { Service = services.Current.Service }, WireRecords.Encode);
         }
 
-        var checks = Schema.Checks.Prefix(view, Keys.Of(node.PeerName, node.Name));
+        var checks = Schema.Checks.Prefix(view, Keys.Create(node.PeerName, node.Name));
         while (checks.MoveNext())
         {
             yield return Record(output, Next() with { Check = checks.Current }, WireRecords.Encode);

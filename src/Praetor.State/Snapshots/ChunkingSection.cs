@@ -14,7 +14,7 @@ internal sealed class ChunkingSection() : SnapshotSection(MessageType.ChunkingSt
 {
     public override IEnumerable<ReadOnlyMemory<byte>> Encode(StoreView view, ArrayBufferWriter<byte> output)
     {
-        var chunks = StateView.ListOf(Schema.Chunks.Prefix(view, []));
+        var chunks = StateView.ToList(Schema.Chunks.Prefix(view, []));
         yield return Record(output, chunks, Write);
     }
 

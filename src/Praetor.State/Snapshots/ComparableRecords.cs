@@ -29,7 +29,7 @@ internal static class ComparableRecords
                 BytesOf(new IndexEntry { Key = key, Value = IndexTable.Max(view, key) })
             ),
             MessageType.ConfigEntry => StateView
-                .ListOf(Schema.ConfigEntries.Prefix(view, []))
+                .ToList(Schema.ConfigEntries.Prefix(view, []))
                 .Select(static it => BytesOf(new ConfigEntryRequest(it.WithSortedConditions()))),
             _ => section.Encode(view, new ArrayBufferWriter<byte>()),
         };

@@ -19,7 +19,7 @@ internal static class OlderIndexes
             return;
         }
 
-        foreach (var entry in StateView.ListOf(Schema.Indexes.Prefix(content, [])))
+        foreach (var entry in StateView.ToList(Schema.Indexes.Prefix(content, [])))
         {
             var isCatalog =
                 entry.Key is IndexTable.Nodes or IndexTable.Services or IndexTable.Checks or ServiceExtinction
@@ -30,10 +30,10 @@ internal static class OlderIndexes
             }
         }
 
-        foreach (var node in StateView.ListOf(Schema.Nodes.Prefix(content, Keys.Of(""))))
+        foreach (var node in StateView.ToList(Schema.Nodes.Prefix(content, Keys.Create(""))))
         {
             var index = node.ModifyIndex;
-            foreach (var service in Schema.Services.Prefix(content, Keys.Of("", node.Name)))
+            foreach (var service in Schema.Services.Prefix(content, Keys.Create("", node.Name)))
             {
                 index = Math.Max(index, service.Service.ModifyIndex);
             }

@@ -21,7 +21,7 @@ internal sealed class BranchValues<
     private readonly ConditionalWeakTable<RadixNode, TValue> _values = [];
 
     /// <summary>The value of the records whose keys begin with the prefix.</summary>
-    public TValue Of(StoreView view, ReadOnlySpan<byte> prefix) =>
+    public TValue Get(StoreView view, ReadOnlySpan<byte> prefix) =>
         view.Tree(table.Tree).Covering(prefix) switch
         {
             null => _empty,
@@ -44,5 +44,5 @@ internal sealed class BranchValues<
     }
 
     private TValue Compute(RadixNode branch) =>
-        compute(StateView.ListOf(new TableCursor<TRecord>(RadixCursor.Below(branch))));
+        compute(StateView.ToList(new TableCursor<TRecord>(RadixCursor.Below(branch))));
 }

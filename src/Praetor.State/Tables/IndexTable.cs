@@ -71,7 +71,7 @@ internal static class IndexTable
     public static string OfKindNames(string kind) => "kind_service_names." + KindName(kind);
 
     /// <summary>The key of an index, to watch it.</summary>
-    public static byte[] Key(string name) => Keys.Of(name);
+    public static byte[] Key(string name) => Keys.Create(name);
 
     /// <summary>An index; null if it was never set.</summary>
     public static ulong? Find(StoreView view, string name) => ((IndexEntry?)LeafOf(view, name)?.Value)?.Value;
@@ -118,7 +118,7 @@ internal static class IndexTable
     }
 
     public static void Remove(StoreTransaction transaction, string name) =>
-        Schema.Indexes.Remove(transaction, Keys.Of(name));
+        Schema.Indexes.Remove(transaction, Keys.Create(name));
 
     private static RadixLeaf? LeafOf(StoreView view, string name)
     {

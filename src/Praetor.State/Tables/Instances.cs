@@ -21,7 +21,7 @@ internal static class Instances
     public static void JoinAll(StoreTransaction store, string node, string peer)
     {
         HealthCheck[]? nodeChecks = null;
-        foreach (var record in Schema.Services.Prefix(store, Keys.Of(peer, node)))
+        foreach (var record in Schema.Services.Prefix(store, Keys.Create(peer, node)))
         {
             Join(store, record, nodeChecks ??= NodeChecks(store, node, peer));
         }
@@ -29,7 +29,7 @@ internal static class Instances
 
     /// <summary>Must be called between a change of a node's own checks and the next join on that node.</summary>
     public static void ForgetNodeChecks(StoreTransaction store, string node, string peer) =>
-        Schema.SharedNodeChecks.Remove(store, Keys.Of(peer, node));
+        Schema.SharedNodeChecks.Remove(store, Keys.Create(peer, node));
 
     private static void Join(StoreTransaction store, ServiceRecord record, HealthCheck[] nodeChecks)
     {

@@ -4,7 +4,7 @@ namespace Praetor.State.Tables;
 internal static class Keys
 {
     /// <summary>Builds a key from names. It is also a prefix of the keys with further names.</summary>
-    public static byte[] Of(params ReadOnlySpan<string> names) =>
+    public static byte[] Create(params ReadOnlySpan<string> names) =>
         In(stackalloc byte[KeyWriter.StackSize], names).ToArray();
 
     /// <summary>Builds a lookup key in the caller's buffer, and allocates only if the key does not fit.</summary>
@@ -20,7 +20,7 @@ internal static class Keys
     }
 
     /// <summary>A key that sorts by number.</summary>
-    public static byte[] Of(ulong number)
+    public static byte[] Create(ulong number)
     {
         var key = new KeyWriter(stackalloc byte[sizeof(ulong)]);
         key.Number(number);

@@ -17,7 +17,7 @@ internal static class RecordSize
     /// Returns the size of a record in bytes, without its keys in the trees. The size is 0 for null, for most derived
     /// records, and for the records that only servers and operators write.
     /// </summary>
-    public static long Of(object? record) =>
+    public static long Estimate(object? record) =>
         record switch
         {
             // The generated estimate counts a field for ExpiresAt, which is a separate object if it is set.

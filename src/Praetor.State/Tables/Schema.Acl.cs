@@ -20,7 +20,7 @@ internal static partial class Schema
         {
             if (token.ExpirationTime is { IsZero: false } end)
             {
-                keys.Add([LocalityKey(token.Local), .. Keys.Of((ulong)end.ToDateTimeOffset().UtcTicks)]);
+                keys.Add([LocalityKey(token.Local), .. Keys.Create((ulong)end.ToDateTimeOffset().UtcTicks)]);
             }
         }
     );
@@ -60,7 +60,7 @@ internal static partial class Schema
 
     public static readonly Table<AclPolicy> AclPolicies = new(
         StoreTree.AclPolicies,
-        static policy => Keys.Of(policy.ID),
+        static policy => Keys.Create(policy.ID),
         AclPoliciesByName
     );
 
@@ -72,7 +72,7 @@ internal static partial class Schema
 
     public static readonly Table<AclRole> AclRoles = new(
         StoreTree.AclRoles,
-        static role => Keys.Of(role.ID),
+        static role => Keys.Create(role.ID),
         AclRolesByName
     );
 
@@ -86,14 +86,14 @@ internal static partial class Schema
     /// <summary>Binding rules by ID.</summary>
     public static readonly Table<AclBindingRule> AclBindingRules = new(
         StoreTree.AclBindingRules,
-        static rule => Keys.Of(rule.ID),
+        static rule => Keys.Create(rule.ID),
         AclBindingRulesByAuthMethod
     );
 
     /// <summary>Auth methods by name.</summary>
     public static readonly Table<AclAuthMethod> AclAuthMethods = new(
         StoreTree.AclAuthMethods,
-        static method => Keys.Of(method.Name)
+        static method => Keys.Create(method.Name)
     );
 
     /// <summary>What the keys of <see cref="AclTokensByExpiration"/> begin with.</summary>

@@ -23,29 +23,29 @@ internal static partial class Schema
         }
     );
 
-    /// <summary>Configuration entries by kind and name.</summary>
+    /// <summary>Config entries by kind and name.</summary>
     public static readonly Table<ConfigEntry> ConfigEntries = new(
         StoreTree.ConfigEntries,
-        static entry => Keys.Of(entry.Kind, entry.Name),
+        static entry => Keys.Create(entry.Kind, entry.Name),
         ConfigEntriesByLink
     );
 
-    /// <summary>Intentions by ID, from before they were configuration entries (Consul 1.9).</summary>
+    /// <summary>Intentions by ID, from before they were config entries (Consul 1.9).</summary>
     public static readonly Table<StoredRecord<Intention>> Intentions = new(
         StoreTree.Intentions,
-        static intention => Keys.Of(intention.Value.ID)
+        static intention => Keys.Create(intention.Value.ID)
     );
 
     /// <summary>Root certificates by ID.</summary>
     public static readonly Table<StoredRecord<CARoot>> CARoots = new(
         StoreTree.CARoots,
-        static root => Keys.Of(root.Value.ID)
+        static root => Keys.Create(root.Value.ID)
     );
 
     /// <summary>The built-in CA's state, by the ID of its configuration.</summary>
     public static readonly Table<StoredRecord<CAProviderState>> CAProviderStates = new(
         StoreTree.CAProviderStates,
-        static state => Keys.Of(state.Value.ID)
+        static state => Keys.Create(state.Value.ID)
     );
 
     /// <summary>The one configuration of the certificate authority.</summary>
@@ -57,7 +57,7 @@ internal static partial class Schema
     /// <summary>Virtual addresses by peer and service.</summary>
     public static readonly Table<ServiceVirtualIP> VirtualIPs = new(
         StoreTree.VirtualIPs,
-        static address => Keys.Of(address.Service.Peer, address.Service.ServiceName.Name)
+        static address => Keys.Create(address.Service.Peer, address.Service.ServiceName.Name)
     );
 
     /// <summary>
@@ -72,24 +72,24 @@ internal static partial class Schema
     /// <summary>Federation states by datacenter.</summary>
     public static readonly Table<StoredRecord<FederationState>> FederationStates = new(
         StoreTree.FederationStates,
-        static state => Keys.Of(state.Value.Datacenter)
+        static state => Keys.Create(state.Value.Datacenter)
     );
 
     public static readonly Table<StoredMessage<Peering>> Peerings = new(
         StoreTree.Peerings,
-        static peering => Keys.Of(peering.Copy().Id)
+        static peering => Keys.Create(peering.Copy().Id)
     );
 
     /// <summary>The root certificates of peers, by the peer's name.</summary>
     public static readonly Table<StoredMessage<PeeringTrustBundle>> PeeringTrustBundles = new(
         StoreTree.PeeringTrustBundles,
-        static bundle => Keys.Of(bundle.Copy().PeerName)
+        static bundle => Keys.Create(bundle.Copy().PeerName)
     );
 
     /// <summary>The secrets of peerings, by the peering's ID.</summary>
     public static readonly Table<StoredMessage<PeeringSecrets>> PeeringSecrets = new(
         StoreTree.PeeringSecrets,
-        static secrets => Keys.Of(secrets.Copy().PeerId)
+        static secrets => Keys.Create(secrets.Copy().PeerId)
     );
 
     /// <summary>

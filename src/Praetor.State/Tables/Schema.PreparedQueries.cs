@@ -49,7 +49,7 @@ internal static partial class Schema
     /// <summary>Prepared queries by ID.</summary>
     public static readonly Table<PreparedQuery> PreparedQueries = new(
         StoreTree.PreparedQueries,
-        static query => Keys.Of(query.ID),
+        static query => Keys.Create(query.ID),
         PreparedQueriesByName,
         QueryTemplates,
         PreparedQueriesBySession

@@ -41,7 +41,7 @@ internal static partial class Schema
     /// <summary>Nodes by peer and name.</summary>
     public static readonly Table<Node> Nodes = new(
         StoreTree.Nodes,
-        static node => Keys.Of(node.PeerName, node.Name),
+        static node => Keys.Create(node.PeerName, node.Name),
         NodesById,
         NodesByAddress
     );
@@ -77,7 +77,7 @@ internal static partial class Schema
     /// <summary>Services by peer, node and service ID.</summary>
     public static readonly Table<ServiceRecord> Services = new(
         StoreTree.Services,
-        static record => Keys.Of(record.Service.PeerName, record.Node, record.Service.ID),
+        static record => Keys.Create(record.Service.PeerName, record.Node, record.Service.ID),
         ServicesByProxied,
         ServicesByAddress
     );
@@ -87,7 +87,7 @@ internal static partial class Schema
         StoreTree.Instances,
         // Not null: an instance is made of a node and a service.
         static instance =>
-            Keys.Of(instance.Node!.PeerName, instance.Service!.Service, instance.Node.Name, instance.Service.ID)
+            Keys.Create(instance.Node!.PeerName, instance.Service!.Service, instance.Node.Name, instance.Service.ID)
     );
 
     /// <summary>Derived from the services: how many have each peer, name and kind.</summary>
@@ -98,7 +98,7 @@ internal static partial class Schema
     /// </summary>
     public static readonly Table<HealthCheck[]> SharedNodeChecks = new(
         StoreTree.SharedNodeChecks,
-        static checks => Keys.Of(checks[0].PeerName, checks[0].Node)
+        static checks => Keys.Create(checks[0].PeerName, checks[0].Node)
     );
 
     /// <summary>Checks by peer, node and service ID; those of the node itself have an empty service ID.</summary>
@@ -138,7 +138,7 @@ internal static partial class Schema
     /// <summary>Checks by peer, node and check ID.</summary>
     public static readonly Table<HealthCheck> Checks = new(
         StoreTree.Checks,
-        static check => Keys.Of(check.PeerName, check.Node, check.CheckID),
+        static check => Keys.Create(check.PeerName, check.Node, check.CheckID),
         ChecksByService,
         ChecksByServiceName,
         ChecksByStatus,
@@ -166,7 +166,7 @@ internal static partial class Schema
         {
             if (entry.ExpiresAt is { } deadline)
             {
-                keys.Add(Keys.Of((ulong)deadline.ToDateTimeOffset().UtcTicks));
+                keys.Add(Keys.Create((ulong)deadline.ToDateTimeOffset().UtcTicks));
             }
         }
     );
@@ -183,7 +183,7 @@ internal static partial class Schema
     public static readonly TableIndex<Tombstone> TombstonesByIndex = new(
         StoreTree.TombstonesByIndex,
         isUnique: false,
-        static (tombstone, ref keys) => keys.Add(Keys.Of(tombstone.Index))
+        static (tombstone, ref keys) => keys.Add(Keys.Create(tombstone.Index))
     );
 
     /// <summary>The tombstones of deleted keys and prefixes, by key.</summary>
@@ -214,7 +214,7 @@ internal static partial class Schema
 
     public static readonly Table<Session> Sessions = new(
         StoreTree.Sessions,
-        static session => Keys.Of(session.ID),
+        static session => Keys.Create(session.ID),
         SessionsByNode,
         SessionsByCheck
     );
@@ -222,32 +222,32 @@ internal static partial class Schema
     /// <summary>Network coordinates by node and segment.</summary>
     public static readonly Table<Coordinate> Coordinates = new(
         StoreTree.Coordinates,
-        static coordinate => Keys.Of(coordinate.Node, coordinate.Segment)
+        static coordinate => Keys.Create(coordinate.Node, coordinate.Segment)
     );
 
     /// <summary>System metadata by key.</summary>
     public static readonly Table<SystemMetadataEntry> Metadata = new(
         StoreTree.Metadata,
-        static entry => Keys.Of(entry.Key)
+        static entry => Keys.Create(entry.Key)
     );
 
     /// <summary>The one configuration of autopilot.</summary>
     public static readonly Table<AutopilotConfig> Autopilot = new(StoreTree.Autopilot, static _ => []);
 
     /// <summary>The index of the last change to each table, and to single nodes and services, by name.</summary>
-    public static readonly Table<IndexEntry> Indexes = new(StoreTree.Indexes, static entry => Keys.Of(entry.Key));
+    public static readonly Table<IndexEntry> Indexes = new(StoreTree.Indexes, static entry => Keys.Create(entry.Key));
 
     /// <summary>The chunks of incomplete commands, by operation and sequence number.</summary>
     public static readonly Table<CommandChunk> Chunks = new(
         StoreTree.Chunks,
-        static chunk => [.. Keys.Of(chunk.OpNum), .. Keys.Of(chunk.SequenceNum)]
+        static chunk => [.. Keys.Create(chunk.OpNum), .. Keys.Create(chunk.SequenceNum)]
     );
 
     /// <summary>
     /// Builds the key of an address. IP addresses are normalized, and host names are case-insensitive.
     /// </summary>
     public static byte[] AddressKey(string address, string peer) =>
-        Keys.Of(peer, IPAddress.TryParse(address, out var parsed) ? parsed.ToString() : address);
+        Keys.Create(peer, IPAddress.TryParse(address, out var parsed) ? parsed.ToString() : address);
 
     /// <summary>The array of a key, without copying it if the key has one of its own.</summary>
     public static byte[] BytesOf(ByteString key) =>

@@ -27,7 +27,7 @@ internal sealed class Table<T>
     public int Tree { get; }
 
     /// <summary>The primary key that a record has or would have.</summary>
-    public byte[] KeyOf(T record) => _key(record);
+    public byte[] GetKey(T record) => _key(record);
 
     public int Count(StoreView view) => view.Tree(Tree).Count;
 
@@ -56,9 +56,9 @@ internal sealed class Table<T>
             index.Replace(transaction, key, replaced, record);
         }
 
-        if (RecordSize.Of(record) is > 0 and var bytes)
+        if (RecordSize.Estimate(record) is > 0 and var bytes)
         {
-            transaction.Bytes += bytes - RecordSize.Of(replaced);
+            transaction.Bytes += bytes - RecordSize.Estimate(replaced);
             transaction.EnlargedBytes += Math.Max(0, transaction.Bytes - bytesBefore);
         }
 
@@ -71,7 +71,7 @@ internal sealed class Table<T>
         var removed = (T?)transaction.Remove(Tree, key);
         if (removed is not null)
         {
-            transaction.Bytes -= RecordSize.Of(removed);
+            transaction.Bytes -= RecordSize.Estimate(removed);
             var primaryKey = key.ToArray();
             foreach (var index in _indexes)
             {
@@ -90,7 +90,7 @@ internal sealed class Table<T>
         while (leaves.MoveNext())
         {
             count++;
-            transaction.Bytes -= RecordSize.Of(leaves.Current.Value);
+            transaction.Bytes -= RecordSize.Estimate(leaves.Current.Value);
             foreach (var index in _indexes)
             {
                 index.Replace(transaction, leaves.Current.Key, (T)leaves.Current.Value, null);
@@ -126,14 +126,14 @@ internal sealed class TableIndex<T>
     /// <summary>The record of a unique index, or null.</summary>
     public T? Find(StoreView view, ReadOnlySpan<byte> key)
     {
-        Invariant.Check(_isUnique, "Only a unique index answers with one record.");
+        Invariant.Check(_isUnique, "Only a unique index returns one record.");
         return view.Tree(Tree).Find(key) is { } leaf ? (T)leaf.Value : null;
     }
 
     /// <summary>The record of a unique index with the longest key that the given one begins with, or null.</summary>
     public T? FindLongestPrefix(StoreView view, ReadOnlySpan<byte> key)
     {
-        Invariant.Check(_isUnique, "Only a unique index answers with one record.");
+        Invariant.Check(_isUnique, "Only a unique index returns one record.");
         return view.Tree(Tree).LongestPrefix(key) is { } leaf ? (T)leaf.Value : null;
     }
 

@@ -20,12 +20,12 @@ public sealed partial class StateView
     /// <summary>The node that a request means: by its ID if it gives one, otherwise by its name.</summary>
     public Node? FindNode(Node node) =>
         node.ID.Length > 0
-            ? Schema.NodesById.Find(_view, Keys.Of(node.PeerName, node.ID))
+            ? Schema.NodesById.Find(_view, Keys.Create(node.PeerName, node.ID))
             : FindNodeByName(node.Name, node.PeerName);
 
     public NodeService? FindService(string node, string id, string peer) =>
-        Schema.Services.Find(_view, Keys.Of(peer, node, id))?.Service;
+        Schema.Services.Find(_view, Keys.Create(peer, node, id))?.Service;
 
     public HealthCheck? FindCheck(string node, string id, string peer) =>
-        Schema.Checks.Find(_view, Keys.Of(peer, node, id));
+        Schema.Checks.Find(_view, Keys.Create(peer, node, id));
 }

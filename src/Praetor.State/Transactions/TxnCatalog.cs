@@ -22,7 +22,7 @@ internal static class TxnCatalog
                 SetIfUnchanged = writes => writes.EnsureNodeIfUnchanged(node, node.ModifyIndex),
                 Delete = writes => writes.DeleteNode(node.Name, node.PeerName),
                 DeleteIfUnchanged = writes => writes.DeleteNodeIfUnchanged(node),
-                SkipsRefusedCas = true,
+                SkipsRejectedCas = true,
             }
         );
     }
@@ -67,7 +67,7 @@ internal static class TxnCatalog
                 SetIfUnchanged = writes => writes.EnsureCheckIfUnchanged(check, check.ModifyIndex),
                 Delete = writes => writes.DeleteCheck(check.Node, check.CheckID, check.PeerName),
                 DeleteIfUnchanged = writes => writes.DeleteCheckIfUnchanged(check),
-                SkipsRefusedCas = true,
+                SkipsRejectedCas = true,
             }
         );
     }
@@ -104,7 +104,7 @@ internal static class TxnCatalog
     private static void SetIfUnchanged(TxnRun run, Operation operation, StateTransaction writes)
     {
         var outcome = operation.SetIfUnchanged(writes);
-        var isSkipped = outcome.IsRefused && operation.SkipsRefusedCas;
+        var isSkipped = outcome.IsRejected && operation.SkipsRejectedCas;
         if (
             (isSkipped || run.Check(outcome, $"failed to set {operation.What}, index is stale"))
             && operation.Get() is { } result
@@ -143,6 +143,6 @@ internal static class TxnCatalog
         /// Consul does this for nodes and checks, and all servers must commit the same changes. The rejected operation
         /// has written nothing.
         /// </summary>
-        public bool SkipsRefusedCas { get; init; }
+        public bool SkipsRejectedCas { get; init; }
     }
 }

@@ -48,7 +48,7 @@ internal sealed class TxnRun(StateView view, StateTransaction? writes)
     {
         if (!outcome.IsDone)
         {
-            Fail(outcome.Refusal ?? notDone);
+            Fail(outcome.Rejection ?? notDone);
         }
 
         return outcome.IsDone;

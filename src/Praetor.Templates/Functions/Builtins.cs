@@ -47,6 +47,6 @@ internal static class Builtins
     /// <summary>Always fails, because Praetor never passes a function to a template as a value.</summary>
     private static object? Call(object? function, object?[] arguments) =>
         throw new TemplateException(
-            function is null ? "call of nil" : $"non-function of type {GoValues.TypeOf(function)}"
+            function is null ? "call of nil" : $"non-function of type {GoValues.GetGoType(function)}"
         );
 }

@@ -17,7 +17,7 @@ internal static class Comparisons
             : Array.Exists(others, right => AreEqual(left, right));
 
     public static bool AreEqual(object? left, object? right) =>
-        (GoValues.ScalarOf(left), GoValues.ScalarOf(right)) switch
+        (GoValues.ToScalar(left), GoValues.ToScalar(right)) switch
         {
             (null or GoObject { IsNil: true }, null) or (null, GoObject { IsNil: true }) => true,
             (null, _) or (_, null) => false,
@@ -29,7 +29,7 @@ internal static class Comparisons
         };
 
     public static bool IsLess(object? left, object? right) =>
-        (GoValues.ScalarOf(left), GoValues.ScalarOf(right)) switch
+        (GoValues.ToScalar(left), GoValues.ToScalar(right)) switch
         {
             (null or GoObject, _) or (_, null or GoObject) or (bool, bool) => throw new TemplateException(
                 "invalid type for comparison"
@@ -40,10 +40,10 @@ internal static class Comparisons
         };
 
     private static int CompareIntegers(object left, object right) =>
-        GoValues.IntegerOf(left) is { } one && GoValues.IntegerOf(right) is { } other
+        GoValues.ToInteger(left) is { } one && GoValues.ToInteger(right) is { } other
             ? one.CompareTo(other)
             : throw new TemplateException(
-                $"incompatible types for comparison: {GoValues.TypeOf(left)} and {GoValues.TypeOf(right)}"
+                $"incompatible types for comparison: {GoValues.GetGoType(left)} and {GoValues.GetGoType(right)}"
             );
 
     /// <summary>

@@ -7,14 +7,14 @@ namespace Praetor.Templates.Functions;
 internal static class Indexing
 {
     public static int Length(object? value) =>
-        GoValues.ScalarOf(value) switch
+        GoValues.ToScalar(value) switch
         {
             null or GoStruct { IsNil: true } => throw new TemplateException("len of nil pointer"),
             string text => GoString.Length(text),
             GoList list => list.Items.Count,
             GoMap map => map.Entries.Count,
             GoChannel => 0,
-            _ => throw new TemplateException($"len of type {GoValues.TypeOf(value!)}"), // Null was handled above.
+            _ => throw new TemplateException($"len of type {GoValues.GetGoType(value!)}"), // Null was handled above.
         };
 
     /// <summary>
@@ -31,7 +31,7 @@ internal static class Indexing
     /// </summary>
     public static object Slice(object? value, object?[] indexes)
     {
-        var scalar = GoValues.ScalarOf(value ?? throw new TemplateException("slice of untyped nil"));
+        var scalar = GoValues.ToScalar(value ?? throw new TemplateException("slice of untyped nil"));
         if (indexes.Length > 3)
         {
             throw new TemplateException($"too many slice indexes: {indexes.Length}");
@@ -39,7 +39,7 @@ internal static class Indexing
 
         if (scalar is not (string or GoList))
         {
-            throw new TemplateException($"can't slice item of type {GoValues.TypeOf(value)}");
+            throw new TemplateException($"can't slice item of type {GoValues.GetGoType(value)}");
         }
 
         if (scalar is string && indexes.Length == 3)
@@ -58,12 +58,12 @@ internal static class Indexing
         return scalar is GoList list
             ? new GoList(list.Type, list.IsNil ? null : [.. list.Items.Take(bounds[0]..bounds[1])])
             : GoValues
-                .TypeOf(value)
+                .GetGoType(value)
                 .FromScalar(GoString.FromBytes(GoString.ToBytes((string)scalar!).AsSpan(bounds[0]..bounds[1]))); // Checked above.
     }
 
     private static object? ItemOf(object? value, object? index) =>
-        GoValues.ScalarOf(value) switch
+        GoValues.ToScalar(value) switch
         {
             null or GoStruct { IsNil: true } => throw new TemplateException("index of nil pointer"),
             GoMap { Type: { Key: { } key, Element: { } element } } map => KeyOf(index, key) is { } wanted
@@ -74,7 +74,7 @@ internal static class Indexing
             string text when GoString.ToBytes(text) is var bytes => bytes[
                 ItemPositionOf(index, bytes.Length, "string")
             ],
-            _ => throw new TemplateException($"can't index item of type {GoValues.TypeOf(value!)}"), // Null was handled above.
+            _ => throw new TemplateException($"can't index item of type {GoValues.GetGoType(value!)}"), // Null was handled above.
         };
 
     private static object? KeyOf(object? index, GoType key)
@@ -84,17 +84,17 @@ internal static class Indexing
             return (key.CanBeNil ? null : throw new TemplateException($"value is nil; should be of type {key}"));
         }
 
-        if (key.Accepts(GoValues.TypeOf(index)))
+        if (key.Accepts(GoValues.GetGoType(index)))
         {
             return index;
         }
 
-        if (key.Kind is GoKind.Signed or GoKind.Unsigned && GoValues.IntegerOf(index) is { } number)
+        if (key.Kind is GoKind.Signed or GoKind.Unsigned && GoValues.ToInteger(index) is { } number)
         {
             return key.FromInteger(number);
         }
 
-        throw new TemplateException($"value has type {GoValues.TypeOf(index)}; should be {key}");
+        throw new TemplateException($"value has type {GoValues.GetGoType(index)}; should be {key}");
     }
 
     /// <summary>Validates an index. Go has a separate error message for an index that equals the length.</summary>
@@ -104,10 +104,10 @@ internal static class Indexing
             : throw new TemplateException($"reflect: {kind} index out of range");
 
     private static int PositionOf(object? index, int length) =>
-        GoValues.IntegerOf(index) switch
+        GoValues.ToInteger(index) switch
         {
             null => throw new TemplateException(
-                $"cannot index slice/array with {(index is null ? "nil" : $"type {GoValues.TypeOf(index)}")}"
+                $"cannot index slice/array with {(index is null ? "nil" : $"type {GoValues.GetGoType(index)}")}"
             ),
             { } position when position >= 0 && position <= length => (int)position,
             var position => throw new TemplateException(FormattableString.Invariant($"index out of range: {position}")),

@@ -21,7 +21,7 @@ internal readonly record struct ExactDecimal(BigInteger Digits, int Scale)
     {
         if (!double.IsFinite(value))
         {
-            throw new TemplateException($"Cannot create a Decimal from {GoFormat.TextOf(value)}");
+            throw new TemplateException($"Cannot create a Decimal from {GoFormat.ToText(value)}");
         }
 
         var parts = value.ToString("R", CultureInfo.InvariantCulture).Split('E');

@@ -110,7 +110,7 @@ public static class JsonValues
         }
     }
 
-    private static string DigitsOf(object? number) => GoValues.ScalarOf(number) as string ?? "";
+    private static string DigitsOf(object? number) => GoValues.ToScalar(number) as string ?? "";
 
     private static object Checked(string function, object? number, GoNumberFault fault, object value) =>
         fault == GoNumberFault.None

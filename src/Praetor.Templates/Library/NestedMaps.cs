@@ -79,7 +79,7 @@ public static class NestedMaps
 
     private static void Check(object? value, GoType? wanted)
     {
-        if (wanted?.Accepts(value is null ? GoType.Any : GoValues.TypeOf(value)) == false)
+        if (wanted?.Accepts(value is null ? GoType.Any : GoValues.GetGoType(value)) == false)
         {
             throw new TemplateException(
                 GoFormat.Sprintf("value of type %T is not assignable to type %s", [value, wanted.Name])

@@ -88,8 +88,8 @@ public sealed class Spew
     private void Dump(object? value, string lineBreak)
     {
         using var level = _walk.Enter();
-        var type = value is null ? GoType.Any : GoValues.TypeOf(value);
-        var length = GoValues.ScalarOf(value) is string or GoList or GoMap ? Functions.Indexing.Length(value) : 0;
+        var type = value is null ? GoType.Any : GoValues.GetGoType(value);
+        var length = GoValues.ToScalar(value) is string or GoList or GoMap ? Functions.Indexing.Length(value) : 0;
         _output.AppendBounded($"({type})");
         _output.Append(
             type.Kind != GoKind.Pointer ? " "
@@ -137,7 +137,7 @@ public sealed class Spew
     private void Inline(object? value, bool isTyped, string flags)
     {
         using var level = _walk.Enter();
-        var type = value is null ? GoType.Any : GoValues.TypeOf(value);
+        var type = value is null ? GoType.Any : GoValues.GetGoType(value);
         var (showsTypes, showsAddresses) = (flags.Contains('#'), flags.Contains('+'));
         var isPointer = value is GoObject { IsNil: false, Type.Kind: GoKind.Pointer };
         _output.Append(

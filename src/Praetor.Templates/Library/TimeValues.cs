@@ -17,7 +17,7 @@ public static class TimeValues
     public static readonly GoType TimeType = new("time.Time", GoKind.Struct)
     {
         Methods = new FunctionSet(),
-        JsonForm = static time => TimeLayout.Format(MomentOf(time), TimeLayout.Rfc3339),
+        JsonForm = static time => TimeLayout.Format(ToMoment(time), TimeLayout.Rfc3339),
     };
 
     private static readonly GoType MonthType = WithText(
@@ -34,7 +34,7 @@ public static class TimeValues
     );
 
     /// <summary>The first moment of the year 1, which means "never".</summary>
-    public static readonly GoNamed Zero = Of(Moment.Zero);
+    public static readonly GoNamed Zero = From(Moment.Zero);
 
     // The methods refer to the types above, so they are added after those types are initialized.
     static TimeValues()
@@ -47,8 +47,8 @@ public static class TimeValues
     /// <summary>Creates a <c>time.Time</c> with the same UTC offset. If the offset is zero, the zone is UTC.</summary>
     /// <param name="moment">Its date, time and offset.</param>
     /// <param name="localZone">What the method <c>Local</c> converts to; null for UTC.</param>
-    public static GoNamed Of(DateTimeOffset moment, TimeZoneInfo? localZone = null) =>
-        Of(
+    public static GoNamed From(DateTimeOffset moment, TimeZoneInfo? localZone = null) =>
+        From(
             new Moment(
                 moment.ToUnixTimeSeconds(),
                 (int)(moment.UtcTicks % TimeSpan.TicksPerSecond * TimeSpan.NanosecondsPerTick),
@@ -59,22 +59,22 @@ public static class TimeValues
 
     /// <summary>A <c>time.Time</c> in the local zone, as Go's <c>time.Unix(0, nanoseconds)</c>.</summary>
     public static GoNamed OfUnixNanoseconds(long nanoseconds, TimeZoneInfo localZone) =>
-        Of(new Moment(0, 0, Zone.Local(localZone), localZone).Add(nanoseconds));
+        From(new Moment(0, 0, Zone.Local(localZone), localZone).Add(nanoseconds));
 
     /// <summary>Creates a <c>time.Duration</c> from a number of nanoseconds.</summary>
-    public static GoNamed DurationOf(long nanoseconds) => new(DurationType, nanoseconds);
+    public static GoNamed ToDuration(long nanoseconds) => new(DurationType, nanoseconds);
 
     /// <summary>Formats a time with a Go layout such as <c>2006-01-02</c>.</summary>
     public static string Format(DateTimeOffset moment, string layout) =>
-        TimeLayout.Format(MomentOf(Of(moment)), layout);
+        TimeLayout.Format(ToMoment(From(moment)), layout);
 
-    internal static GoNamed Of(Moment moment) => new(TimeType, moment);
+    internal static GoNamed From(Moment moment) => new(TimeType, moment);
 
     /// <summary>
     /// Unwraps a value of <see cref="TimeType"/>. Returns the zero time for the type's <see cref="GoType.Zero"/>, which
     /// wraps nothing.
     /// </summary>
-    internal static Moment MomentOf(object? time) => (time as GoNamed)?.Value as Moment ?? Moment.Zero;
+    internal static Moment ToMoment(object? time) => (time as GoNamed)?.Value as Moment ?? Moment.Zero;
 
     private static GoType WithText(GoType type, Func<object, string> text) =>
         type with
@@ -108,13 +108,13 @@ public static class TimeValues
                 time.Zone.Rules is { } rules && time.Zone.At(time.Seconds).Offset > rules.BaseUtcOffset.TotalSeconds
         );
         Add("Location", static time => new GoNamed(LocationType, time.Zone));
-        Add("UTC", static time => Of(time with { Zone = Zone.Utc }));
-        Add("Local", static time => Of(time with { Zone = Zone.Local(time.LocalZone) }));
+        Add("UTC", static time => From(time with { Zone = Zone.Utc }));
+        Add("Local", static time => From(time with { Zone = Zone.Local(time.LocalZone) }));
         Add(
             "In",
             [LocationType],
             static (time, all) =>
-                Of(
+                From(
                     time with
                     {
                         Zone =
@@ -127,25 +127,25 @@ public static class TimeValues
 
     private static void AddArithmetic()
     {
-        Add("Before", [TimeType], static (time, all) => time.Since(MomentOf(all[1])) < 0);
-        Add("After", [TimeType], static (time, all) => time.Since(MomentOf(all[1])) > 0);
-        Add("Equal", [TimeType], static (time, all) => time.Since(MomentOf(all[1])) == 0);
-        Add("Compare", [TimeType], static (time, all) => (nint)Math.Sign(time.Since(MomentOf(all[1]))));
-        Add("Sub", [TimeType], static (time, all) => DurationOf(time.Since(MomentOf(all[1]))));
-        Add("Add", [DurationType], static (time, all) => Of(time.Add(IntegerOf(all[1]))));
-        Add("Truncate", [DurationType], static (time, all) => Of(Rounded(time, IntegerOf(all[1]), 0)));
-        Add("Round", [DurationType], static (time, all) => Of(Rounded(time, IntegerOf(all[1]), IntegerOf(all[1]) / 2)));
+        Add("Before", [TimeType], static (time, all) => time.Since(ToMoment(all[1])) < 0);
+        Add("After", [TimeType], static (time, all) => time.Since(ToMoment(all[1])) > 0);
+        Add("Equal", [TimeType], static (time, all) => time.Since(ToMoment(all[1])) == 0);
+        Add("Compare", [TimeType], static (time, all) => (nint)Math.Sign(time.Since(ToMoment(all[1]))));
+        Add("Sub", [TimeType], static (time, all) => ToDuration(time.Since(ToMoment(all[1]))));
+        Add("Add", [DurationType], static (time, all) => From(time.Add(ToInteger(all[1]))));
+        Add("Truncate", [DurationType], static (time, all) => From(Rounded(time, ToInteger(all[1]), 0)));
+        Add("Round", [DurationType], static (time, all) => From(Rounded(time, ToInteger(all[1]), ToInteger(all[1]) / 2)));
         Add(
             "AddDate",
             [GoType.Int, GoType.Int, GoType.Int],
             static (time, all) =>
             {
                 var (year, clock) = time.Civil;
-                return Of(
+                return From(
                     time.On(
-                        (Int128)year + IntegerOf(all[1]),
-                        (Int128)clock.Month + IntegerOf(all[2]),
-                        (Int128)clock.Day + IntegerOf(all[3]),
+                        (Int128)year + ToInteger(all[1]),
+                        (Int128)clock.Month + ToInteger(all[2]),
+                        (Int128)clock.Day + ToInteger(all[3]),
                         (long)clock.TimeOfDay.TotalSeconds
                     )
                 );
@@ -162,20 +162,20 @@ public static class TimeValues
         AddOfDuration("Seconds", static it => InUnits(it, Moment.Second));
         AddOfDuration("Minutes", static it => InUnits(it, 60 * Moment.Second));
         AddOfDuration("Hours", static it => InUnits(it, 3600 * Moment.Second));
-        AddOfDuration("Abs", static it => DurationOf(long.CreateSaturating(Int128.Abs(it))));
+        AddOfDuration("Abs", static it => ToDuration(long.CreateSaturating(Int128.Abs(it))));
         DurationType
             .Methods?.Add(
                 new TemplateFunction(
                     "Truncate",
                     [DurationType],
-                    static (_, all) => DurationOf(Rounded(IntegerOf(all[0]), IntegerOf(all[1]), 0))
+                    static (_, all) => ToDuration(Rounded(ToInteger(all[0]), ToInteger(all[1]), 0))
                 )
             )
             .Add(
                 new TemplateFunction(
                     "Round",
                     [DurationType],
-                    static (_, all) => DurationOf(Rounded(IntegerOf(all[0]), IntegerOf(all[1]), IntegerOf(all[1]) / 2))
+                    static (_, all) => ToDuration(Rounded(ToInteger(all[0]), ToInteger(all[1]), ToInteger(all[1]) / 2))
                 )
             );
     }
@@ -193,13 +193,13 @@ public static class TimeValues
 
     private static double InUnits(long duration, long unit) => (duration / unit) + ((double)(duration % unit) / unit);
 
-    private static long IntegerOf(object? value) => (long)(GoValues.IntegerOf(value) ?? 0);
+    private static long ToInteger(object? value) => (long)(GoValues.ToInteger(value) ?? 0);
 
     private static void Add(string name, Func<Moment, object> body) => Add(name, [], (time, _) => body(time));
 
     private static void Add(string name, GoType[] parameters, Func<Moment, object?[], object> body) =>
-        TimeType.Methods?.Add(new TemplateFunction(name, parameters, (_, all) => body(MomentOf(all[0]), all)));
+        TimeType.Methods?.Add(new TemplateFunction(name, parameters, (_, all) => body(ToMoment(all[0]), all)));
 
     private static void AddOfDuration(string name, Func<long, object> body) =>
-        DurationType.Methods?.Add(new TemplateFunction(name, [], (_, all) => body(IntegerOf(all[0]))));
+        DurationType.Methods?.Add(new TemplateFunction(name, [], (_, all) => body(ToInteger(all[0]))));
 }

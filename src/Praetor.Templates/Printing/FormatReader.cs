@@ -111,7 +111,7 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
         (_at, isIndexed) = (_at + 1, false);
         if (
             _argument < values.Count
-            && GoValues.IntegerOf(values[_argument++]) is { } number
+            && GoValues.ToInteger(values[_argument++]) is { } number
             && Int128.Abs(number) <= NumberMax
         )
         {

@@ -16,7 +16,7 @@ public static class GoFormat
     /// Formats a value as the action <c>{{.}}</c> does. This is like <c>%v</c>, but a pointer is printed as the struct
     /// that it points to.
     /// </summary>
-    public static string TextOf(object? value) =>
+    public static string ToText(object? value) =>
         value switch
         {
             null => NoValue,
@@ -36,8 +36,8 @@ public static class GoFormat
         {
             var isSpaced =
                 at > 0
-                && GoValues.ScalarOf(values[at - 1]) is not string
-                && GoValues.ScalarOf(values[at]) is not string;
+                && GoValues.ToScalar(values[at - 1]) is not string
+                && GoValues.ToScalar(values[at]) is not string;
             new ValuePrinter(output.Append(isSpaced ? " " : ""), Directive.Plain).Print(values[at]);
         }
 

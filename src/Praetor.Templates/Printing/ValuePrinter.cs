@@ -30,15 +30,15 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
         }
         else if (directive.Verb.Value == 'T')
         {
-            output.Append(StringText.Format(GoValues.TypeOf(value).Name, directive with { Verb = new Rune('s') }));
+            output.Append(StringText.Format(GoValues.GetGoType(value).Name, directive with { Verb = new Rune('s') }));
         }
-        else if (OwnTextOf(value) is null && GoValues.ScalarOf(value) is GoObject composite)
+        else if (OwnTextOf(value) is null && GoValues.ToScalar(value) is GoObject composite)
         {
             PrintComposite(composite);
         }
         else
         {
-            output.Append(ScalarText(OwnTextOf(value) ?? GoValues.ScalarOf(value)) ?? WrongVerb(value));
+            output.Append(ScalarText(OwnTextOf(value) ?? GoValues.ToScalar(value)) ?? WrongVerb(value));
         }
 
         GoValues.CheckLength(output.Length);
@@ -69,13 +69,13 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
             string text => StringText.Format(text, directive),
             bool truth => directive.Verb.Value is 't' or 'v' ? directive.Pad(truth ? "true" : "false") : null,
             double number => FloatText.Format(number, directive),
-            _ => IntegerText.Format(GoValues.IntegerOf(value) ?? 0, isUnsigned: value is byte or ulong, directive),
+            _ => IntegerText.Format(GoValues.ToInteger(value) ?? 0, isUnsigned: value is byte or ulong, directive),
         };
 
     private string WrongVerb(object value)
     {
         // Use the type's own verb, because the flags have a different meaning with %v.
-        var verb = GoValues.TypeOf(value).Kind switch
+        var verb = GoValues.GetGoType(value).Kind switch
         {
             GoKind.String => 's',
             GoKind.Bool => 't',
@@ -83,7 +83,7 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
             _ => 'd',
         };
         var plain = new ValuePrinter(output, directive with { Verb = new Rune(verb) });
-        return $"%!{directive.Verb}({GoValues.TypeOf(value)}={plain.ScalarText(GoValues.ScalarOf(value))})";
+        return $"%!{directive.Verb}({GoValues.GetGoType(value)}={plain.ScalarText(GoValues.ToScalar(value))})";
     }
 
     private void PrintComposite(GoObject value)

@@ -84,8 +84,8 @@ public sealed partial class TemplateRun
 
     private static object? Checked(object? value, GoType type) =>
         value is null ? (type.CanBeNil ? type.Zero : throw new TemplateException($"invalid value; expected {type}"))
-        : type.Accepts(GoValues.TypeOf(value)) ? value
-        : throw new TemplateException($"wrong type for value; expected {type}; got {GoValues.TypeOf(value)}");
+        : type.Accepts(GoValues.GetGoType(value)) ? value
+        : throw new TemplateException($"wrong type for value; expected {type}; got {GoValues.GetGoType(value)}");
 
     /// <summary>Converts a literal to the parameter's type. Other arguments are not converted.</summary>
     private object ValueOf(Operand.Literal literal, GoType type) =>

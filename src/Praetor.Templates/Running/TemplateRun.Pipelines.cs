@@ -84,7 +84,7 @@ public sealed partial class TemplateRun
             {
                 At = selection.At,
             };
-            var (receiver, type) = (value, GoValues.TypeOf(value));
+            var (receiver, type) = (value, GoValues.GetGoType(value));
             (value, isOfAnyType) = type.Methods?.Find(name) is { } method
                 ? (Call(method, receiver, dot, given), false)
                 : MemberOf(receiver, isOfAnyType ? GoType.Any : type, name, hasArguments: given.Count > 0);

@@ -102,7 +102,7 @@ public sealed partial class TemplateRun
                 break;
             case Node.Action { Pipeline: var pipeline }:
                 var value = Evaluate(pipeline, dot);
-                Write(pipeline.Variables.Length == 0 ? GoFormat.TextOf(value) : "");
+                Write(pipeline.Variables.Length == 0 ? GoFormat.ToText(value) : "");
                 break;
             case Node.Invocation invocation:
                 Invoke(invocation, dot);
@@ -177,11 +177,11 @@ public sealed partial class TemplateRun
             GoChannel channel => Numbered(channel.Receive()),
             // A copy: the body may change the map.
             GoMap map => [.. map.Entries.Select(static entry => ((object?)entry.Key, entry.Value))],
-            _ when GoValues.IntegerOf(value) is not { } => throw new TemplateException(
-                $"range can't iterate over {GoFormat.TextOf(value)}"
+            _ when GoValues.ToInteger(value) is not { } => throw new TemplateException(
+                $"range can't iterate over {GoFormat.ToText(value)}"
             ),
             _ when hasKey => throw new TemplateException(
-                $"can't use {GoFormat.TextOf(value)} to iterate over more than one variable"
+                $"can't use {GoFormat.ToText(value)} to iterate over more than one variable"
             ),
             _ => CountTo(value),
         };
@@ -191,9 +191,9 @@ public sealed partial class TemplateRun
 
     private static IEnumerable<(object?, object?)> CountTo(object end)
     {
-        for (Int128 number = 0; number < GoValues.IntegerOf(end); number++)
+        for (Int128 number = 0; number < GoValues.ToInteger(end); number++)
         {
-            yield return (null, GoValues.TypeOf(end).FromInteger(number));
+            yield return (null, GoValues.GetGoType(end).FromInteger(number));
         }
     }
 

@@ -28,12 +28,12 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
         var digits = text.Replace("_", "", StringComparison.Ordinal);
         if (GoNumber.ParseInteger(digits, out var signed) == GoNumberFault.None)
         {
-            return Of(signed);
+            return From(signed);
         }
 
         if (GoNumber.ParseUnsigned(digits, out var unsigned) == GoNumberFault.None)
         {
-            return Of(unsigned);
+            return From(unsigned);
         }
 
         if (FloatOf(digits) is not { } value)
@@ -58,7 +58,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
     {
         if (text is "'\"'" or @"'\''")
         {
-            return Of(text[^2]);
+            return From(text[^2]);
         }
 
         // Apart from the two quotes, the escapes are those of strings.
@@ -74,18 +74,18 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
 
         if (bytes is [var only])
         {
-            return Of(only);
+            return From(only);
         }
 
         if (Rune.DecodeFromUtf8(bytes, out var rune, out var length) == default && length == bytes.Length)
         {
-            return Of(rune.Value);
+            return From(rune.Value);
         }
 
         return null;
     }
 
-    private static NumberLiteral Of(Int128 whole) => new(whole, (double)whole, IsWrittenAsFloat: false);
+    private static NumberLiteral From(Int128 whole) => new(whole, (double)whole, IsWrittenAsFloat: false);
 
     private static double? FloatOf(string digits)
     {

@@ -82,13 +82,13 @@ public sealed record GoType(string Name, GoKind Kind)
     public static readonly GoType String = new("string", GoKind.String);
 
     /// <summary>Go's <c>[]string</c>, which is a different type from <see cref="AnyList"/>.</summary>
-    public static readonly GoType StringList = ListOf(String);
+    public static readonly GoType StringList = CreateList(String);
 
     /// <summary>Go's <c>[]interface {}</c>, the type of JSON arrays.</summary>
-    public static readonly GoType AnyList = ListOf(Any);
+    public static readonly GoType AnyList = CreateList(Any);
 
     /// <summary>Go's <c>map[string]interface {}</c>, the type of JSON objects.</summary>
-    public static readonly GoType AnyMap = MapOf(String, Any);
+    public static readonly GoType AnyMap = CreateMap(String, Any);
 
     /// <summary>The element type of a list, a map or a channel. It is null for other kinds.</summary>
     public GoType? Element { get; private init; }
@@ -133,10 +133,10 @@ public sealed record GoType(string Name, GoKind Kind)
         };
 
     /// <summary>The slice type <c>[]element</c>.</summary>
-    public static GoType ListOf(GoType element) => new($"[]{element}", GoKind.List) { Element = element };
+    public static GoType CreateList(GoType element) => new($"[]{element}", GoKind.List) { Element = element };
 
     /// <summary>The type <c>map[key]element</c>.</summary>
-    public static GoType MapOf(GoType key, GoType element) =>
+    public static GoType CreateMap(GoType key, GoType element) =>
         new($"map[{key}]{element}", GoKind.Map) { Key = key, Element = element };
 
     /// <summary>The type <c>&lt;-chan element</c>.</summary>

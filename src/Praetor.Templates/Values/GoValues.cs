@@ -23,7 +23,7 @@ public static class GoValues
     public static readonly IComparer<object> KeyOrder = Comparer<object>.Create(CompareKeys);
 
     /// <summary>Returns the Go type of a value that is not null.</summary>
-    public static GoType TypeOf(object value) =>
+    public static GoType GetGoType(object value) =>
         value switch
         {
             string => GoType.String,
@@ -38,15 +38,15 @@ public static class GoValues
         };
 
     /// <summary>Creates a list of the type <c>[]string</c>.</summary>
-    public static GoList ListOf(IEnumerable<string> strings) => new(GoType.StringList, [.. strings]);
+    public static GoList ToList(IEnumerable<string> strings) => new(GoType.StringList, [.. strings]);
 
     /// <summary>Returns the number, string or boolean inside a named type. Returns any other value unchanged.</summary>
-    public static object? ScalarOf(object? value) =>
+    public static object? ToScalar(object? value) =>
         value is GoNamed { Type.Underlying: not null } named ? named.Value : value;
 
     /// <summary>Returns the value of an integer of any type, or null if the value is not an integer.</summary>
-    public static Int128? IntegerOf(object? value) =>
-        ScalarOf(value) switch
+    public static Int128? ToInteger(object? value) =>
+        ToScalar(value) switch
         {
             nint number => number,
             long number => number,
@@ -57,7 +57,7 @@ public static class GoValues
 
     /// <summary>Evaluates a value as <c>if</c> does. False, zero, nil and values of length 0 are false.</summary>
     public static bool IsTrue(object? value) =>
-        ScalarOf(value) switch
+        ToScalar(value) switch
         {
             null => false,
             bool truth => truth,
@@ -66,7 +66,7 @@ public static class GoValues
             GoList list => list.Items.Count > 0,
             GoMap map => map.Entries.Count > 0,
             GoObject other => !other.IsNil,
-            var number => IntegerOf(number) != 0,
+            var number => ToInteger(number) != 0,
         };
 
     /// <summary>Rejects a string or list that is longer than <see cref="LengthMax"/>.</summary>
@@ -86,16 +86,16 @@ public static class GoValues
             return GoString.Compare(first, second);
         }
 
-        if (string.CompareOrdinal(TypeOf(left).Name, TypeOf(right).Name) is not 0 and var byType)
+        if (string.CompareOrdinal(GetGoType(left).Name, GetGoType(right).Name) is not 0 and var byType)
         {
             return byType;
         }
 
-        return (ScalarOf(left), ScalarOf(right)) switch
+        return (ToScalar(left), ToScalar(right)) switch
         {
             (string one, string other) => GoString.Compare(one, other),
             (IComparable one, var other) => one.CompareTo(other),
-            _ => throw new TemplateException($"hash of unhashable type {TypeOf(left)}"),
+            _ => throw new TemplateException($"hash of unhashable type {GetGoType(left)}"),
         };
     }
 }

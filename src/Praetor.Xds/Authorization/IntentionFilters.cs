@@ -31,7 +31,7 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
 
         var rules = new RbacRules(context, Subject, issuers: null).Of(intentions, new(roots.TrustDomain, Peers));
         context.Budget.Charge(rules.CalculateSize());
-        return ListenerStyle.FilterOf(
+        return ListenerStyle.CreateFilter(
             "envoy.filters.network.rbac",
             new NetworkRbac { Rules = rules, StatPrefix = "connect_authz" }
         );
@@ -59,7 +59,7 @@ internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : D
         var providers = JwtProviders.Usable(context, JwtProviders.NamedBy(intentions));
         var issuers = JwtProviders.IssuersOf(providers);
         var rules = new RbacRules(context, Subject, issuers).Of(intentions, new(roots.TrustDomain, Peers));
-        var rbac = ListenerStyle.HttpFilterOf(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
+        var rbac = ListenerStyle.CreateHttpFilter(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
         HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.FilterOf(providers), rbac] : [rbac];
         context.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
         return filters;

@@ -100,7 +100,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
             filter.Providers[name] = provider;
         }
 
-        return ListenerStyle.HttpFilterOf(FilterName, filter);
+        return ListenerStyle.CreateHttpFilter(FilterName, filter);
     }
 
     protected override KnownProviders? Render(RenderContext context)
@@ -213,7 +213,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         }
 
         var settings = remote.JwksCluster ?? KeySetCluster.Empty;
-        var cluster = Clusters.Static(ClusterNameOf(name), Basics.AddressOf(uri.IdnHost, uri.Port));
+        var cluster = Clusters.Static(ClusterNameOf(name), Basics.CreateAddress(uri.IdnHost, uri.Port));
         cluster.ConnectTimeout = settings.ConnectTimeout.IfPositive();
         cluster.Type = settings.DiscoveryType switch
         {
@@ -224,14 +224,14 @@ internal sealed record JwtProviders : Derived<KnownProviders>
             ),
 
             // Envoy rejects a static cluster with a host name, and with it the clusters of every proxy.
-            _ => Basics.IPOf(uri.IdnHost) is null
+            _ => Basics.ParseIP(uri.IdnHost) is null
                 ? Cluster.Types.DiscoveryType.StrictDns
                 : Cluster.Types.DiscoveryType.Static,
         };
         return uri.Scheme == "http"
             ? cluster
             : cluster.Secured(
-                MeshIdentity.SocketOf(
+                MeshIdentity.CreateSocket(
                     new UpstreamTlsContext
                     {
                         CommonTlsContext = new() { ValidationContext = TrustOf(settings.TlsCertificates) },

@@ -28,7 +28,7 @@ internal sealed class DeltaSession
 
     /// <summary>The resource types whose last response the proxy has rejected, each with the proxy's reason.</summary>
     public IEnumerable<(ResourceType Type, string Reason)> Rejections =>
-        ResourceTypes.All.Where(type => Of(type)?.Rejection is not null).Select(type => (type, Of(type)!.Rejection!)); // Just tested.
+        ResourceTypes.All.Where(type => Find(type)?.Rejection is not null).Select(type => (type, Find(type)!.Rejection!)); // Just tested.
 
     /// <summary>Processes a request from the proxy. A request for an unsupported type is ignored.</summary>
     public void Receive(DeltaRequest request)
@@ -85,7 +85,7 @@ internal sealed class DeltaSession
             return response;
         }
 
-        if (Of(ResourceType.Cluster)?.IsPending == true || Of(ResourceType.Assignment)?.IsPending == true)
+        if (Find(ResourceType.Cluster)?.IsPending == true || Find(ResourceType.Assignment)?.IsPending == true)
         {
             return null;
         }
@@ -112,16 +112,16 @@ internal sealed class DeltaSession
     /// Outdated clusters stay while a node is missing or a route is rejected, which can last for ever. Meanwhile,
     /// another service could keep adding clusters with new names.
     /// </summary>
-    private bool HasTooManyClusters() => Of(ResourceType.Cluster)?.ReconnectLength > ReconnectRequest.KeptLengthMax;
+    private bool HasTooManyClusters() => Find(ResourceType.Cluster)?.ReconnectLength > ReconnectRequest.KeptLengthMax;
 
     /// <summary>A listener or route that has not been replaced yet can still use an outdated cluster.</summary>
     private bool HasCurrentListeners(ResourceSet resources) =>
-        Of(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
-        && Of(ResourceType.Route)?.IsBehind(resources[ResourceType.Route]) != true;
+        Find(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
+        && Find(ResourceType.Route)?.IsBehind(resources[ResourceType.Route]) != true;
 
     private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
     {
-        if (Of(type)?.TakeDue(resources[type], removes, resources.IsSentWhenEmpty(type), NextNonce) is not { } due)
+        if (Find(type)?.TakeDue(resources[type], removes, resources.IsSentWhenEmpty(type), NextNonce) is not { } due)
         {
             return null;
         }
@@ -134,8 +134,8 @@ internal sealed class DeltaSession
         };
         var children = type switch
         {
-            ResourceType.Cluster => Of(ResourceType.Assignment),
-            ResourceType.Listener => Of(ResourceType.Route),
+            ResourceType.Cluster => Find(ResourceType.Assignment),
+            ResourceType.Listener => Find(ResourceType.Route),
             _ => null,
         };
         foreach (var resource in due.Changed)
@@ -158,5 +158,5 @@ internal sealed class DeltaSession
     /// </summary>
     private void OfferRejectedAgain(bool isChange) => Array.ForEach(_subscriptions, it => it?.Resume(isChange));
 
-    private Subscription? Of(ResourceType type) => _subscriptions[(int)type];
+    private Subscription? Find(ResourceType type) => _subscriptions[(int)type];
 }

@@ -144,7 +144,7 @@ internal sealed class ServedProxy : IDisposable
             ReadOverdue(IsWaiting && _isRegistered && waited >= (_wasComplete ? ChangeWaitMax : FirstWaitMax)) ?? state;
         Notes = state?.Notes ?? Notes;
         return state is not { IsWaiting: false, Value: ResourceSet resources } ? null
-            : resources.Refusal is { } refusal ? throw StreamEnds.Refused(refusal)
+            : resources.Rejection is { } rejection ? throw StreamEnds.Rejected(rejection)
             : (resources, state.IsPartial);
     }
 

@@ -76,14 +76,14 @@ internal sealed class Subscription
 
         foreach (var name in request.Unsubscribe)
         {
-            Bytes -= _wanted.Remove(name) ? BytesOf(name) : 0;
+            Bytes -= _wanted.Remove(name) ? EstimateBytes(name) : 0;
             _again.Remove(name);
             SetVersion(name, null);
         }
 
         foreach (var name in request.Subscribe)
         {
-            Bytes += _wanted.Add(name) ? BytesOf(name) : 0;
+            Bytes += _wanted.Add(name) ? EstimateBytes(name) : 0;
         }
 
         SendAgain(request.Subscribe);
@@ -200,17 +200,17 @@ internal sealed class Subscription
 
     private void SetVersion(string name, string? version)
     {
-        Bytes -= _versions.Remove(name, out var old) ? BytesOf(name) + BytesOf(old) : 0;
+        Bytes -= _versions.Remove(name, out var old) ? EstimateBytes(name) + EstimateBytes(old) : 0;
         ReconnectLength -= old is null ? 0 : ReconnectRequest.LengthOf(name);
         if (version is not null)
         {
             _versions[name] = version;
-            Bytes += BytesOf(name) + BytesOf(version);
+            Bytes += EstimateBytes(name) + EstimateBytes(version);
             ReconnectLength += ReconnectRequest.LengthOf(name);
         }
     }
 
-    private static long BytesOf(string text) => BytesPerName + (2L * text.Length);
+    private static long EstimateBytes(string text) => BytesPerName + (2L * text.Length);
 
     private sealed record Pending(string Nonce, List<string> Changed, List<string> Removed);
 }

@@ -95,8 +95,8 @@ internal static class CalledServers
             return name;
         }
 
-        var cluster = Clusters.Static(name, Basics.AddressOf(host, port)).Speaking(protocol);
-        cluster.Type = Basics.IPOf(host) is null ? Cluster.Types.DiscoveryType.StrictDns : cluster.Type;
+        var cluster = Clusters.Static(name, Basics.CreateAddress(host, port)).Speaking(protocol);
+        cluster.Type = Basics.ParseIP(host) is null ? Cluster.Types.DiscoveryType.StrictDns : cluster.Type;
         draft.Add(cluster);
         return name;
     }

@@ -36,7 +36,7 @@ internal static class ExtensionPass
         ResourceSet resources
     )
     {
-        if (proxy.Service.Proxy.EnvoyExtensions is not { Count: > 0 } || resources.Refusal is not null)
+        if (proxy.Service.Proxy.EnvoyExtensions is not { Count: > 0 } || resources.Rejection is not null)
         {
             return resources;
         }
@@ -73,7 +73,7 @@ internal static class ExtensionPass
 
                 return new ResourceSet(budget)
                 {
-                    Refusal = NodeState.Shorten(
+                    Rejection = NodeState.Shorten(
                         $"failed to patch xDS resources in the {name} extension: 1 error occurred:\n\t* {fault.Message}\n\n"
                     ),
                 };
@@ -156,7 +156,7 @@ internal static class ExtensionPass
             [
                 .. (Proxy.Service.Proxy.EnvoyExtensions ?? []).Select(static it => new DecodedExtension(
                     it,
-                    EnvoyExtensionRules.ArgumentsOf(it, out var fault),
+                    EnvoyExtensionRules.ParseArguments(it, out var fault),
                     NodeState.Shorten(fault ?? "")
                 )),
             ];

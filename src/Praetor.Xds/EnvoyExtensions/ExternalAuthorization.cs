@@ -98,23 +98,23 @@ internal static class ExternalAuthorization
             AuthorizationRequest = service.AuthorizationRequest is { } request
                 ? new AuthorizationRequest
                 {
-                    AllowedHeaders = NamesOf(draft, request.AllowedHeaders),
+                    AllowedHeaders = ToNameMatcher(draft, request.AllowedHeaders),
                     HeadersToAdd = { CalledServers.HeadersOf(request.HeadersToAdd) },
                 }
                 : null,
             AuthorizationResponse = service.AuthorizationResponse is { } response
                 ? new AuthorizationResponse
                 {
-                    AllowedUpstreamHeaders = NamesOf(draft, response.AllowedUpstreamHeaders),
-                    AllowedUpstreamHeadersToAppend = NamesOf(draft, response.AllowedUpstreamHeadersToAppend),
-                    AllowedClientHeaders = NamesOf(draft, response.AllowedClientHeaders),
-                    AllowedClientHeadersOnSuccess = NamesOf(draft, response.AllowedClientHeadersOnSuccess),
-                    DynamicMetadataFromHeaders = NamesOf(draft, response.DynamicMetadataFromHeaders),
+                    AllowedUpstreamHeaders = ToNameMatcher(draft, response.AllowedUpstreamHeaders),
+                    AllowedUpstreamHeadersToAppend = ToNameMatcher(draft, response.AllowedUpstreamHeadersToAppend),
+                    AllowedClientHeaders = ToNameMatcher(draft, response.AllowedClientHeaders),
+                    AllowedClientHeadersOnSuccess = ToNameMatcher(draft, response.AllowedClientHeadersOnSuccess),
+                    DynamicMetadataFromHeaders = ToNameMatcher(draft, response.DynamicMetadataFromHeaders),
                 }
                 : null,
         };
 
-    private static ListStringMatcher? NamesOf(ResourceDraft draft, IReadOnlyList<TextMatcher>? names) =>
+    private static ListStringMatcher? ToNameMatcher(ResourceDraft draft, IReadOnlyList<TextMatcher>? names) =>
         names is { Count: > 0 } ? new() { Patterns = { names.Select(it => MatcherOf(it, draft.Budget)) } } : null;
 
     private static StringMatcher MatcherOf(TextMatcher name, RenderBudget budget)

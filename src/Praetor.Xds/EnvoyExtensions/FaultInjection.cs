@@ -26,7 +26,7 @@ internal static class FaultInjection
         new()
         {
             Delay = faults.Delay is { } delay
-                ? new FaultDelay { FixedDelay = delay.Duration.ToDuration(), Percentage = ShareOf(delay.Percentage) }
+                ? new FaultDelay { FixedDelay = delay.Duration.ToDuration(), Percentage = ToFraction(delay.Percentage) }
                 : null,
             Abort = faults.Abort switch
             {
@@ -34,24 +34,24 @@ internal static class FaultInjection
                 { HttpStatus: > 0 } abort => new FaultAbort
                 {
                     HttpStatus = (uint)abort.HttpStatus,
-                    Percentage = ShareOf(abort.Percentage),
+                    Percentage = ToFraction(abort.Percentage),
                 },
                 var abort => new FaultAbort
                 {
                     GrpcStatus = (uint)abort.GrpcStatus,
-                    Percentage = ShareOf(abort.Percentage),
+                    Percentage = ToFraction(abort.Percentage),
                 },
             },
             ResponseRateLimit = faults.Bandwidth is { } bandwidth
                 ? new FaultRateLimit
                 {
                     FixedLimit = new() { LimitKbps = (ulong)bandwidth.Limit },
-                    Percentage = ShareOf(bandwidth.Percentage),
+                    Percentage = ToFraction(bandwidth.Percentage),
                 }
                 : null,
         };
 
-    private static FractionalPercent ShareOf(float percentage) =>
+    private static FractionalPercent ToFraction(float percentage) =>
         new()
         {
             Numerator = (uint)Math.Round(percentage * MillionthsPerPercent),

@@ -27,7 +27,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
         Func<IMessage> config
     )
     {
-        var filter = new Lazy<HttpFilter>(() => ListenerStyle.HttpFilterOf(name, config()));
+        var filter = new Lazy<HttpFilter>(() => ListenerStyle.CreateHttpFilter(name, config()));
         return manager =>
         {
             foreach (var filters in ListenerStyle.FilterListsOf(manager))
@@ -45,7 +45,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
         Func<IMessage> config
     )
     {
-        var filter = new Lazy<Filter>(() => ListenerStyle.FilterOf(name, config()));
+        var filter = new Lazy<Filter>(() => ListenerStyle.CreateFilter(name, config()));
         return chain =>
             Insert(draft, chain.Filters, filter.Value, IndexOf([.. chain.Filters.Select(static it => it.Name)], place));
     }

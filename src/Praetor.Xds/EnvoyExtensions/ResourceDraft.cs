@@ -37,7 +37,7 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
 
     /// <summary>Adds a cluster that needs no load assignment.</summary>
     public void Add(Cluster cluster) =>
-        _changed.Add(XdsResource.Of(ResourceType.Cluster, cluster.Name, cluster, budget));
+        _changed.Add(XdsResource.Create(ResourceType.Cluster, cluster.Name, cluster, budget));
 
     public ResourceSet Finish() => before.With(_changed, Assignments, budget);
 }

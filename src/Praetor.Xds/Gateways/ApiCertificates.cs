@@ -54,8 +54,8 @@ internal sealed class ApiCertificates(
         return named switch
         {
             [] => [],
-            [var only] => [(only.Name, ChainOf(inline is [{ } entry] ? ContextOf(entry) : ContextOf(files)))],
-            _ => [.. ByName(inline), ("default", ChainOf(files.Count > 0 ? ContextOf(files) : ContextOfLeaf()))],
+            [var only] => [(only.Name, ChainOf(inline is [{ } entry] ? CreateContext(entry) : CreateContext(files)))],
+            _ => [.. ByName(inline), ("default", ChainOf(files.Count > 0 ? CreateContext(files) : ContextOfLeaf()))],
         };
     }
 
@@ -75,13 +75,13 @@ internal sealed class ApiCertificates(
                 continue;
             }
 
-            var chain = ChainOf(ContextOf(certificate));
+            var chain = ChainOf(CreateContext(certificate));
             chain.FilterChainMatch = new FilterChainMatch { ServerNames = { names } };
             yield return (certificate.Name, chain);
         }
     }
 
-    private CommonTlsContext ContextOf(InlineCertificate certificate)
+    private CommonTlsContext CreateContext(InlineCertificate certificate)
     {
         var served = new[] { frontend.Resources.Certificate, certificate.Validity() };
         frontend.Resources.Certificate = served.MinBy(static it => it?.NotAfter);
@@ -96,7 +96,7 @@ internal sealed class ApiCertificates(
     /// Uses SDS secrets, because Envoy reloads a secret's files when they are replaced. It reads a listener's files
     /// only once.
     /// </summary>
-    private CommonTlsContext ContextOf(List<FileSystemCertificate?> certificates)
+    private CommonTlsContext CreateContext(List<FileSystemCertificate?> certificates)
     {
         var common = new CommonTlsContext { TlsParams = Parameters() };
         foreach (var it in certificates.OfType<FileSystemCertificate>())
@@ -117,7 +117,7 @@ internal sealed class ApiCertificates(
     }
 
     private CommonTlsContext ContextOfLeaf() =>
-        MeshIdentity.Of(context, frontend.Gateway.Name)?.ContextOf(Parameters())
+        MeshIdentity.Find(context, frontend.Gateway.Name)?.ContextOf(Parameters())
         ?? throw new RenderException("the gateway has no leaf certificate");
 
     private TlsParameters Parameters() =>

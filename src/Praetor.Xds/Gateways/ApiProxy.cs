@@ -62,7 +62,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
     {
         var policies = new JwtPolicies(context, routes);
         var configuration = new ApiRoutes(context, frontend, policies).Of(routes, listeners[0].Port);
-        if (configuration.VirtualHosts.Count == 0 || MeshIdentity.MeshOf(context) is not { } mesh)
+        if (configuration.VirtualHosts.Count == 0 || MeshIdentity.FindMesh(context) is not { } mesh)
         {
             return null;
         }

@@ -120,10 +120,10 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 .. (match.Headers ?? []).Select(static it => new HeaderMatch
                 {
                     Name = it.Name,
-                    Exact = ValueOf(it, "exact"),
-                    Prefix = ValueOf(it, "prefix"),
-                    Suffix = ValueOf(it, "suffix"),
-                    Regex = ValueOf(it, "regex"),
+                    Exact = GetValue(it, "exact"),
+                    Prefix = GetValue(it, "prefix"),
+                    Suffix = GetValue(it, "suffix"),
+                    Regex = GetValue(it, "regex"),
                 }),
             ],
             QueryParam =
@@ -131,13 +131,13 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 .. (match.Query ?? []).Select(static it => new QueryParameterMatch
                 {
                     Name = it.Name,
-                    Exact = ValueOf(it, "exact"),
-                    Regex = ValueOf(it, "regex"),
+                    Exact = GetValue(it, "exact"),
+                    Regex = GetValue(it, "regex"),
                 }),
             ],
         };
         return EnvoyRules.Checked(ChainRoutes.MatchOf(http, context.Budget));
 
-        static string ValueOf(NamedValueMatch condition, string kind) => condition.Match == kind ? condition.Value : "";
+        static string GetValue(NamedValueMatch condition, string kind) => condition.Match == kind ? condition.Value : "";
     }
 }

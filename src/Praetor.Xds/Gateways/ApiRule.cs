@@ -79,8 +79,8 @@ internal static class ApiRule
     {
         var chain =
             backend?.Chain ?? throw new RenderException($"the service {GoQuote.Quote(service.Name)} cannot be reached");
-        var start = chain.NodeOf(chain.StartNode);
-        return new Step(service, chain, start.Routes is [.., var last] ? chain.NodeOf(last.NextNode) : start);
+        var start = chain.GetNode(chain.StartNode);
+        return new Step(service, chain, start.Routes is [.., var last] ? chain.GetNode(last.NextNode) : start);
     }
 
     /// <summary>The splitter of a service is flattened into the rule's, by the rules for nested splitters.</summary>
@@ -99,8 +99,8 @@ internal static class ApiRule
             {
                 var both = new ServiceSplit
                 {
-                    RequestHeaders = HeaderMerge.Of((request, inner.Definition?.RequestHeaders)),
-                    ResponseHeaders = HeaderMerge.Of((inner.Definition?.ResponseHeaders, response)),
+                    RequestHeaders = HeaderMerge.Merge((request, inner.Definition?.RequestHeaders)),
+                    ResponseHeaders = HeaderMerge.Merge((inner.Definition?.ResponseHeaders, response)),
                 };
                 budget.Charge(BytesPerItem * (1L + CountOf(both.RequestHeaders) + CountOf(both.ResponseHeaders)));
                 shares.Add(
@@ -139,7 +139,7 @@ internal static class ApiRule
                 Set = only.Set,
                 Remove = only.Remove,
             },
-            _ => HeaderMerge.Of(
+            _ => HeaderMerge.Merge(
                 (Joined([.. filters.Take(filters.Count / 2)]), Joined([.. filters.Skip(filters.Count / 2)]))
             ),
         };

@@ -15,7 +15,7 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 {
     /// <summary>The cluster for TCP connections.</summary>
     /// <exception cref="RenderException">The chain begins with a router or a splitter.</exception>
-    public string Cluster => Chain.ClusterOf(Chain.NodeOf(Chain.StartNode));
+    public string Cluster => Chain.GetCluster(Chain.GetNode(Chain.StartNode));
 }
 
 /// <summary>
@@ -60,7 +60,7 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
         }
 
         var resolvers = (chain.Nodes?.Values ?? []).Where(static it => it.Resolver is not null);
-        if (!resolvers.All(it => clusters[ResourceType.Cluster].ContainsKey(chain.ClusterOf(it))))
+        if (!resolvers.All(it => clusters[ResourceType.Cluster].ContainsKey(chain.GetCluster(it))))
         {
             throw new RenderException("a cluster of its routes is missing");
         }

@@ -53,7 +53,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
 
         bool IsUsable(BindAddress address)
         {
-            var isUsable = Basics.IPOf(address.Host) is not null && address.Port is >= 0 and <= ushort.MaxValue;
+            var isUsable = Basics.ParseIP(address.Host) is not null && address.Port is >= 0 and <= ushort.MaxValue;
             if (!isUsable)
             {
                 context.Note(

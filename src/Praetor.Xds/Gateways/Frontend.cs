@@ -142,7 +142,7 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
             var listener = Gateway.Style.NewListener(
                 context,
                 front.Name,
-                Basics.AddressOf(host, port),
+                Basics.CreateAddress(host, port),
                 TrafficDirection.Outbound
             );
             listener.FilterChains.Add(front.Chains);

@@ -71,9 +71,9 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     {
         var cluster = Clusters.Static(name, endpoint.Endpoint.Address);
         cluster.LoadAssignment.Endpoints[0].LbEndpoints[0] = endpoint;
-        cluster.ConnectTimeout = Clusters.TimeoutOf(ConnectTimeout);
+        cluster.ConnectTimeout = Clusters.ToTimeout(ConnectTimeout);
         cluster.OutlierDetection = new OutlierDetection();
-        return Basics.IPOf(endpoint.Endpoint.Address.SocketAddress.Address) is null
+        return Basics.ParseIP(endpoint.Endpoint.Address.SocketAddress.Address) is null
             ? cluster.Resolving(endpoint, IsStrictDns)
             : cluster;
     }

@@ -42,7 +42,7 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
         }
 
         // Clusters present a separate leaf certificate without DNS names, so that adding a host changes no cluster.
-        var (identity, leaf) = (MeshIdentity.Of(context, gateway), context.Read(_leaf ??= LeafForHosts()));
+        var (identity, leaf) = (MeshIdentity.Find(context, gateway), context.Read(_leaf ??= LeafForHosts()));
         return identity is null || leaf is null
             ? throw new RenderException("it has no certificate")
             : Accepting((identity with { Leaf = leaf }).ContextOf(ParametersOf(listener)), listener);

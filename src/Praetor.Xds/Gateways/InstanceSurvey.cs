@@ -29,7 +29,7 @@ internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Surve
         }
 
         var named = all.Where(static it => it is { Host.Length: > 0, Port: >= 0 and <= ushort.MaxValue })
-            .Where(static it => Basics.IPOf(it.Host) is null)
+            .Where(static it => Basics.ParseIP(it.Host) is null)
             .OrderByDescending(Assignment.IsHealthy)
             .FirstOrDefault();
         return new Survey(

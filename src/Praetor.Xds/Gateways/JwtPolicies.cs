@@ -69,7 +69,7 @@ internal sealed class JwtPolicies
     {
         List<HttpFilter> filters = _providers.Count > 0 ? [JwtProviders.FilterOf(_providers)] : [];
         return HasAny
-            ? [.. filters, ListenerStyle.HttpFilterOf(RbacRules.HttpFilterName, new HttpRbac.RBAC())]
+            ? [.. filters, ListenerStyle.CreateHttpFilter(RbacRules.HttpFilterName, new HttpRbac.RBAC())]
             : filters;
     }
 

@@ -60,7 +60,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
 
     private IEnumerable<Entrance> Entrances(RenderContext context)
     {
-        var (roots, mesh) = (context.Require(new RootsQuery()), MeshIdentity.MeshOf(context));
+        var (roots, mesh) = (context.Require(new RootsQuery()), MeshIdentity.FindMesh(context));
         var (leaf, intentions) = (
             context.Read(new ServiceLeafQuery(Service)),
             context.Read(new IntentionsQuery(Service))
@@ -89,7 +89,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             var instances = new LoadAssignment(name, query) { OnlyPassing = subset.OnlyPassing };
             var route = ChainRoutes.ToCluster(name);
             route.Route_.AutoHostRewrite = !Link.DisableAutoHostRewrite;
-            route.Route_.Timeout = ChainRoutes.TimeoutOf(resolver.RequestTimeout);
+            route.Route_.Timeout = ChainRoutes.ToTimeout(resolver.RequestTimeout);
             route.Route_.HashPolicy.Add(ChainRoutes.HashesOf(resolver.LoadBalancer));
             yield return Of(
                 gateway.Reaching(context, instances, resources).Balanced(resolver.LoadBalancer),
@@ -103,7 +103,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             var name = Destination.ClusterOf(Service, address, context.AgentSettings.Datacenter, roots);
             var endpoint = new LbEndpoint
             {
-                Endpoint = new() { Address = Basics.AddressOf(address, defaults?.Destination?.Port ?? 0) },
+                Endpoint = new() { Address = Basics.CreateAddress(address, defaults?.Destination?.Port ?? 0) },
             };
             yield return Of(
                 gateway.OfEndpoint(name, endpoint),
@@ -229,6 +229,6 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             common.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = Link.Sni });
         }
 
-        return MeshIdentity.SocketOf(new UpstreamTlsContext { CommonTlsContext = common, Sni = Link.Sni });
+        return MeshIdentity.CreateSocket(new UpstreamTlsContext { CommonTlsContext = common, Sni = Link.Sni });
     }
 }

@@ -95,7 +95,7 @@ internal static class MeshGatewayProxy
         var listener = style.NewListener(
             context,
             address.Name,
-            Basics.AddressOf(address.Host, address.Port),
+            Basics.CreateAddress(address.Host, address.Port),
             TrafficDirection.Unspecified
         );
         listener.FilterChains.Add(

@@ -50,7 +50,7 @@ internal static class ServerNames
         {
             Filters =
             {
-                ListenerStyle.FilterOf("envoy.filters.network.sni_cluster", new SniCluster()),
+                ListenerStyle.CreateFilter("envoy.filters.network.sni_cluster", new SniCluster()),
                 style.Tcp(context, statPrefix, cluster: ""),
             },
         };

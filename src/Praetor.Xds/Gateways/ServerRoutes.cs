@@ -64,7 +64,7 @@ internal sealed class ServerRoutes
         foreach (var datacenter in _federated)
         {
             var gateways = new LoadAssignment(
-                NameOf(datacenter),
+                GetName(datacenter),
                 new FederatedGatewaysQuery(datacenter, AreForServers: true)
             );
             var cluster = gateway.Reaching(_context, gateways, resources);
@@ -74,8 +74,8 @@ internal sealed class ServerRoutes
 
         foreach (
             var servers in _nodes
-                .Select(it => new ServerAssignment($"{it}.{NameOf(Own)}", it))
-                .Append(new(NameOf(Own), Node: null))
+                .Select(it => new ServerAssignment($"{it}.{GetName(Own)}", it))
+                .Append(new(GetName(Own), Node: null))
         )
         {
             resources.Add(servers);
@@ -88,9 +88,9 @@ internal sealed class ServerRoutes
     {
         return
         [
-            .. _federated.Select(it => Chain($"*.{NameOf(it)}", $"mesh_gateway_remote.{listener}.{it}", NameOf(it))),
+            .. _federated.Select(it => Chain($"*.{GetName(it)}", $"mesh_gateway_remote.{listener}.{it}", GetName(it))),
             .. _nodes
-                .Select(it => $"{it}.{NameOf(Own)}")
+                .Select(it => $"{it}.{GetName(Own)}")
                 .Select(it => Chain(it, $"mesh_gateway_local_server.{listener}.{Own}", it)),
         ];
 
@@ -102,7 +102,7 @@ internal sealed class ServerRoutes
             };
     }
 
-    private string NameOf(string datacenter) =>
+    private string GetName(string datacenter) =>
         $"server.{datacenter}.{(_context.AgentSettings.Domains is [var domain, ..] ? domain : "consul")}";
 
     /// <summary>Renders the server port of one node as an endpoint, or of all servers if the node is null.</summary>
@@ -118,10 +118,10 @@ internal sealed class ServerRoutes
             var endpoints =
                 from server in servers ?? []
                 where (Node ?? server.Node) == server.Node
-                where Basics.IPOf(server.Port.Host) is not null && server.Port.Port is >= 0 and <= ushort.MaxValue
+                where Basics.ParseIP(server.Port.Host) is not null && server.Port.Port is >= 0 and <= ushort.MaxValue
                 select new LbEndpoint
                 {
-                    Endpoint = new Endpoint { Address = Basics.AddressOf(server.Port.Host, server.Port.Port) },
+                    Endpoint = new Endpoint { Address = Basics.CreateAddress(server.Port.Host, server.Port.Port) },
                     // A connection to a named server ignores the server's health, because the WAN pool detects failures
                     // itself.
                     HealthStatus =
@@ -134,7 +134,7 @@ internal sealed class ServerRoutes
                 ClusterName = Cluster,
                 Endpoints = { new LocalityLbEndpoints { LbEndpoints = { endpoints } } },
             };
-            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
+            return XdsResource.Create(ResourceType.Assignment, Cluster, assignment, context.Budget) with
             {
                 IsPlaceholder = servers is null,
             };

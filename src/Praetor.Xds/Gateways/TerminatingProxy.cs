@@ -31,7 +31,7 @@ internal static class TerminatingProxy
             var listener = gateway.Style.NewListener(
                 context,
                 address.Name,
-                Basics.AddressOf(address.Host, address.Port),
+                Basics.CreateAddress(address.Host, address.Port),
                 TrafficDirection.Inbound
             );
 

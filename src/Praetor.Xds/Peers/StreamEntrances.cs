@@ -25,7 +25,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
     /// </summary>
     public void Add(TrustRoots roots, UpstreamConnectionOptions? keepalive)
     {
-        if (MeshIdentity.MeshOf(context)?.Peering?.PeerThroughMeshGateways != true)
+        if (MeshIdentity.FindMesh(context)?.Peering?.PeerThroughMeshGateways != true)
         {
             return;
         }
@@ -93,15 +93,15 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
                 ? number
                 : 0
             let host = server.Address[..Math.Max(colon, 0)].Trim('[', ']')
-            where port > 0 && (Basics.IPOf(host) is not null || TrustedPeers.IsHostName(host))
+            where port > 0 && (Basics.ParseIP(host) is not null || TrustedPeers.IsHostName(host))
             select EndpointAt(host, port),
         ];
 
     private static LbEndpoint EndpointAt(string host, int port) =>
-        new() { Endpoint = new Endpoint { Address = Basics.AddressOf(host, port) } };
+        new() { Endpoint = new Endpoint { Address = Basics.CreateAddress(host, port) } };
 
     private static bool HasIP(LbEndpoint endpoint) =>
-        Basics.IPOf(endpoint.Endpoint.Address.SocketAddress.Address) is not null;
+        Basics.ParseIP(endpoint.Endpoint.Address.SocketAddress.Address) is not null;
 
     /// <summary>The endpoints of a cluster of servers, which have no weights.</summary>
     private abstract record Servers(string Cluster) : Assignment
@@ -123,7 +123,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
                 ClusterName = Cluster,
                 Endpoints = { new LocalityLbEndpoints { LbEndpoints = { found ?? [] } } },
             };
-            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
+            return XdsResource.Create(ResourceType.Assignment, Cluster, assignment, context.Budget) with
             {
                 IsPlaceholder = found is null,
             };

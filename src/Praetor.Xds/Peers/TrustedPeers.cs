@@ -37,7 +37,7 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
                     byDomain[bundle.TrustDomain].All(it => it.Roots.Contains(root, StringComparer.Ordinal))
                 ),
             ];
-            var fault = FaultOf(bundle, roots, own);
+            var fault = Validate(bundle, roots, own);
             if (fault is null)
             {
                 trusted.Add(bundle with { Roots = roots });
@@ -53,7 +53,7 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
         return new(trusted);
     }
 
-    private static string? FaultOf(PeerBundle bundle, string[] agreedRoots, TrustRoots own)
+    private static string? Validate(PeerBundle bundle, string[] agreedRoots, TrustRoots own)
     {
         if (!IsUsable(bundle))
         {

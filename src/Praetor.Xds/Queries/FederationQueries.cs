@@ -27,7 +27,7 @@ internal sealed record FederatedGatewaysQuery(string Datacenter, bool AreForServ
             FederationMethods.ListMeshGateways,
             new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
             reply =>
-                Instances.Of(
+                Instances.Create(
                     "",
                     Datacenter,
                     context,
@@ -84,7 +84,7 @@ internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Inst
             },
             static reply =>
                 (reply.Nodes ?? [])
-                    .Select(static it => (Node: it.Node?.Name ?? "", Port: Instance.Of(it, Service, isRemote: false)))
+                    .Select(static it => (Node: it.Node?.Name ?? "", Port: Instance.Create(it, Service, isRemote: false)))
                     .DistinctBy(static it => it.Node, StringComparer.Ordinal)
                     .OrderBy(static it => it.Node, StringComparer.Ordinal)
                     .ToArray(),

@@ -63,7 +63,7 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
                 Filter = IsBehindGateway ? Filter : SubsetFilter.WithGateways(Filter),
                 AllowStale = true,
             },
-            reply => Instances.Of(Service, DatacenterFor(context), context, reply.Nodes),
+            reply => Instances.Create(Service, DatacenterFor(context), context, reply.Nodes),
             cancellationToken
         );
 }
@@ -87,7 +87,7 @@ internal sealed record MeshGatewaysQuery(string Datacenter) : InstancesQuery(Dat
                 NodesOnly = true,
                 AllowStale = true,
             },
-            reply => Instances.Of("", DatacenterFor(context), context, reply.Nodes),
+            reply => Instances.Create("", DatacenterFor(context), context, reply.Nodes),
             cancellationToken
         );
 }
@@ -110,7 +110,7 @@ internal sealed record DestinationGatewaysQuery(string Service) : InstancesQuery
                 ServiceKind = ServiceKinds.TerminatingGateway,
                 AllowStale = true,
             },
-            reply => Instances.Of(Service, context.Datacenter, context, reply.Nodes),
+            reply => Instances.Create(Service, context.Datacenter, context, reply.Nodes),
             cancellationToken
         );
 }
@@ -156,7 +156,7 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
             },
             // Sort the instances, because the servers shuffle them and each new order would be a new version.
             reply =>
-                Instances.Of(
+                Instances.Create(
                     reply.Service,
                     reply.Datacenter,
                     context,

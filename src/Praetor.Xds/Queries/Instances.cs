@@ -11,7 +11,7 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
     /// <summary>Set only for a peer's service that has an instance.</summary>
     public PeerTerms? Terms { get; init; }
 
-    public static Instances Of(
+    public static Instances Create(
         string service,
         string datacenter,
         QueryContext context,
@@ -22,7 +22,7 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
         return new(
             service,
             datacenter,
-            [.. (found ?? []).Select(instance => Instance.Of(instance, service, isRemote))]
+            [.. (found ?? []).Select(instance => Instance.Create(instance, service, isRemote))]
         );
     }
 
@@ -76,10 +76,10 @@ internal sealed record Instance
     /// The queried service. For a terminating gateway, this differs from the instance's own service.
     /// </param>
     /// <param name="isRemote">Whether it is in another datacenter than the proxy.</param>
-    public static Instance Of(CheckServiceNode found, string service, bool isRemote)
+    public static Instance Create(CheckServiceNode found, string service, bool isRemote)
     {
         var (node, own) = (found.Node ?? Node.Empty, found.Service ?? NodeService.Empty);
-        var (host, port) = InstanceAddress.Of(found, isRemote);
+        var (host, port) = InstanceAddress.Get(found, isRemote);
         var health =
             !InstanceFilter.IsNotCritical(found) ? HealthStatus.Critical
             : InstanceFilter.IsPassing(found) ? HealthStatus.Passing

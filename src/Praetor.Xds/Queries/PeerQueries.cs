@@ -240,7 +240,7 @@ internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQue
                 "",
                 [
                     .. (reply.Nodes ?? []).Select(it =>
-                        Instance.Of(it, Import.Service, isRemote: true) with
+                        Instance.Create(it, Import.Service, isRemote: true) with
                         {
                             PlatformIP = "",
                             IsDialedDirectly = false,
@@ -298,7 +298,7 @@ internal sealed record PeeringPortsQuery() : InstancesQuery("")
                     let meta = server.Service?.Meta
                     let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port"))
                     where port > 0 && meta?.GetValueOrDefault("read_replica") != "true"
-                    select Instance.Of(server, Servers, isRemote: false) with
+                    select Instance.Create(server, Servers, isRemote: false) with
                     {
                         Port = port,
                     },

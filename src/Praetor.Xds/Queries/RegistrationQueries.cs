@@ -105,7 +105,7 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
         var deniedBytes = 0L;
         foreach (var service in services)
         {
-            if (reader?.RequireServiceWrite(ProxyRegistration.IdentityOf(service)) is null)
+            if (reader?.RequireServiceWrite(ProxyRegistration.GetIdentity(service)) is null)
             {
                 yield return service;
             }
@@ -124,6 +124,6 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
             Kind = service.Kind,
             ID = service.ID,
             Service = service.Service,
-            Proxy = new() { DestinationServiceName = ProxyRegistration.IdentityOf(service) },
+            Proxy = new() { DestinationServiceName = ProxyRegistration.GetIdentity(service) },
         };
 }

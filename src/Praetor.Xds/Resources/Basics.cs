@@ -27,7 +27,7 @@ internal static class Basics
     public static Duration? IfPositive(this GoDuration time) => time > GoDuration.Zero ? time.ToDuration() : null;
 
     /// <summary>Does not check the port. Envoy's validation rules reject an invalid port later.</summary>
-    public static Address AddressOf(string host, int port) =>
+    public static Address CreateAddress(string host, int port) =>
         new()
         {
             SocketAddress = new SocketAddress { Address = host, PortValue = (uint)port },
@@ -43,7 +43,7 @@ internal static class Basics
     /// Parses an IP address as strictly as Envoy, or returns null. .NET also accepts <c>10.1</c>, <c>0x7f.1</c>,
     /// brackets and ports.
     /// </summary>
-    public static IPAddress? IPOf(string text) =>
+    public static IPAddress? ParseIP(string text) =>
         IPAddress.TryParse(text, out var address)
         && (
             address.AddressFamily == AddressFamily.InterNetwork

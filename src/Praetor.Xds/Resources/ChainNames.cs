@@ -79,19 +79,19 @@ internal static class ChainNames
         service.Contains('~', StringComparison.Ordinal) || service.StartsWith("destination.", StringComparison.Ordinal);
 
     /// <exception cref="RenderException">A server has sent a chain without the node.</exception>
-    public static ChainNode NodeOf(this DiscoveryChain chain, string key) =>
+    public static ChainNode GetNode(this DiscoveryChain chain, string key) =>
         chain.Nodes?.GetValueOrDefault(key) ?? throw new RenderException($"the chain has no node {GoQuote.Quote(key)}");
 
     /// <exception cref="RenderException">A server has sent a chain without the target.</exception>
-    public static ChainTarget TargetOf(this DiscoveryChain chain, string id) =>
+    public static ChainTarget GetTarget(this DiscoveryChain chain, string id) =>
         chain.Targets?.GetValueOrDefault(id)
         ?? throw new RenderException($"the chain has no target {GoQuote.Quote(id)}");
 
     /// <summary>The cluster at which a node ends, in a chain from <see cref="Read"/>.</summary>
     /// <exception cref="RenderException">The node is not a resolver.</exception>
-    public static string ClusterOf(this DiscoveryChain chain, ChainNode resolver)
+    public static string GetCluster(this DiscoveryChain chain, ChainNode resolver)
     {
-        var target = chain.TargetOf(resolver.Resolver?.Target ?? "");
+        var target = chain.GetTarget(resolver.Resolver?.Target ?? "");
         return chain.CustomizationHash.Length > 0 ? $"{chain.CustomizationHash}~{target.Name}" : target.Name;
     }
 

@@ -29,11 +29,11 @@ internal static class ChainRoutes
     /// </exception>
     public static List<Route> Of(DiscoveryChain chain, RenderBudget budget)
     {
-        var start = chain.NodeOf(chain.StartNode);
+        var start = chain.GetNode(chain.StartNode);
         if (start.Routes is not { } routes)
         {
             var action = ActionOf(chain, start, budget);
-            action.Timeout = TimeoutOf(start.Resolver?.RequestTimeout ?? GoDuration.Zero);
+            action.Timeout = ToTimeout(start.Resolver?.RequestTimeout ?? GoDuration.Zero);
             return
             [
                 new Route
@@ -67,7 +67,7 @@ internal static class ChainRoutes
     /// Whether Envoy rejects a route configuration that names a missing cluster. Consul 1.16 always asks for that.
     /// </summary>
     public static bool ValidatesClusters(RenderContext context) =>
-        MeshIdentity.MeshOf(context)?.ValidateClusters ?? true;
+        MeshIdentity.FindMesh(context)?.ValidateClusters ?? true;
 
     /// <summary>The route of all requests to one cluster.</summary>
     public static Route ToCluster(string cluster) =>
@@ -86,7 +86,7 @@ internal static class ChainRoutes
 
     private static Route RouteOf(DiscoveryChain chain, ChainRoute route, RenderBudget budget)
     {
-        var action = ActionOf(chain, chain.NodeOf(route.NextNode), budget);
+        var action = ActionOf(chain, chain.GetNode(route.NextNode), budget);
         var match = MatchOf(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget);
         return RouteOf(match, action, route.Definition?.Destination ?? ServiceRouteDestination.Empty);
     }
@@ -97,8 +97,8 @@ internal static class ChainRoutes
     public static Route RouteOf(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
     {
         action.PrefixRewrite = destination.PrefixRewrite;
-        action.Timeout = TimeoutOf(destination.RequestTimeout);
-        action.IdleTimeout = TimeoutOf(destination.IdleTimeout);
+        action.Timeout = ToTimeout(destination.RequestTimeout);
+        action.IdleTimeout = ToTimeout(destination.IdleTimeout);
         action.RetryPolicy = RetriesOf(destination);
         return new Route
         {
@@ -114,7 +114,7 @@ internal static class ChainRoutes
     /// <summary>
     /// Zero selects Envoy's default. A negative duration disables the timeout, which Envoy expresses as zero.
     /// </summary>
-    public static Duration? TimeoutOf(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
+    public static Duration? ToTimeout(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
 
     public static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
     {
@@ -152,7 +152,7 @@ internal static class ChainRoutes
     {
         RouteAction action = node.Splits is { Count: > 0 }
             ? new() { WeightedClusters = SplitsOf([.. SharesOf(chain, node)]) }
-            : new() { Cluster = chain.ClusterOf(node) };
+            : new() { Cluster = chain.GetCluster(node) };
         action.HashPolicy.Add(HashesOf(node.LoadBalancer));
         budget.Charge(action.CalculateSize());
         return action;
@@ -161,8 +161,8 @@ internal static class ChainRoutes
     /// <summary>The splits of a splitter; for a resolver, one share of all requests.</summary>
     public static IEnumerable<Share> SharesOf(DiscoveryChain chain, ChainNode node) =>
         node.Splits is { Count: > 0 } splits
-            ? splits.Select(it => new Share(chain.ClusterOf(chain.NodeOf(it.NextNode)), it.Weight, it.Definition))
-            : [new Share(chain.ClusterOf(node), 100, null)];
+            ? splits.Select(it => new Share(chain.GetCluster(chain.GetNode(it.NextNode)), it.Weight, it.Definition))
+            : [new Share(chain.GetCluster(node), 100, null)];
 
     /// <summary>Returns a route's hash policies. The list is empty unless the load balancer is hash-based.</summary>
     public static IEnumerable<RouteAction.Types.HashPolicy> HashesOf(LoadBalancer? balancer) =>

@@ -28,7 +28,7 @@ internal static class Clusters
             Name = name,
             Type = Cluster.Types.DiscoveryType.Eds,
             EdsClusterConfig = new() { EdsConfig = Basics.SameStream(fetchTimeout) },
-            ConnectTimeout = TimeoutOf(connectTimeout),
+            ConnectTimeout = ToTimeout(connectTimeout),
             OutlierDetection = new OutlierDetection(),
         };
 
@@ -68,7 +68,7 @@ internal static class Clusters
         {
             Name = name,
             Type = Cluster.Types.DiscoveryType.Static,
-            ConnectTimeout = TimeoutOf(default),
+            ConnectTimeout = ToTimeout(default),
             LoadAssignment = new ClusterLoadAssignment { ClusterName = name },
         };
 
@@ -78,7 +78,7 @@ internal static class Clusters
         {
             Name = name,
             Type = Cluster.Types.DiscoveryType.OriginalDst,
-            ConnectTimeout = TimeoutOf(connectTimeout),
+            ConnectTimeout = ToTimeout(connectTimeout),
             LbPolicy = Cluster.Types.LbPolicy.ClusterProvided,
         };
 
@@ -93,7 +93,7 @@ internal static class Clusters
                 Name = "envoy.clusters.aggregate",
                 TypedConfig = Basics.Pack(new ClusterConfig { Clusters = { members } }),
             },
-            ConnectTimeout = TimeoutOf(connectTimeout),
+            ConnectTimeout = ToTimeout(connectTimeout),
             LbPolicy = Cluster.Types.LbPolicy.ClusterProvided,
         };
 
@@ -206,6 +206,6 @@ internal static class Clusters
         return cluster;
     }
 
-    public static Duration TimeoutOf(GoDuration connectTimeout) =>
+    public static Duration ToTimeout(GoDuration connectTimeout) =>
         connectTimeout.IfPositive() ?? ConnectTimeoutDefault.ToDuration();
 }

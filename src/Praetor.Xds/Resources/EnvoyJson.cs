@@ -32,7 +32,7 @@ internal static class EnvoyJson
         {
             var known = WithUnknownTypesWrapped(JsonNode.Parse(text))?.ToJsonString() ?? "";
             var message = Loaded.Parser.Parse<Any>(known).Unpack<T>();
-            return EnvoyRules.FaultOf(message, unpacks: true) is { } fault
+            return EnvoyRules.Validate(message, unpacks: true) is { } fault
                 ? throw new RenderException($"Envoy would reject {message.Descriptor.Name}{fault}")
                 : message;
         }

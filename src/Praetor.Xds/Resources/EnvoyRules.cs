@@ -25,7 +25,7 @@ internal static class EnvoyRules
     /// <exception cref="RenderException">The message is invalid.</exception>
     public static T Checked<T>(T message)
         where T : IMessage =>
-        FaultOf(message, unpacks: false) is { } fault
+        Validate(message, unpacks: false) is { } fault
             ? throw new RenderException($"Envoy would reject {message.Descriptor.Name}{fault}")
             : message;
 
@@ -35,12 +35,12 @@ internal static class EnvoyRules
     /// </summary>
     /// <param name="message">An Envoy message.</param>
     /// <param name="unpacks">Whether packed messages of known types are checked too.</param>
-    public static string? FaultOf(IMessage message, bool unpacks)
+    public static string? Validate(IMessage message, bool unpacks)
     {
         switch (message)
         {
             case Any packed:
-                return unpacks && packed.Unpack(EnvoyJson.Types) is { } inner ? FaultOf(inner, unpacks) : null;
+                return unpacks && packed.Unpack(EnvoyJson.Types) is { } inner ? Validate(inner, unpacks) : null;
             case Duration duration:
                 return
                     Math.Abs(duration.Seconds) > Duration.MaxSeconds || duration.Nanos >= Duration.NanosecondsPerSecond
@@ -55,7 +55,7 @@ internal static class EnvoyRules
         {
             var set = oneof.Accessor.GetCaseFieldDescriptor(message);
             var fault =
-                set is not null ? FaultOf(message, set, rules.Members[set], unpacks)
+                set is not null ? Validate(message, set, rules.Members[set], unpacks)
                 : isRequired ? $".{oneof.Name}: is required"
                 : null;
             if (fault is not null)
@@ -66,13 +66,13 @@ internal static class EnvoyRules
 
         foreach (var (field, own) in rules.Fields)
         {
-            if (FaultOf(message, field, own, unpacks) is { } fault)
+            if (Validate(message, field, own, unpacks) is { } fault)
             {
                 return fault;
             }
         }
 
-        return UnwrittenRules.FaultOf(message);
+        return UnwrittenRules.Validate(message);
     }
 
     private static MessageRules RulesOf(MessageDescriptor type)
@@ -92,26 +92,26 @@ internal static class EnvoyRules
         );
     }
 
-    private static string? FaultOf(IMessage message, FieldDescriptor field, FieldRules? rules, bool unpacks)
+    private static string? Validate(IMessage message, FieldDescriptor field, FieldRules? rules, bool unpacks)
     {
         var fault = field.Accessor.GetValue(message) switch
         {
             null => rules is { Message.Required: true } or { Duration.Required: true } or { Any.Required: true }
                 ? ": is required"
                 : null,
-            IDictionary map => FaultOf(map, rules?.Map, unpacks),
-            IList list => FaultOf(list, rules?.Repeated, unpacks),
-            var value => FaultOfValue(value, rules, unpacks),
+            IDictionary map => Validate(map, rules?.Map, unpacks),
+            IList list => Validate(list, rules?.Repeated, unpacks),
+            var value => ValidateValue(value, rules, unpacks),
         };
         return fault is null ? null : $".{field.Name}{fault}";
     }
 
-    private static string? FaultOf(IDictionary map, MapRules? rules, bool unpacks) =>
+    private static string? Validate(IDictionary map, MapRules? rules, bool unpacks) =>
         (ulong)map.Count < rules?.MinPairs ? ": has too few entries"
         : map.Count == 0 ? null
-        : FaultOfItems(map.Keys, rules?.Keys, unpacks) ?? FaultOfItems(map.Values, rules?.Values, unpacks);
+        : ValidateItems(map.Keys, rules?.Keys, unpacks) ?? ValidateItems(map.Values, rules?.Values, unpacks);
 
-    private static string? FaultOf(IList list, RepeatedRules? rules, bool unpacks)
+    private static string? Validate(IList list, RepeatedRules? rules, bool unpacks)
     {
         if ((ulong)list.Count < rules?.MinItems)
         {
@@ -133,15 +133,15 @@ internal static class EnvoyRules
             return ": has a duplicate item";
         }
 
-        return FaultOfItems(list, rules?.Items, unpacks);
+        return ValidateItems(list, rules?.Items, unpacks);
     }
 
-    private static string? FaultOfItems(ICollection items, FieldRules? rules, bool unpacks)
+    private static string? ValidateItems(ICollection items, FieldRules? rules, bool unpacks)
     {
         var index = 0;
         foreach (var item in items)
         {
-            if (FaultOfValue(item, rules, unpacks) is { } fault)
+            if (ValidateValue(item, rules, unpacks) is { } fault)
             {
                 return string.Create(CultureInfo.InvariantCulture, $"[{index}]{fault}");
             }
@@ -152,9 +152,9 @@ internal static class EnvoyRules
         return null;
     }
 
-    private static string? FaultOfValue(object value, FieldRules? rules, bool unpacks) =>
-        rules is not null && ValueRules.FaultOf(value, rules) is { } fault ? $": {fault}"
-        : value is IMessage message ? FaultOf(message, unpacks)
+    private static string? ValidateValue(object value, FieldRules? rules, bool unpacks) =>
+        rules is not null && ValueRules.Validate(value, rules) is { } fault ? $": {fault}"
+        : value is IMessage message ? Validate(message, unpacks)
         : null;
 
     private sealed record MessageRules(

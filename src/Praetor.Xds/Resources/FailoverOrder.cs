@@ -34,7 +34,7 @@ internal static class FailoverOrder
             ranks.TryAdd(region, ranks.Count);
         }
 
-        return targets.OrderBy(id => ranks.GetValueOrDefault(RegionOf(context, chain.TargetOf(id)), ranks.Count));
+        return targets.OrderBy(id => ranks.GetValueOrDefault(RegionOf(context, chain.GetTarget(id)), ranks.Count));
     }
 
     private static string RegionOf(RenderContext context, ChainTarget target) =>

@@ -61,7 +61,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 
     /// <summary>The filter that sends connections to a cluster.</summary>
     public Filter Tcp(RenderContext context, string statPrefix, string cluster) =>
-        FilterOf(
+        CreateFilter(
             "envoy.filters.network.tcp_proxy",
             new TcpProxy
             {
@@ -89,7 +89,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             {
                 protocol == "grpc" ? GrpcFilters() : [],
                 filters,
-                HttpFilterOf("envoy.filters.http.router", new Router()),
+                CreateHttpFilter("envoy.filters.http.router", new Router()),
             },
 
             // Envoy starts no traces itself, but propagates the application's traces.
@@ -106,14 +106,14 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     public Filter WithRoutesNamed(HttpConnectionManager manager, string routes)
     {
         manager.Rds = new Rds { ConfigSource = Basics.SameStream(FetchTimeout), RouteConfigName = routes };
-        return FilterOf(HttpManagerName, manager);
+        return CreateFilter(HttpManagerName, manager);
     }
 
     /// <summary>Creates the filter for a connection manager with inline routes.</summary>
     public static Filter WithRoutes(HttpConnectionManager manager, RouteConfiguration routes)
     {
         manager.RouteConfig = routes;
-        return FilterOf(HttpManagerName, manager);
+        return CreateFilter(HttpManagerName, manager);
     }
 
     /// <summary>
@@ -187,10 +187,10 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             .Where(static it => it.Count > 0)
             .Append(manager.HttpFilters);
 
-    public static Filter FilterOf(string name, IMessage config) =>
+    public static Filter CreateFilter(string name, IMessage config) =>
         new() { Name = name, TypedConfig = Basics.Pack(config) };
 
-    public static HttpFilter HttpFilterOf(string name, IMessage config) =>
+    public static HttpFilter CreateHttpFilter(string name, IMessage config) =>
         new() { Name = name, TypedConfig = Basics.Pack(config) };
 
     public static ListenerFilter ListenerFilterOf(string name, IMessage config) =>
@@ -198,11 +198,11 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 
     private static HttpFilter[] GrpcFilters() =>
         [
-            HttpFilterOf(
+            CreateHttpFilter(
                 "envoy.filters.http.grpc_stats",
                 new Envoy.Extensions.Filters.Http.GrpcStats.V3.FilterConfig { StatsForAllMethods = true }
             ),
-            HttpFilterOf(
+            CreateHttpFilter(
                 "envoy.filters.http.grpc_http1_bridge",
                 new Envoy.Extensions.Filters.Http.GrpcHttp1Bridge.V3.Config()
             ),

@@ -64,7 +64,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         var endpoints = new List<(int Distance, LbEndpoint Endpoint)>();
         foreach (var instance in isKnown ? called ?? [] : [])
         {
-            if (Basics.IPOf(instance.Host) is null || instance.Port is < 0 or > ushort.MaxValue)
+            if (Basics.ParseIP(instance.Host) is null || instance.Port is < 0 or > ushort.MaxValue)
             {
                 // Envoy would reject the endpoints of all clusters in the response.
                 context.Note($"{(Gateways ?? Query).Subject}: one is left out, because it has no IP address and port");
@@ -87,7 +87,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             .Select(static (group, at) => new LocalityLbEndpoints { Priority = (uint)at, LbEndpoints = { group } })
             .DefaultIfEmpty(new LocalityLbEndpoints());
         var assignment = new ClusterLoadAssignment { ClusterName = Cluster, Endpoints = { priorities } };
-        return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
+        return XdsResource.Create(ResourceType.Assignment, Cluster, assignment, context.Budget) with
         {
             IsPlaceholder = !isKnown,
         };
@@ -116,7 +116,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     public static LbEndpoint EndpointOf(Instance instance, bool isHealthy) =>
         new()
         {
-            Endpoint = new Endpoint { Address = Basics.AddressOf(instance.Host, instance.Port) },
+            Endpoint = new Endpoint { Address = Basics.CreateAddress(instance.Host, instance.Port) },
             HealthStatus = isHealthy ? EnvoyHealth.Healthy : EnvoyHealth.Unhealthy,
             LoadBalancingWeight = (uint)Math.Clamp(instance.Weight, 1, WeightMax),
         };

@@ -19,11 +19,11 @@ namespace Praetor.Xds.Resources;
 internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfig Mesh)
 {
     /// <summary>Returns a service's identity. While an input is missing, it returns null and the proxy waits.</summary>
-    public static MeshIdentity? Of(RenderContext renderContext, string service) =>
+    public static MeshIdentity? Find(RenderContext renderContext, string service) =>
         (
             renderContext.Require(new ServiceLeafQuery(service)),
             renderContext.Require(new RootsQuery()),
-            MeshOf(renderContext)
+            FindMesh(renderContext)
         )
             is ({ } leaf, { } roots, { } mesh)
             ? new(leaf, roots, mesh)
@@ -34,18 +34,18 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     /// certificate, the gateway continues without it.
     /// </summary>
     public static MeshIdentity? OfMeshGateway(RenderContext renderContext) =>
-        (renderContext.Read(new MeshGatewayLeafQuery()), renderContext.Require(new RootsQuery()), MeshOf(renderContext))
+        (renderContext.Read(new MeshGatewayLeafQuery()), renderContext.Require(new RootsQuery()), FindMesh(renderContext))
             is ({ } leaf, { } roots, { } mesh)
             ? new(leaf, roots, mesh)
             : null;
 
-    public static MeshConfig? MeshOf(RenderContext renderContext) =>
+    public static MeshConfig? FindMesh(RenderContext renderContext) =>
         renderContext.Require(EntriesQuery.Mesh) is { } entries
             ? (entries is [var entry, ..] ? entry.As<MeshConfig>() : MeshConfig.Empty)
             : null;
 
     /// <summary>The SPIFFE ID that the instances of a service present.</summary>
-    public ServiceSpiffeId IdOf(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
+    public ServiceSpiffeId GetId(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
 
     /// <summary>Configures outgoing connections. Only a certificate with the expected SPIFFE ID is accepted.</summary>
     public TransportSocket Outgoing(string sni, SpiffeId expected) => Outgoing(sni, [expected.ToString()], Roots.Pem);
@@ -61,7 +61,7 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             TrustedCa = Basics.Inline(roots),
             MatchSubjectAltNames = { expected.Select(static it => new StringMatcher { Exact = it }) },
         };
-        return SocketOf(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
+        return CreateSocket(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
     }
 
     /// <summary>
@@ -108,12 +108,12 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
                 _ => Array.Empty<string>(),
             }
         );
-        return SocketOf(
+        return CreateSocket(
             new DownstreamTlsContext { CommonTlsContext = common, RequireClientCertificate = requiresCertificate }
         );
     }
 
-    public static TransportSocket SocketOf(IMessage context) =>
+    public static TransportSocket CreateSocket(IMessage context) =>
         new() { Name = "tls", TypedConfig = Basics.Pack(context) };
 
     /// <summary>

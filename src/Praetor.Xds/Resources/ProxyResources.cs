@@ -103,12 +103,12 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
             ServiceKinds.IngressGateway => IngressProxy.Render(context, Proxy),
             ServiceKinds.MeshGateway => MeshGatewayProxy.Render(context, Proxy),
             ServiceKinds.ApiGateway => ApiProxy.Render(context, Proxy),
-            var kind => Refused(
+            var kind => Rejected(
                 context,
                 $"this version of Praetor does not configure proxies of the kind {GoQuote.Quote(kind)}"
             ),
         };
 
-    private static ResourceSet Refused(RenderContext context, string cause) =>
-        new(context.Budget) { Refusal = NodeState.Shorten(cause) };
+    private static ResourceSet Rejected(RenderContext context, string cause) =>
+        new(context.Budget) { Rejection = NodeState.Shorten(cause) };
 }

@@ -29,7 +29,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     private readonly List<Assignment> _assignments = [];
 
     /// <summary>The reason for rejecting the proxy's stream, or null if the proxy is served.</summary>
-    public string? Refusal { get; init; }
+    public string? Rejection { get; init; }
 
     /// <summary>
     /// The types that get an initial response even without resources. Otherwise Envoy waits 15 s for it.
@@ -78,7 +78,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         var hasAssignment = cluster.Type == Cluster.Types.DiscoveryType.Eds;
         budget.Charge(Math.Max(0, ReconnectRequest.ChargeFor(cluster.Name) - (hasAssignment ? BytesPerAssignment : 0)));
         Add(
-            XdsResource.Of(ResourceType.Cluster, cluster.Name, cluster, budget) with
+            XdsResource.Create(ResourceType.Cluster, cluster.Name, cluster, budget) with
             {
                 Children = hasAssignment ? [cluster.Name] : [],
                 TrafficKey = TrafficKey,
@@ -90,7 +90,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <param name="routes">The names of the route configurations that its filters refer to.</param>
     public void Add(Listener listener, IEnumerable<string> routes) =>
         Add(
-            XdsResource.Of(ResourceType.Listener, listener.Name, listener, budget) with
+            XdsResource.Create(ResourceType.Listener, listener.Name, listener, budget) with
             {
                 Children = [.. routes],
                 TrafficKey = TrafficKey,
@@ -100,10 +100,10 @@ internal sealed class ResourceSet(RenderBudget budget)
     public void Add(RouteConfiguration routes)
     {
         budget.Charge(ReconnectRequest.ChargeFor(routes.Name));
-        Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget) with { TrafficKey = TrafficKey });
+        Add(XdsResource.Create(ResourceType.Route, routes.Name, routes, budget) with { TrafficKey = TrafficKey });
     }
 
-    public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
+    public void Add(Secret secret) => Add(XdsResource.Create(ResourceType.Secret, secret.Name, secret, budget));
 
     public void Add(Assignment assignment)
     {
@@ -159,7 +159,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 
     public bool IsSameAs(ResourceSet other) =>
-        Refusal == other.Refusal
+        Rejection == other.Rejection
         && (Displaced ?? Enumerable.Empty<string>()).SequenceEqual(other.Displaced ?? Enumerable.Empty<string>())
         && _assignments.SequenceEqual(other._assignments)
         && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
@@ -167,7 +167,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     private ResourceSet EmptyLike(RenderBudget other) =>
         new(other)
         {
-            Refusal = Refusal,
+            Rejection = Rejection,
             SentWhenEmpty = SentWhenEmpty,
             HasAllListeners = HasAllListeners,
             Certificate = Certificate,

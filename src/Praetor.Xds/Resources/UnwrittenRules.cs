@@ -14,23 +14,23 @@ internal static class UnwrittenRules
 {
     /// <summary>
     /// Checks only the message's own fields.
-    /// The result has the format of <see cref="EnvoyRules.FaultOf(IMessage, bool)"/>.
+    /// The result has the format of <see cref="EnvoyRules.Validate(IMessage, bool)"/>.
     /// </summary>
-    public static string? FaultOf(IMessage message) =>
+    public static string? Validate(IMessage message) =>
         message switch
         {
-            Route it => FaultOf(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
-                ?? FaultOf(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
-            VirtualHost it => FaultOf(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
-                ?? FaultOf(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
-            WeightedCluster.Types.ClusterWeight it => FaultOf(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
-                ?? FaultOf(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            Route it => Validate(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            VirtualHost it => Validate(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            WeightedCluster.Types.ClusterWeight it => Validate(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
             Cluster.Types.RingHashLbConfig it when it.MinimumRingSize > it.MaximumRingSize =>
                 ".minimum_ring_size: is above the maximum",
             _ => null,
         };
 
-    private static string? FaultOf(IList<HeaderValueOption> added, IList<string> removed) =>
+    private static string? Validate(IList<HeaderValueOption> added, IList<string> removed) =>
         added.Any(static it => IsFixed(it.Header.Key)) || removed.Any(IsFixed)
             ? ": changes the header Host, or one that begins with a colon"
             : null;

@@ -51,7 +51,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         var identity =
             !needsTls ? null
             : IsExported ? MeshIdentity.OfMeshGateway(context)
-            : MeshIdentity.Of(context, Caller);
+            : MeshIdentity.Find(context, Caller);
         if ((needsTls && identity is null) || (chain, found, import) is (null, null, null))
         {
             return null;
@@ -122,7 +122,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                 .Discovered(name, Upstream.ConnectTimeout, FetchTimeout)
                 .Limited(Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.Protocol);
-        resources.Add(cluster.Secured(identity.Outgoing(name, identity.IdOf(found.Service, found.Datacenter))));
+        resources.Add(cluster.Secured(identity.Outgoing(name, identity.GetId(found.Service, found.Datacenter))));
         resources.Add(new LoadAssignment(cluster.Name, query));
     }
 
@@ -142,15 +142,15 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         MeshIdentity? identity
     )
     {
-        var name = chain.ClusterOf(step.Node);
+        var name = chain.GetCluster(step.Node);
         IReadOnlyList<string> ids =
         [
             step.Resolver.Target,
             .. FailoverOrder.Of(context, chain, step.Resolver.Failover, Place),
         ];
         var members = new List<string>();
-        resources.TrafficKey = Upstream.TrafficKey with { Target = chain.TargetOf(step.Resolver.Target).Service };
-        foreach (var (index, target) in ids.Select(chain.TargetOf).Index())
+        resources.TrafficKey = Upstream.TrafficKey with { Target = chain.GetTarget(step.Resolver.Target).Service };
+        foreach (var (index, target) in ids.Select(chain.GetTarget).Index())
         {
             var member =
                 ids.Count > 1 ? string.Create(CultureInfo.InvariantCulture, $"{MemberPrefix}{index}~{name}") : name;
@@ -260,7 +260,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     private static TransportSocket TlsOf(ChainTarget target, MeshIdentity identity) =>
         identity.Outgoing(
             target.Sni,
-            identity.IdOf(target.Service, target.Datacenter) with
+            identity.GetId(target.Service, target.Datacenter) with
             {
                 Namespace = target.Namespace,
                 Partition = target.Partition,

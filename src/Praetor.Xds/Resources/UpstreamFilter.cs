@@ -68,7 +68,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
                 context,
                 ("upstream", chain.StatName()),
                 protocol,
-                chain.ClusterOf(chain.NodeOf(chain.StartNode))
+                chain.GetCluster(chain.GetNode(chain.StartNode))
             );
         }
 

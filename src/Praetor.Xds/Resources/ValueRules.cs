@@ -16,32 +16,32 @@ internal static class ValueRules
     );
 
     /// <summary>The rule that the value breaks; null if it breaks none.</summary>
-    public static string? FaultOf(object value, FieldRules rules) =>
+    public static string? Validate(object value, FieldRules rules) =>
         (value, rules) switch
         {
-            (string text, { String: { } it }) => text.Length == 0 && it.IgnoreEmpty ? null : FaultOf(text, it),
-            (uint number, { Uint32: { } it }) => FaultOf(
+            (string text, { String: { } it }) => text.Length == 0 && it.IgnoreEmpty ? null : Validate(text, it),
+            (uint number, { Uint32: { } it }) => Validate(
                 number,
                 (it.HasGt, it.Gt),
                 (it.HasGte, it.Gte),
                 (it.HasLt, it.Lt),
                 (it.HasLte, it.Lte)
             ),
-            (ulong number, { Uint64: { } it }) => FaultOf(
+            (ulong number, { Uint64: { } it }) => Validate(
                 number,
                 (it.HasGt, it.Gt),
                 (it.HasGte, it.Gte),
                 (it.HasLt, it.Lt),
                 (it.HasLte, it.Lte)
             ),
-            (double number, { Double: { } it }) => FaultOf(
+            (double number, { Double: { } it }) => Validate(
                 number,
                 (it.HasGt, it.Gt),
                 (it.HasGte, it.Gte),
                 (it.HasLt, it.Lt),
                 (it.HasLte, it.Lte)
             ),
-            (Duration time, { Duration: { } it }) => FaultOf(
+            (Duration time, { Duration: { } it }) => Validate(
                 Seconds(time).Value,
                 Seconds(it.Gt),
                 Seconds(it.Gte),
@@ -60,7 +60,7 @@ internal static class ValueRules
         !(rules.DefinedOnly && !System.Enum.IsDefined(member.GetType(), member))
         && !rules.NotIn.Contains(Convert.ToInt32(member, CultureInfo.InvariantCulture));
 
-    private static string? FaultOf(string text, StringRules rules)
+    private static string? Validate(string text, StringRules rules)
     {
         if ((ulong)text.Length < rules.MinLen)
         {
@@ -109,7 +109,7 @@ internal static class ValueRules
     private static (bool IsSet, double Value) Seconds(Duration? time) =>
         time is null ? default : (true, time.Seconds + (time.Nanos / 1e9));
 
-    private static string? FaultOf(
+    private static string? Validate(
         double number,
         (bool IsSet, double Value) above,
         (bool IsSet, double Value) min,

@@ -72,7 +72,7 @@ internal sealed record XdsResource
     public TrafficKey? TrafficKey { get; init; }
 
     /// <exception cref="RenderException">Envoy would reject it, or it is too large.</exception>
-    public static XdsResource Of(ResourceType type, string name, IMessage value, RenderBudget budget)
+    public static XdsResource Create(ResourceType type, string name, IMessage value, RenderBudget budget)
     {
         budget.Charge(value.CalculateSize() + BytesAround);
         var bytes = EnvoyRules.Checked(value).ToByteString();
@@ -98,7 +98,7 @@ internal sealed record XdsResource
         value.MergeFrom(Message.Resource.Value);
         change(value);
         budget.Spend(-Message.Resource.Value.Length);
-        return Of(Type, Name, value, budget) with
+        return Create(Type, Name, value, budget) with
         {
             Children = Children,
             IsPlaceholder = IsPlaceholder,

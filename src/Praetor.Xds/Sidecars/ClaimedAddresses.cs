@@ -89,14 +89,14 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derive
 
     private ResourceSet? DirectClusterOf(RenderContext context, ChainTarget target)
     {
-        if (MeshIdentity.Of(context, Caller) is not { } identity)
+        if (MeshIdentity.Find(context, Caller) is not { } identity)
         {
             return null;
         }
 
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(target.Service) };
         var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
-        var tls = identity.Outgoing(sni, identity.IdOf(target.Service, target.Datacenter));
+        var tls = identity.Outgoing(sni, identity.GetId(target.Service, target.Datacenter));
         resources.Add(Clusters.OfOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
         return resources;
     }

@@ -36,7 +36,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
     {
         var entries = context.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service));
         if (
-            MeshIdentity.Of(context, Caller) is not { } identity
+            MeshIdentity.Find(context, Caller) is not { } identity
             || entries is not [var entry, ..]
             || entry.As<ServiceDefaults>()
                 is not { Destination: { Port: > 0 and <= ushort.MaxValue } destination } defaults
@@ -52,12 +52,12 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
         foreach (var address in destination.Addresses ?? [])
         {
             var name = ClusterOf(Service, address, context.AgentSettings.Datacenter, identity.Roots);
-            var tls = identity.Outgoing(name, identity.IdOf(Service, context.AgentSettings.Datacenter));
+            var tls = identity.Outgoing(name, identity.GetId(Service, context.AgentSettings.Datacenter));
             resources.Add(Clusters.OfService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
             resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));
 
             // Normalize the address, so that duplicates between destinations are detected.
-            addresses.Add((Basics.IPOf(address)?.ToString() ?? NameCase.Lower(address), name));
+            addresses.Add((Basics.ParseIP(address)?.ToString() ?? NameCase.Lower(address), name));
         }
 
         return new DestinationClusters(defaults.Protocol, destination.Port, addresses, resources);

@@ -74,12 +74,12 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
             name,
             Config.LocalServiceSocketPath.Length > 0
                 ? Basics.PipeOf(Config.LocalServiceSocketPath)
-                : Basics.AddressOf(
+                : Basics.CreateAddress(
                     Config.LocalServiceAddress.Length > 0 ? Config.LocalServiceAddress : "127.0.0.1",
                     port
                 )
         );
-        cluster.ConnectTimeout = Clusters.TimeoutOf(settings.Milliseconds("local_connect_timeout_ms") ?? default);
+        cluster.ConnectTimeout = Clusters.ToTimeout(settings.Milliseconds("local_connect_timeout_ms") ?? default);
         if (settings.Number("max_inbound_connections") is > 0 and var count)
         {
             cluster.CircuitBreakers = new()
@@ -134,7 +134,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         var listener = Style.NewListener(
             context,
             $"exposed_path_{letters}",
-            Basics.AddressOf(host, path.ListenerPort),
+            Basics.CreateAddress(host, path.ListenerPort),
             TrafficDirection.Inbound
         );
         listener.FilterChains.Add(

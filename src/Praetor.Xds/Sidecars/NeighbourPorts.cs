@@ -36,7 +36,7 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
             return [];
         }
 
-        var ports = Of(entry, view, agent);
+        var ports = From(entry, view, agent);
         return [.. paths.Where(it => ports.Blocks(it, proxy))];
     }
 
@@ -46,7 +46,7 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
     /// </summary>
     public static NeighbourPorts ForExtensions(ServiceEntry entry, LocalView view, PortsConfig agent) =>
         entry is { RegisteredProxy: not null, Service.Proxy.EnvoyExtensions.Count: > 0 }
-            ? Of(entry, view, agent)
+            ? From(entry, view, agent)
             : None;
 
     /// <summary>
@@ -69,8 +69,8 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
 
     private bool MayInclude(int port) => _hasGateway || _taken.Contains(port);
 
-    private static NeighbourPorts Of(ServiceEntry entry, LocalView view, PortsConfig agent) =>
-        Of(
+    private static NeighbourPorts From(ServiceEntry entry, LocalView view, PortsConfig agent) =>
+        From(
             entry.Service,
             view.LiveServices.Select(static it => it.Service),
             view.Exposed.Values.Where(it => it.ProxyId != entry.Service.ID).Select(static it => it.Path.ListenerPort),
@@ -79,16 +79,16 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
 
     /// <summary>Finds the ports among all services of the proxy's node.</summary>
     /// <param name="exposedChecks">The ports on which other proxies expose health checks.</param>
-    public static NeighbourPorts Of(
+    public static NeighbourPorts From(
         NodeService proxy,
         IEnumerable<NodeService> services,
         IEnumerable<int> exposedChecks,
         PortsConfig agent
     )
     {
-        var identity = ProxyRegistration.IdentityOf(proxy);
+        var identity = ProxyRegistration.GetIdentity(proxy);
         var neighbours = services
-            .Where(it => it.Kind != ServiceKinds.Typical && ProxyRegistration.IdentityOf(it) != identity)
+            .Where(it => it.Kind != ServiceKinds.Typical && ProxyRegistration.GetIdentity(it) != identity)
             .ToList();
 
         // The ports of these gateways are in config entries, which the service's token may be unable to read. So any

@@ -47,7 +47,7 @@ internal sealed class OutboundListener(
     {
         var services = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
         var destinations = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
-        var identity = MeshIdentity.Of(context, proxy.Identity);
+        var identity = MeshIdentity.Find(context, proxy.Identity);
         var reached = Reach(services);
         AddImports();
         AddServices(reached);
@@ -56,7 +56,7 @@ internal sealed class OutboundListener(
         var listener = style.NewListener(
             context,
             "outbound_listener",
-            Basics.AddressOf("127.0.0.1", PortOf(_config)),
+            Basics.CreateAddress("127.0.0.1", PortOf(_config)),
             TrafficDirection.Outbound
         );
         listener.FilterChains.Add(_chains.OrderBy(static it => SortKeyOf(it.FilterChainMatch), StringComparer.Ordinal));
@@ -151,7 +151,7 @@ internal sealed class OutboundListener(
                 resources.Add(clusters);
                 if (Claim(claims?.Virtual ?? []) is { Count: > 0 } addresses)
                 {
-                    AddChain(MatchOf(addresses), filter.Filter);
+                    AddChain(CreateMatch(addresses), filter.Filter);
                 }
             }
         }
@@ -169,7 +169,7 @@ internal sealed class OutboundListener(
 
             if (addresses.Count > 0)
             {
-                AddChain(MatchOf(addresses), filter.Filter);
+                AddChain(CreateMatch(addresses), filter.Filter);
                 resources.Add(filter.Routes);
                 _routes.AddRange(filter.RouteNames);
             }
@@ -183,7 +183,7 @@ internal sealed class OutboundListener(
         {
             var statPrefix = $"upstream.{target.Service}.default.default.{context.AgentSettings.Datacenter}";
             resources.Add(cluster);
-            AddChain(MatchOf(addresses), style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single()));
+            AddChain(CreateMatch(addresses), style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single()));
         }
     }
 
@@ -226,8 +226,8 @@ internal sealed class OutboundListener(
                     continue;
                 }
 
-                var match = Basics.IPOf(address) is { } ip
-                    ? MatchOf([ip])
+                var match = Basics.ParseIP(address) is { } ip
+                    ? CreateMatch([ip])
                     : new FilterChainMatch { ServerNames = { address } };
                 match.DestinationPort = (uint)destination.Port;
                 AddChain(match, style.Tcp(context, $"upstream.{cluster}", cluster));
@@ -257,7 +257,7 @@ internal sealed class OutboundListener(
     }
 
     private List<IPAddress> Claim(IReadOnlyList<string> addresses) =>
-        [.. addresses.Select(Basics.IPOf).OfType<IPAddress>().Where(address => _claimed.Add((address.ToString(), 0)))];
+        [.. addresses.Select(Basics.ParseIP).OfType<IPAddress>().Where(address => _claimed.Add((address.ToString(), 0)))];
 
     private void AddChain(FilterChainMatch match, Filter filter)
     {
@@ -265,7 +265,7 @@ internal sealed class OutboundListener(
         context.Budget.Charge(match.CalculateSize());
     }
 
-    private static FilterChainMatch MatchOf(List<IPAddress> addresses) =>
+    private static FilterChainMatch CreateMatch(List<IPAddress> addresses) =>
         new()
         {
             PrefixRanges =

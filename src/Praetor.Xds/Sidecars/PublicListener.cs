@@ -33,7 +33,7 @@ internal sealed class PublicListener(
 
     // Takes the caller's identity from the header that Envoy has appended, for later filters.
     private static readonly Lazy<HttpFilter> CallerMetadata = new(static () =>
-        ListenerStyle.HttpFilterOf(
+        ListenerStyle.CreateHttpFilter(
             "envoy.filters.http.header_to_metadata",
             new HeaderToMetadata
             {
@@ -53,7 +53,7 @@ internal sealed class PublicListener(
     /// <summary>Returns null while an input is missing.</summary>
     public Listener? At(string host)
     {
-        var identity = MeshIdentity.Of(context, proxy.Identity);
+        var identity = MeshIdentity.Find(context, proxy.Identity);
         var listener = _settings.Text("envoy_public_listener_json") is { Length: > 0 } json
             ? Users(EnvoyJson.Parse<Listener>(json), identity?.Mesh)
             : Own(host, identity?.Mesh);
@@ -85,7 +85,7 @@ internal sealed class PublicListener(
         if (_settings.Number("max_inbound_connections") is > 0 and var count)
         {
             var limit = new ConnectionLimit { StatPrefix = "inbound_connection_limit", MaxConnections = (ulong)count };
-            chain.Filters.Add(ListenerStyle.FilterOf("envoy.filters.network.connection_limit", limit));
+            chain.Filters.Add(ListenerStyle.CreateFilter("envoy.filters.network.connection_limit", limit));
         }
 
         if (Protocols.IsHttp(protocol))
@@ -121,7 +121,7 @@ internal sealed class PublicListener(
         var address =
             port == 0 && proxy.Service.SocketPath.Length > 0
                 ? Basics.PipeOf(proxy.Service.SocketPath)
-                : Basics.AddressOf(host, port);
+                : Basics.CreateAddress(host, port);
         var listener = style.NewListener(context, Name, address, TrafficDirection.Inbound);
         listener.FilterChains.Add(chain);
         listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(_settings.Text("balance_inbound_connections"));

@@ -62,7 +62,7 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
         }
 
         var filter = BucketOf((limits.RequestsPerSecond, limits.RequestsMaxBurst));
-        return new Buckets([ListenerStyle.HttpFilterOf(FilterName, filter)], routes);
+        return new Buckets([ListenerStyle.CreateHttpFilter(FilterName, filter)], routes);
     }
 
     protected override bool IsSameValue(Buckets before, Buckets after) =>

@@ -46,7 +46,7 @@ internal static class Sidecar
             return resources;
         }
 
-        if (TelemetrySocket.FolderOf(settings.Text) is { } folder && registration.Identity != Collector)
+        if (TelemetrySocket.GetDirectory(settings.Text) is { } directory && registration.Identity != Collector)
         {
             var target = new UpstreamTarget(Collector)
             {
@@ -57,7 +57,7 @@ internal static class Sidecar
             Add(
                 new UpstreamListener(target, style)
                 {
-                    SocketPath = TelemetrySocket.PathOf(folder, registration.Service.ID),
+                    SocketPath = TelemetrySocket.PathOf(directory, registration.Service.ID),
                 }
             );
         }

@@ -78,7 +78,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
         var address =
             Port == 0 && SocketPath.Length > 0
                 ? Basics.PipeOf(SocketPath, Mode())
-                : Basics.AddressOf(Host.Length > 0 ? Host : "127.0.0.1", Port);
+                : Basics.CreateAddress(Host.Length > 0 ? Host : "127.0.0.1", Port);
         var listener = Style.NewListener(context, Upstream.Name, address, TrafficDirection.Outbound);
         listener.FilterChains.Add(new FilterChain { Filters = { filter.Filter } });
         listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(Balance);

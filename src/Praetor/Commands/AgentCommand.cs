@@ -54,7 +54,7 @@ internal sealed class AgentCommand : ICommand
             case FlagOutcome.Help:
                 Console.Out.Write(Help);
                 return ExitCodes.Success;
-            case FlagOutcome.Refused:
+            case FlagOutcome.Rejected:
                 Console.Error.WriteLine(flags.Set.Error);
                 Console.Error.Write(Help);
                 return ExitCodes.Failure;
@@ -73,7 +73,7 @@ internal sealed class AgentCommand : ICommand
             return ExitCodes.Failure;
         }
 
-        if (Unsupported.FaultOf(config) is { } fault)
+        if (Unsupported.Validate(config) is { } fault)
         {
             Console.Error.WriteLine($"==> {fault}");
             return ExitCodes.Failure;

@@ -108,13 +108,13 @@ internal sealed class ChildProgram : IDisposable
                 await request();
                 return;
             }
-            catch (ApiException refused)
+            catch (ApiException failure)
             {
                 await Task.Delay(Pause, cancellationToken);
                 var fault = agents.Select(static it => it.Fault()).OfType<string>().FirstOrDefault();
                 if (fault is not null || waited.Elapsed > WaitMax)
                 {
-                    throw new CommandException(fault ?? $"The agent did not become ready: {refused.Message}");
+                    throw new CommandException(fault ?? $"The agent did not become ready: {failure.Message}");
                 }
             }
         }

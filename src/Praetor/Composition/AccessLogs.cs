@@ -79,7 +79,7 @@ internal sealed class AccessLogs : IDisposable
             Path = sink.Path.EndsWith('/') ? sink.Path + "audit.json" : sink.Path,
             DefaultExtension = "",
             Mode = (UnixFileMode)Convert.ToInt32(sink.Mode.Length > 0 ? sink.Mode : "0600", fromBase: 8),
-            CreatesFolder = true,
+            CreatesDirectory = true,
             SizeMax = sink.RotateBytes,
             AgeMax = age > TimeSpan.Zero ? age : TimeSpan.MaxValue,
             OldFilesMax = sink.RotateMaxFiles,

@@ -55,11 +55,11 @@ internal sealed class ClientRole : IAgentRole
                 Meters = meters,
             }
         );
-        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null, Tokens.Recognize);
+        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null, Tokens.Recognize);
         Snapshots = new RemoteSnapshots(
             new SnapshotDialer(_outgoing.Dialer),
             _outgoing.Connections,
-            _ => RpcResult.Of(SnapshotServers()),
+            _ => RpcResult.Success(SnapshotServers()),
             TimeProvider.System
         );
     }

@@ -94,7 +94,7 @@ internal sealed partial class ConfigReload(
             return outcome.ErrorText;
         }
 
-        if (Unsupported.FaultOf(loaded) is { } unsupported)
+        if (Unsupported.Validate(loaded) is { } unsupported)
         {
             return unsupported;
         }

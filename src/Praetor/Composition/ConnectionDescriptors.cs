@@ -9,6 +9,6 @@ namespace Praetor.Composition;
 /// </summary>
 internal static class ConnectionDescriptors
 {
-    public static DescriptorLimit LimitOf(ILoggerFactory loggers) =>
+    public static DescriptorLimit CreateLimit(ILoggerFactory loggers) =>
         new(OpenFileLimit.Current, TimeProvider.System, loggers.CreateLogger<DescriptorLimit>());
 }

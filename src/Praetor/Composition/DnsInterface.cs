@@ -37,7 +37,7 @@ internal static class DnsInterface
                 Time = TimeProvider.System,
                 Random = new Random(),
                 Threads = new DedicatedThreads(),
-                Descriptors = ConnectionDescriptors.LimitOf(loggers),
+                Descriptors = ConnectionDescriptors.CreateLimit(loggers),
                 Loggers = loggers,
                 Meters = meters,
             }

@@ -15,14 +15,14 @@ internal static class EmbeddedAgent
     public static async Task RunAsync(string[] arguments, TextWriter output, Action started, CancellationToken stopping)
     {
         var flags = new AgentFlags();
-        if (flags.Set.Parse(arguments) == FlagOutcome.Refused)
+        if (flags.Set.Parse(arguments) == FlagOutcome.Rejected)
         {
             throw new StartException($"{flags.Set.Error}");
         }
 
         var outcome = AgentCommand.Load(flags);
         var config = outcome.Config ?? throw new StartException(outcome.ErrorText);
-        if (Unsupported.FaultOf(config) is { } fault)
+        if (Unsupported.Validate(config) is { } fault)
         {
             throw new StartException(fault);
         }

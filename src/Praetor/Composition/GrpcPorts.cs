@@ -173,7 +173,7 @@ internal sealed class GrpcPorts : IDisposable
         new(
             [.. addresses.Select(HttpInterface.EndPointOf).Distinct()],
             "gRPC",
-            ConnectionDescriptors.LimitOf(loggers),
+            ConnectionDescriptors.CreateLimit(loggers),
             TimeProvider.System,
             loggers.CreateLogger<GrpcServer>()
         );

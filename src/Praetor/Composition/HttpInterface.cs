@@ -15,7 +15,7 @@ namespace Praetor.Composition;
 internal static partial class HttpInterface
 {
     // Anyone can fail a handshake, and must not fill the log.
-    private static readonly TimeSpan RefusalLogInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RejectionLogInterval = TimeSpan.FromSeconds(1);
 
     public static HttpServer Create(
         AgentConfig config,
@@ -46,17 +46,17 @@ internal static partial class HttpInterface
         }
 
         var logger = loggers.CreateLogger<HttpServer>();
-        var refusals = new RateLimitedLog(TimeProvider.System, RefusalLogInterval);
+        var rejections = new RateLimitedLog(TimeProvider.System, RejectionLogInterval);
         return new HttpsListeners
         {
             Addresses = [.. config.Addresses.Https.Select(EndPointOf).Distinct()],
-            Tls = refused => certificates.Current.Https.ServerOptions(protocols: null, refused),
+            Tls = rejected => certificates.Current.Https.ServerOptions(protocols: null, rejected),
             CertificateRequested = MissingCertificateAlert.Enable,
-            Refused = (client, reason) =>
+            Rejected = (client, reason) =>
             {
-                if (refusals.IsDue(out var suppressed))
+                if (rejections.IsDue(out var suppressed))
                 {
-                    LogClientRefused(logger, client, reason, suppressed);
+                    LogClientRejected(logger, client, reason, suppressed);
                 }
             },
             HandshakeTimeout = config.Limits.HttpsHandshakeTimeout.ToTimeSpan(),
@@ -70,7 +70,7 @@ internal static partial class HttpInterface
         new()
         {
             IndentJson = config.DevMode,
-            RefuseUnprintablePaths = !config.Node.DisableHttpCharacterFilter,
+            RejectUnprintablePaths = !config.Node.DisableHttpCharacterFilter,
             DefaultAclPolicy = config.Acl.Settings.DefaultPolicy,
             ResponseHeaders = config.Http.ResponseHeaders,
             TranslateWanAddresses = config.Addresses.TranslateWan,
@@ -82,7 +82,7 @@ internal static partial class HttpInterface
             WritersFrom = config.Http.WriterNetworks,
             AllowedHosts = config.Http.AllowedHosts,
             ConnectionsPerClientMax = config.Limits.HttpMaxConnectionsPerClient,
-            Descriptors = ConnectionDescriptors.LimitOf(loggers),
+            Descriptors = ConnectionDescriptors.CreateLimit(loggers),
         };
 
     [LoggerMessage(
@@ -90,5 +90,5 @@ internal static partial class HttpInterface
         Level = LogLevel.Warning,
         Message = "HTTPS client rejected: from={Client} error={Reason} suppressed={Suppressed}"
     )]
-    private static partial void LogClientRefused(ILogger logger, EndPoint? client, string reason, long suppressed);
+    private static partial void LogClientRejected(ILogger logger, EndPoint? client, string reason, long suppressed);
 }

@@ -18,11 +18,11 @@ internal static class JoinDiscovery
         return await ProvidersOn(network).FindAsync(entry, cancellationToken);
     }
 
-    /// <inheritdoc cref="JoinProviders.FaultOf(string)"/>
-    public static string? FaultOf(string entry)
+    /// <inheritdoc cref="JoinProviders.Validate(string)"/>
+    public static string? Validate(string entry)
     {
         using var network = Connect(TlsClient.Default);
-        return ProvidersOn(network).FaultOf(entry);
+        return ProvidersOn(network).Validate(entry);
     }
 
     private static JoinProviders ProvidersOn(HttpMessageInvoker network) =>

@@ -42,7 +42,7 @@ internal sealed partial class NodeInterfaces(
         CancellationToken stopping
     )
     {
-        _grpc = new GrpcPorts(agent, role, StartDns(background).AnswerAsync, certificates, loggers);
+        _grpc = new GrpcPorts(agent, role, StartDns(background).RespondAsync, certificates, loggers);
         _grpc.Start(background, stopping);
         var api = new ApiAgent(agent, control, view, role.Snapshots) { Proxies = _grpc.Xds.Proxies };
         _http = HttpInterface.Create(_config, api, role.Queue, certificates, access, loggers);

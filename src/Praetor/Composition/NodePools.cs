@@ -29,7 +29,7 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
 
     private async ValueTask<AgentPools> OpenAsync(IDisk disk, Func<PoolWorld, ValueTask<AgentPools>> open)
     {
-        var descriptors = ConnectionDescriptors.LimitOf(loggers);
+        var descriptors = ConnectionDescriptors.CreateLimit(loggers);
         try
         {
             return await open(

@@ -128,11 +128,11 @@ internal sealed class NodeTelemetry : IDisposable
             {
                 _spans = new SpanExport(new SpanCollector(_tracesAddress), _resource, Metrics, failures.Report);
             }
-            catch (NotSupportedException refused)
+            catch (NotSupportedException failure)
             {
                 // Such variables are often set for all programs of a machine, and the agent matters more than its
                 // traces.
-                failures.Report($"no traces are sent: {refused.Message}");
+                failures.Report($"no traces are sent: {failure.Message}");
             }
         }
 
@@ -160,9 +160,9 @@ internal sealed class NodeTelemetry : IDisposable
         {
             await socket.ConnectAsync(ended.Token);
         }
-        catch (IOException refused)
+        catch (IOException failure)
         {
-            throw new StartException($"failed to start telemetry: {refused.Message}");
+            throw new StartException($"failed to start telemetry: {failure.Message}");
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {

@@ -30,7 +30,7 @@ internal sealed class RaftDialer(ServerDialer dialer, GossipPool lan, string dat
     /// Raft knows addresses only. A server that gossip does not know yet is tried without TLS, if that is permitted.
     /// </summary>
     private ServerAddress ServerAt(string address) =>
-        lan.View.Members.Select(static member => ServerMember.Of(member.Name, member.Address, member.Tags)?.Address)
+        lan.View.Members.Select(static member => ServerMember.From(member.Name, member.Address, member.Tags)?.Address)
             .FirstOrDefault(server => server?.Address == address)
         ?? new ServerAddress("", datacenter, address, UsesTls: false);
 }

@@ -118,7 +118,7 @@ internal sealed class ServerRole : IAgentRole
             config.Audit.IncludesRpc ? access.Audit : null
         );
         _grpcCalls = calls with { Source = "grpc" };
-        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
+        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
         _grpcServer = new GrpcServer(ServicesOfPort(config), Queue, TimeProvider.System, loggers, meters);
         _port = new ServerPort(
             PortOptionsOf(config, calls, tls, loggers, meters),
@@ -159,9 +159,9 @@ internal sealed class ServerRole : IAgentRole
 
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
-        if ((_server.FaultOfSettings ?? _presence.FaultOfAbsence(_absenceMax)) is { } refusal)
+        if ((_server.ValidateSettings ?? _presence.ValidateAbsence(_absenceMax)) is { } rejection)
         {
-            throw new StartException(refusal);
+            throw new StartException(rejection);
         }
 
         _port.Bind();
@@ -335,15 +335,15 @@ internal sealed class ServerRole : IAgentRole
             GossipPackets = _federation is null ? null : _federation.Pool.ServePacketsAsync,
             GossipStream = _federation is null ? null : _federation.Pool.ServeStreamAsync,
             Queue = Queue,
-            DenialOfLarge = DenialOfLargeAsync,
+            AuthorizeLarge = AuthorizeLargeAsync,
             HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
             ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,
-            Descriptors = ConnectionDescriptors.LimitOf(loggers),
+            Descriptors = ConnectionDescriptors.CreateLimit(loggers),
             Tls = tls.Current,
             Meters = meters,
         };
 
-    private async ValueTask<RpcError?> DenialOfLargeAsync(string token, CancellationToken cancellationToken) =>
+    private async ValueTask<RpcError?> AuthorizeLargeAsync(string token, CancellationToken cancellationToken) =>
         (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var permissions, out var unknown)
             ? permissions.RequireForLargeRequest()
             : unknown;

@@ -9,7 +9,7 @@ namespace Praetor.Composition;
 internal static class Unsupported
 {
     /// <summary>Returns the error that prevents the start, or null.</summary>
-    public static string? FaultOf(AgentConfig config) =>
+    public static string? Validate(AgentConfig config) =>
         config switch
         {
             { Logging.EnableSyslog: true } when OperatingSystem.IsWindows() =>

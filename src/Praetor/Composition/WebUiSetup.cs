@@ -25,7 +25,7 @@ internal static class WebUiSetup
             {
                 Config = () => agent.Config,
                 IsEmbedded = isEmbedded,
-                ReadFile = isEmbedded ? ReadResourceAsync : new ServedFolder(ui.Directory).ReadAsync,
+                ReadFile = isEmbedded ? ReadResourceAsync : new ServedDirectory(ui.Directory).ReadAsync,
                 ReadScript = File.ReadAllTextAsync,
                 QueryMetricsBackend = MetricsBackend.GetAsync,
                 Entropy = new SystemEntropy(),

@@ -28,7 +28,7 @@ internal sealed class DemoCluster : IDisposable
     // The resolution of the measured election time.
     private static readonly TimeSpan ElectionPollInterval = TimeSpan.FromMilliseconds(5);
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-demo-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-demo-");
 
     // Guards the processes, by name.
     private readonly Lock _gate = new();
@@ -135,7 +135,7 @@ internal sealed class DemoCluster : IDisposable
     {
         Processes().ForEach(static it => it.Dispose());
         Client.Dispose();
-        _folder.Delete(recursive: true);
+        _directory.Delete(recursive: true);
     }
 
     /// <summary>
@@ -173,7 +173,7 @@ internal sealed class DemoCluster : IDisposable
 
     private void StartAgent(string name, string settings)
     {
-        var path = Path.Combine(_folder.FullName, name);
+        var path = Path.Combine(_directory.FullName, name);
         var text = $"""
             node_name = "{name}", data_dir = {GoQuote.QuoteWhole(path)}, bind_addr = "127.0.0.1"
             retry_join = [{string.Join(

@@ -46,13 +46,13 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
             if (!match.Groups["key"].Success)
             {
                 values.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(match.Groups["name"].Value), ValueOf(match));
-                return TextOf(match);
+                return GetText(match);
             }
 
             var value = match.Groups["value"].Value;
             var first = Placeholder.Match(value);
             values[match.Groups["key"].Value] =
-                first.Value == value ? ValueOf(first) : Placeholder.Replace(value, TextOf);
+                first.Value == value ? ValueOf(first) : Placeholder.Replace(value, GetText);
             return "";
         }
     }
@@ -61,21 +61,21 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
     {
         if (match.Groups["key"].Success)
         {
-            return match.Groups["lead"].Value + Quoted(Placeholder.Replace(match.Groups["value"].Value, TextOf));
+            return match.Groups["lead"].Value + Quoted(Placeholder.Replace(match.Groups["value"].Value, GetText));
         }
 
         // Within the sentence, a value is quoted only if it looks like a field, or if it could hide the fields after it
         // in a quotation.
-        var text = TextOf(match);
+        var text = GetText(match);
         return CouldForgeField.IsMatch(text) || text.Count(static it => it == '"') % 2 == 1 ? Quoted(text) : text;
     }
 
     private object ValueOf(Match placeholder) =>
         Find(placeholder.Groups["name"].Value) is (bool or int or long or ulong) and var plain
             ? plain
-            : TextOf(placeholder);
+            : GetText(placeholder);
 
-    private string TextOf(Match placeholder) =>
+    private string GetText(Match placeholder) =>
         Find(placeholder.Groups["name"].Value) switch
         {
             IFormattable value => value.ToString(placeholder.Groups["format"].Value, CultureInfo.InvariantCulture),

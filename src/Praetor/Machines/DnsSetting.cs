@@ -28,7 +28,7 @@ internal sealed class DnsSetting(ApiClient client)
     public async Task<string> TurnOnAsync(string policy, CancellationToken cancellationToken)
     {
         var found = await PolicyAsync(policy, cancellationToken);
-        if (DnsPolicy.FaultOf(found.Name, found.Rules) is { } fault)
+        if (DnsPolicy.Validate(found.Name, found.Rules) is { } fault)
         {
             throw new CommandException($"Nothing was changed, because every node gets the DNS token, and {fault}.");
         }

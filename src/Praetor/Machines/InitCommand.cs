@@ -170,12 +170,12 @@ internal sealed class InitCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
-        var (folder, management) = (Directory.CreateTempSubdirectory("praetor-"), _ids.NewUuid());
+        var (directory, management) = (Directory.CreateTempSubdirectory("praetor-"), _ids.NewUuid());
         try
         {
             var (path, address) = (
-                Path.Combine(folder.FullName, "init.hcl"),
-                $"unix://{Path.Combine(folder.FullName, "api")}"
+                Path.Combine(directory.FullName, "init.hcl"),
+                $"unix://{Path.Combine(directory.FullName, "api")}"
             );
             var settings = $$"""
                 bootstrap_expect = 1
@@ -187,7 +187,7 @@ internal sealed class InitCommand : SetUpCommand
                 {{(backup is null ? "" : $"encrypt = {GoQuote.QuoteWhole(admission.GossipKey)}")}}
                 """;
             await File.WriteAllTextAsync(path, settings, cancellationToken);
-            using var server = new ChildProgram("agent", "-config-dir", files.ConfigFolder, "-config-file", path);
+            using var server = new ChildProgram("agent", "-config-dir", files.ConfigDir, "-config-file", path);
             using var client = new ApiClient(new ClientSettings { Address = address, Token = management });
             await ChildProgram.RetryAsync(
                 [server],
@@ -210,7 +210,7 @@ internal sealed class InitCommand : SetUpCommand
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 
@@ -266,7 +266,7 @@ internal sealed class InitCommand : SetUpCommand
             cancellationToken
         );
         return $"""
-            {files.Node} is the first server of {servers.Datacenter}. Its configuration is in {files.ConfigFolder}.
+            {files.Node} is the first server of {servers.Datacenter}. Its configuration is in {files.ConfigDir}.
 
             The management token has all permissions. It is shown only now, so put it in a secret store:
                 export CONSUL_HTTP_TOKEN={management}
@@ -280,7 +280,7 @@ internal sealed class InitCommand : SetUpCommand
             Both join tokens expire in an hour. To create new ones, run `praetor machine invite`.
 
             The web UI: {files.WebUiAddress() ?? "turned off by another configuration file"}
-            Its certificate is signed by the CA in {Path.Combine(files.ConfigFolder, Invitations.CAFile)}.
+            Its certificate is signed by the CA in {Path.Combine(files.ConfigDir, Invitations.CAFile)}.
             """;
     }
 }

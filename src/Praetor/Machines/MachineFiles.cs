@@ -30,9 +30,9 @@ internal sealed record MachineFiles
 
     private static readonly string[] Names = [Settings, Role, Secrets, CAKey, Invitations.CAFile];
 
-    public required string ConfigFolder { get; init; }
+    public required string ConfigDir { get; init; }
 
-    public required string DataFolder { get; init; }
+    public required string DataDir { get; init; }
 
     public required string Node { get; init; }
 
@@ -41,7 +41,7 @@ internal sealed record MachineFiles
     private string OwnSettings =>
         $"""
             node_name  = {QuoteWhole(Node)}
-            data_dir   = {QuoteWhole(DataFolder)}
+            data_dir   = {QuoteWhole(DataDir)}
             bind_addr  = {QuoteWhole(Bind)}
             """;
 
@@ -51,7 +51,7 @@ internal sealed record MachineFiles
     public async Task SetUpAsync(Func<AgentConfig, Task> write)
     {
         // The lock is in a subdirectory, because an agent warns about unknown files in its configuration directory.
-        var disk = new FileDisk(ConfigFolder);
+        var disk = new FileDisk(ConfigDir);
         disk.CreateDirectory("tls");
         using var held = disk.Lock("tls/set-up.lock");
         var present = await PrepareAsync();
@@ -92,16 +92,16 @@ internal sealed record MachineFiles
     private async Task<AgentConfig> PrepareAsync()
     {
         if (
-            Names.Select(PathOf).Concat(DataEntries().Select(static it => it.FullName)).FirstOrDefault(Path.Exists) is
+            Names.Select(GetPath).Concat(DataEntries().Select(static it => it.FullName)).FirstOrDefault(Path.Exists) is
             { } found
         )
         {
             throw new CommandException(
-                $"This machine seems to be set up already: {found} exists. Nothing was changed.\nIf an init or join was killed here and no agent has run since, empty {DataFolder}, and remove from {ConfigFolder}: {string.Join(' ', Names)}"
+                $"This machine seems to be set up already: {found} exists. Nothing was changed.\nIf an init or join was killed here and no agent has run since, empty {DataDir}, and remove from {ConfigDir}: {string.Join(' ', Names)}"
             );
         }
 
-        foreach (var disk in new FileDisk[] { new(ConfigFolder), new(DataFolder) })
+        foreach (var disk in new FileDisk[] { new(ConfigDir), new(DataDir) })
         {
             disk.CreateDirectory("");
             disk.Delete(await ReplacedFile.PrepareAsync(disk, Settings, "\n"u8.ToArray()));
@@ -144,13 +144,13 @@ internal sealed record MachineFiles
         var config = Load();
         if (OverriddenIn(config, admission) is { } key)
         {
-            throw new CommandException($"Another file in {ConfigFolder} overrides {key} of {Settings}.");
+            throw new CommandException($"Another file in {ConfigDir} overrides {key} of {Settings}.");
         }
 
         if (config is { Node.Server: true, Acl.DefaultToken.Length: > 0 })
         {
             throw new CommandException(
-                $"Another file in {ConfigFolder} sets acl.tokens.default. Remove that setting, because every client "
+                $"Another file in {ConfigDir} sets acl.tokens.default. Remove that setting, because every client "
                     + "that reaches this server's HTTPS port would get that token."
             );
         }
@@ -169,7 +169,7 @@ internal sealed record MachineFiles
             },
             identity.CACertificates
         );
-        var disk = new FileDisk(DataFolder);
+        var disk = new FileDisk(DataDir);
         await AgentPools.SaveKeysAsync(disk, keys, isServer: true);
         disk.Delete(Certificate);
         disk.SyncDirectory("");
@@ -190,7 +190,7 @@ internal sealed record MachineFiles
 
     private string? OverriddenIn(AgentConfig config, Admission admission)
     {
-        if (config.Node.DataDirectory != DataFolder)
+        if (config.Node.DataDirectory != DataDir)
         {
             return "data_dir";
         }
@@ -226,7 +226,7 @@ internal sealed record MachineFiles
     /// <summary>
     /// Undoes a failed attempt. <see cref="PrepareAsync"/> has checked that none of the files existed before.
     /// </summary>
-    private void Delete() => Array.ForEach(Names, name => File.Delete(PathOf(name)));
+    private void Delete() => Array.ForEach(Names, name => File.Delete(GetPath(name)));
 
     /// <summary>Removes what the server of a failed <c>init</c> has written.</summary>
     /// <exception cref="StorageException">
@@ -234,29 +234,29 @@ internal sealed record MachineFiles
     /// </exception>
     public void DeleteData()
     {
-        using var held = new FileDisk(DataFolder).Lock(DataDirectory.LockFile);
-        DataEntries().OfType<DirectoryInfo>().ToList().ForEach(static folder => folder.Delete(recursive: true));
+        using var held = new FileDisk(DataDir).Lock(DataDirectory.LockFile);
+        DataEntries().OfType<DirectoryInfo>().ToList().ForEach(static directory => directory.Delete(recursive: true));
         DataEntries().ForEach(static file => file.Delete());
     }
 
     private List<FileSystemInfo> DataEntries() =>
-        Directory.Exists(DataFolder)
+        Directory.Exists(DataDir)
             ?
             [
-                .. new DirectoryInfo(DataFolder)
+                .. new DirectoryInfo(DataDir)
                     .GetFileSystemInfos()
                     .Where(it => it.Name is not ("lost+found" or DataDirectory.LockFile) && !HoldsConfiguration(it)),
             ]
             : [];
 
     private bool HoldsConfiguration(FileSystemInfo entry) =>
-        Path.GetFullPath(PathOf(CAKey))
+        Path.GetFullPath(GetPath(CAKey))
             .StartsWith(entry.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private AgentConfig Load(params string[] fragments)
     {
         var outcome = AgentConfigLoader.Load(
-            new ConfigInput { Paths = [ConfigFolder], Fragments = fragments },
+            new ConfigInput { Paths = [ConfigDir], Fragments = fragments },
             new ConfigFiles(),
             new MachineNetwork()
         );
@@ -284,7 +284,7 @@ internal sealed record MachineFiles
             }
             tls {
               internal_rpc {
-                ca_file                = {{QuoteWhole(PathOf(Invitations.CAFile))}}
+                ca_file                = {{QuoteWhole(GetPath(Invitations.CAFile))}}
                 verify_outgoing        = true
                 verify_server_hostname = true
               }
@@ -296,17 +296,17 @@ internal sealed record MachineFiles
         $$"""
             server = true
             auto_encrypt { allow_tls = true }
-            machines { ca_key_file = {{QuoteWhole(PathOf(CAKey))}} }
+            machines { ca_key_file = {{QuoteWhole(GetPath(CAKey))}} }
             tls {
               internal_rpc {
                 # The server writes and renews this file.
-                cert_file       = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
-                key_file        = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
+                cert_file       = {{QuoteWhole(Path.Combine(DataDir, Certificate))}}
+                key_file        = {{QuoteWhole(Path.Combine(DataDir, Certificate))}}
                 verify_incoming = true
               }
               https {
-                cert_file = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
-                key_file  = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
+                cert_file = {{QuoteWhole(Path.Combine(DataDir, Certificate))}}
+                key_file  = {{QuoteWhole(Path.Combine(DataDir, Certificate))}}
               }
             }
             # The web UI, the metrics and the rest of the API, for other hosts. ACLs apply to every request.
@@ -320,7 +320,7 @@ internal sealed record MachineFiles
             """;
 
     private ValueTask WriteAsync(string name, string text) =>
-        ReplacedFile.WriteAsync(new FileDisk(ConfigFolder), name, Encoding.UTF8.GetBytes(text));
+        ReplacedFile.WriteAsync(new FileDisk(ConfigDir), name, Encoding.UTF8.GetBytes(text));
 
-    private string PathOf(string name) => Path.Combine(ConfigFolder, name);
+    private string GetPath(string name) => Path.Combine(ConfigDir, name);
 }

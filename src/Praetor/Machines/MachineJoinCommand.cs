@@ -64,7 +64,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
         );
         await files.WriteAsync(admission, caCertificates);
         context.Output.WriteLine(
-            $"{files.Node} is a {MachineTokens.RoleOf(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigFolder}."
+            $"{files.Node} is a {MachineTokens.GetRole(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigDir}."
         );
     }
 

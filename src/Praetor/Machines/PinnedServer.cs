@@ -51,7 +51,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         var link = LinkTo(token.Datacenter, address, trust, reason => rejection = reason);
         var response = await link.CallAsync(MachineMethods.Join, request, cancellationToken);
         return response.TryGet(out var admission, out error)
-            ? RpcResult.Of((admission, offered.Pem))
+            ? RpcResult.Success((admission, offered.Pem))
             : rejection ?? error;
     }
 
@@ -97,12 +97,12 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             await tls.AuthenticateAsClientAsync(options, cancellationToken);
             return tls;
         }
-        catch (AuthenticationException refused)
+        catch (AuthenticationException failure)
         {
             await tls.DisposeAsync();
-            var rejection = RpcError.Invalid($"TLS handshake failed: {refused.Message}");
+            var rejection = RpcError.Invalid($"TLS handshake failed: {failure.Message}");
             rejected(rejection);
-            throw new IOException(rejection.Text, refused);
+            throw new IOException(rejection.Text, failure);
         }
     }
 }

@@ -24,20 +24,20 @@ internal abstract class SetUpCommand : Command
 
     private static readonly string[] UnitRoots = ["/etc", "/lib", "/usr/lib"];
 
-    private readonly GoFlag<string> _configFolder;
-    private readonly GoFlag<string> _dataFolder;
+    private readonly GoFlag<string> _configDirectory;
+    private readonly GoFlag<string> _dataDirectory;
     private readonly GoFlag<string> _node;
     private readonly GoFlag<string> _bind;
     private readonly GoFlag<bool> _starts;
 
     protected SetUpCommand()
     {
-        _configFolder = Flags.AddString(
+        _configDirectory = Flags.AddString(
             "config-dir",
-            Invitations.ConfigFolder,
+            Invitations.ConfigDir,
             "The directory to which the configuration is written."
         );
-        _dataFolder = Flags.AddString("data-dir", "/opt/consul", "The agent's data directory. It must be empty.");
+        _dataDirectory = Flags.AddString("data-dir", "/opt/consul", "The agent's data directory. It must be empty.");
         _node = Flags.AddString(
             "node",
             "",
@@ -58,7 +58,7 @@ internal abstract class SetUpCommand : Command
 
     private bool IsForService =>
         Environment.IsPrivilegedProcess
-        && Path.TrimEndingDirectorySeparator(_configFolder.Value) == Invitations.ConfigFolder
+        && Path.TrimEndingDirectorySeparator(_configDirectory.Value) == Invitations.ConfigDir
         && Directory.Exists("/run/systemd/system")
         && UnitRoots.Any(static root => File.Exists($"{root}/systemd/system/{Service}.service"));
 
@@ -139,8 +139,8 @@ internal abstract class SetUpCommand : Command
     {
         var files = new MachineFiles
         {
-            ConfigFolder = FullPathOf(_configFolder),
-            DataFolder = FullPathOf(_dataFolder),
+            ConfigDir = FullPathOf(_configDirectory),
+            DataDir = FullPathOf(_dataDirectory),
             Node = _node.Value.Length > 0 ? _node.Value : NameCase.Lower(Environment.MachineName),
             Bind = _bind.Value,
         };
@@ -150,7 +150,7 @@ internal abstract class SetUpCommand : Command
         {
             // The unit starts only if this file is not empty.
             await File.AppendAllTextAsync(
-                Path.Combine(files.ConfigFolder, "consul.hcl"),
+                Path.Combine(files.ConfigDir, "consul.hcl"),
                 "\n# praetor.hcl has the settings of the cluster.\n",
                 cancellationToken
             );
@@ -159,12 +159,12 @@ internal abstract class SetUpCommand : Command
 
         // The agent replaces this process, so that the list of processes no longer shows a join token.
         return _starts.Value
-            ? context.HandOver(_ => ChildProgram.LineOf("agent", "-config-dir", files.ConfigFolder), [])
+            ? context.HandOver(_ => ChildProgram.LineOf("agent", "-config-dir", files.ConfigDir), [])
             : ExitCodes.Success;
     }
 
-    private static string FullPathOf(GoFlag<string> folder) =>
-        folder.Value.Length > 0
-            ? Path.GetFullPath(folder.Value)
-            : throw new CommandException($"-{folder.Name} cannot be empty.");
+    private static string FullPathOf(GoFlag<string> directory) =>
+        directory.Value.Length > 0
+            ? Path.GetFullPath(directory.Value)
+            : throw new CommandException($"-{directory.Name} cannot be empty.");
 }

@@ -37,7 +37,7 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
         {
             var hash = await ReadAsync(name, it => CopyAndHashAsync(it, copy, cancellationToken));
             var file = await ReadAsync(BackupName.IdentityOf(name), it => ReadIdentityAsync(it, cancellationToken));
-            return FaultOf(IdentityFile.Open(file, key, hash, out var identity)) is { } reason
+            return Validate(IdentityFile.Open(file, key, hash, out var identity)) is { } reason
                 ? throw Rejection(reason)
                 : new VerifiedBackup(identity, copy);
         }
@@ -103,7 +103,7 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
         return bytes[..length];
     }
 
-    private static string? FaultOf(IdentityOutcome outcome) =>
+    private static string? Validate(IdentityOutcome outcome) =>
         outcome switch
         {
             IdentityOutcome.Opened => null,

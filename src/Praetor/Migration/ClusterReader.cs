@@ -63,7 +63,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
                     ?? []
                 : [],
             BindingRules = hasAcls
-                ? await GetAsync(AuthMethods, "/v1/acl/binding-rules", ConsulJson.RecordsOf<AclBindingRule>) ?? []
+                ? await GetAsync(AuthMethods, "/v1/acl/binding-rules", ConsulJson.ParseRecords<AclBindingRule>) ?? []
                 : [],
             // No endpoint outside of /v1/internal lists the instances of all services.
             Nodes =
@@ -84,12 +84,12 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
                 await GetAsync(
                     new(Areas.Intentions, "intentions", "service:read on all names"),
                     "/v1/connect/intentions",
-                    ConsulJson.RecordsOf<Intention>
+                    ConsulJson.ParseRecords<Intention>
                 ) ?? [],
             CA = await GetAsync(
                 new(Areas.CA, "the CA configuration", "operator:write"),
                 "/v1/connect/ca/configuration",
-                ConsulJson.RecordOf<CAConfiguration>
+                ConsulJson.ParseRecord<CAConfiguration>
             ),
             Unread = _unread,
         };
@@ -131,7 +131,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
             "/v1/acl/tokens",
             static json => json.AsList().ToLookup(ConsulJson.IsLegacyToken, ConsulJson.TokenOf)
         );
-        var roles = await GetAsync(AclObjects, "/v1/acl/roles", ConsulJson.RecordsOf<AclRole>);
+        var roles = await GetAsync(AclObjects, "/v1/acl/roles", ConsulJson.ParseRecords<AclRole>);
         var policies = await GetEachAsync<AclPolicy>(AclObjects, "/v1/acl/policies", "/v1/acl/policy/", "ID");
         return own is null || tokens is null || roles is null || policies is null
             ? null
@@ -154,7 +154,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         foreach (var name in names)
         {
             if (
-                await GetAsync(source, pathPrefix + Uri.EscapeDataString(name), ConsulJson.RecordOf<T>)
+                await GetAsync(source, pathPrefix + Uri.EscapeDataString(name), ConsulJson.ParseRecord<T>)
                 is not { } record
             )
             {

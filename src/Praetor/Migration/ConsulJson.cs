@@ -35,11 +35,11 @@ internal static class ConsulJson
             json.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null ? [] : [.. json.EnumerateArray()];
     }
 
-    public static T RecordOf<T>(JsonElement json)
+    public static T ParseRecord<T>(JsonElement json)
         where T : IJsonRecord<T> => GoJson.Decode<T>(JsonMarshal.GetRawUtf8Value(json));
 
-    public static List<T> RecordsOf<T>(JsonElement json)
-        where T : IJsonRecord<T> => json.AsList().ConvertAll(RecordOf<T>);
+    public static List<T> ParseRecords<T>(JsonElement json)
+        where T : IJsonRecord<T> => json.AsList().ConvertAll(ParseRecord<T>);
 
     public static List<Member> MembersOf(JsonElement json) =>
         [
@@ -100,7 +100,7 @@ internal static class ConsulJson
                 ? int.CreateSaturating(port.GetDouble())
                 : 0,
             Proxy = json.Get("Proxy") is { ValueKind: JsonValueKind.Object } proxy
-                ? RecordOf<ConnectProxyConfig>(proxy)
+                ? ParseRecord<ConnectProxyConfig>(proxy)
                 : ConnectProxyConfig.Empty,
         };
 
@@ -108,7 +108,7 @@ internal static class ConsulJson
         [
             .. from query in json.AsList()
             where query.Get("Template").Get("Type").AsText().Length > 0
-            select RecordOf<PreparedQuery>(query) with
+            select ParseRecord<PreparedQuery>(query) with
             {
                 Token = "",
             },
@@ -122,7 +122,7 @@ internal static class ConsulJson
             throw new JsonException("a config entry is not an object");
         }
 
-        if (ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), text, out var entry, out var fault))
+        if (ConfigEntryText.TryRead(ConfigEntryKinds.Get(kind), text, out var entry, out var fault))
         {
             return (entry, null);
         }
@@ -142,10 +142,10 @@ internal static class ConsulJson
         {
             AccessorID = json.Get("AccessorID").AsText(),
             Description = json.Get("Description").AsText(),
-            Policies = RecordsOf<AclLink>(json.Get("Policies")),
-            Roles = RecordsOf<AclLink>(json.Get("Roles")),
-            ServiceIdentities = RecordsOf<AclServiceIdentity>(json.Get("ServiceIdentities")),
-            NodeIdentities = RecordsOf<AclNodeIdentity>(json.Get("NodeIdentities")),
-            TemplatedPolicies = RecordsOf<AclTemplatedPolicy>(json.Get("TemplatedPolicies")),
+            Policies = ParseRecords<AclLink>(json.Get("Policies")),
+            Roles = ParseRecords<AclLink>(json.Get("Roles")),
+            ServiceIdentities = ParseRecords<AclServiceIdentity>(json.Get("ServiceIdentities")),
+            NodeIdentities = ParseRecords<AclNodeIdentity>(json.Get("NodeIdentities")),
+            TemplatedPolicies = ParseRecords<AclTemplatedPolicy>(json.Get("TemplatedPolicies")),
         };
 }

@@ -71,7 +71,7 @@ internal sealed class MigrateCheckCommand : ApiCommand
             async client =>
             {
                 var cluster = await new ClusterReader(client.Transport, context.Clock, cancellationToken).ReadAsync();
-                var findings = MigrationCheck.Of(cluster, local, JoinDiscovery.FaultOf);
+                var findings = MigrationCheck.Of(cluster, local, JoinDiscovery.Validate);
                 var memory = int.CreateSaturating(_memory.Value);
                 if (
                     memory > 0
@@ -121,11 +121,11 @@ internal sealed class MigrateCheckCommand : ApiCommand
         return new LocalInventory(
             paths.Count > 0 ? string.Join(", ", paths) : "-hcl",
             outcome,
-            outcome.Config is { } config ? FaultOfTlsFiles(config) : null
+            outcome.Config is { } config ? ValidateTlsFiles(config) : null
         );
     }
 
-    private static string? FaultOfTlsFiles(AgentConfig config)
+    private static string? ValidateTlsFiles(AgentConfig config)
     {
         try
         {
@@ -151,8 +151,8 @@ internal sealed class MigrateCheckCommand : ApiCommand
     {
         public ConfigPathKind Examine(string path, out string reason) => files.Examine(path, out reason);
 
-        public IReadOnlyList<string> List(string folder, out string reason) =>
-            files.List(folder, out reason) ?? throw Unreadable(folder, reason);
+        public IReadOnlyList<string> List(string directory, out string reason) =>
+            files.List(directory, out reason) ?? throw Unreadable(directory, reason);
 
         public string Read(string path, out string reason) =>
             files.Read(path, out reason) ?? throw Unreadable(path, reason);

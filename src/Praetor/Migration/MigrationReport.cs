@@ -19,12 +19,12 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
     {
         get
         {
-            if (CountOf(Severity.WouldBreak) > 0)
+            if (CountFindings(Severity.WouldBreak) > 0)
             {
                 return WouldBreak;
             }
 
-            return CountOf(Severity.NotChecked) > 0 ? Incomplete : ExitCodes.Success;
+            return CountFindings(Severity.NotChecked) > 0 ? Incomplete : ExitCodes.Success;
         }
     }
 
@@ -62,10 +62,10 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
 
         output.WriteLine(
             Invariant(
-                $"Would break: {CountOf(Severity.WouldBreak)}. Behaves differently: {CountOf(Severity.BehavesDifferently)}. Not checked: {CountOf(Severity.NotChecked)}."
+                $"Would break: {CountFindings(Severity.WouldBreak)}. Behaves differently: {CountFindings(Severity.BehavesDifferently)}. Not checked: {CountFindings(Severity.NotChecked)}."
             )
         );
-        if (CountOf(Severity.NotChecked) > 0)
+        if (CountFindings(Severity.NotChecked) > 0)
         {
             output.WriteLine("The check is incomplete. What was not checked may also break.");
         }
@@ -105,7 +105,7 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
         output.WriteLine("");
     }
 
-    private int CountOf(Severity severity) => findings.Count(it => it.Severity == severity);
+    private int CountFindings(Severity severity) => findings.Count(it => it.Severity == severity);
 
     private static (string Text, string Json) NamesOf(Severity severity) =>
         severity switch

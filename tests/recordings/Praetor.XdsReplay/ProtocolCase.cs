@@ -47,7 +47,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         {
             foreach (var (at, each) in _events.Index())
             {
-                if (await FaultOfAsync(each, at, agents) is { } fault)
+                if (await ValidateAsync(each, at, agents) is { } fault)
                 {
                     throw new ReplayException($"event {at}, {each.ToJsonString()}: {fault}");
                 }
@@ -59,7 +59,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         }
     }
 
-    private async Task<string?> FaultOfAsync(JsonNode step, int at, IReadOnlyList<RunningAgent> agents)
+    private async Task<string?> ValidateAsync(JsonNode step, int at, IReadOnlyList<RunningAgent> agents)
     {
         var (agent, name) = (agents[^1], step["stream"]?.ToString() ?? "");
         if (step["open"] is not null)
@@ -78,11 +78,11 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
             : step["signal"] is not null ? TerminateAsync(agent)
             : Task.CompletedTask
         );
-        return step["dnsNames"] is not null ? await FaultOfTlsAsync(step, agent)
-            : name.Length == 0 ? (step["end"] is { } other ? FaultOf(other, await StateOfTheWorldAsync(agent)) : null)
-            : step["recv"] is not null ? await FaultOfResponseAsync(step, name)
-            : step["silence"] is not null ? await FaultOfSilenceAsync(name, at)
-            : step["end"] is { } end ? await FaultOfEndAsync(end, name, at)
+        return step["dnsNames"] is not null ? await ValidateTlsAsync(step, agent)
+            : name.Length == 0 ? (step["end"] is { } other ? Validate(other, await StateOfTheWorldAsync(agent)) : null)
+            : step["recv"] is not null ? await GetResponseFaultAsync(step, name)
+            : step["silence"] is not null ? await GetSilenceFaultAsync(name, at)
+            : step["end"] is { } end ? await GetEndFaultAsync(end, name, at)
             : null;
     }
 
@@ -108,7 +108,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         return request;
     }
 
-    private async Task<string?> FaultOfResponseAsync(JsonNode step, string name)
+    private async Task<string?> GetResponseFaultAsync(JsonNode step, string name)
     {
         var (call, next) = _streams[name];
         if (!await EndsAsync(next, RunningAgent.WaitMax) || await next is not { } response)
@@ -132,7 +132,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
     /// <summary>
     /// A stream may end earlier than Consul's, which notices a deleted token only with the next change.
     /// </summary>
-    private async Task<string?> FaultOfSilenceAsync(string name, int at)
+    private async Task<string?> GetSilenceFaultAsync(string name, int at)
     {
         var (call, next) = _streams[name];
         var mayEnd = _events.Skip(at + 1).FirstOrDefault(it => it["stream"]?.ToString() == name)?["end"] is not null;
@@ -143,7 +143,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
     }
 
     /// <summary>Which streams a server drains is its choice, so only their number counts.</summary>
-    private async Task<string?> FaultOfEndAsync(JsonNode end, string name, int at)
+    private async Task<string?> GetEndFaultAsync(JsonNode end, string name, int at)
     {
         if ((int)end["code"]! == (int)StatusCode.ResourceExhausted)
         {
@@ -165,16 +165,16 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
 
             return _streams
                 .Values.Where(static it => it.Next.IsCompleted)
-                .Select(it => FaultOf(end, it.Call.End))
+                .Select(it => Validate(end, it.Call.End))
                 .FirstOrDefault(static it => it is not null);
         }
 
         await EndsAsync(_streams[name].Next, RunningAgent.WaitMax);
-        return FaultOf(end, _streams[name].Call.End);
+        return Validate(end, _streams[name].Call.End);
     }
 
     /// <summary>When the connection breaks, the status is made by the client's library.</summary>
-    private static string? FaultOf(JsonNode end, Status? status) =>
+    private static string? Validate(JsonNode end, Status? status) =>
         (int)end["code"]! == (int)StatusCode.Unavailable && status?.DebugException is not null ? null
         : (int?)status?.StatusCode == (int)end["code"]! && status?.Detail == end["message"]!.ToString() ? null
         : $"got {status?.ToString() ?? "no end"}";
@@ -189,7 +189,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         return call.GetStatus();
     }
 
-    private static async Task<string?> FaultOfTlsAsync(JsonNode step, RunningAgent agent)
+    private static async Task<string?> ValidateTlsAsync(JsonNode step, RunningAgent agent)
     {
         var shown = "";
         var handler = new SocketsHttpHandler

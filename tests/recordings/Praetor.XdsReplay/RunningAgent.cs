@@ -17,7 +17,7 @@ public sealed class RunningAgent : IAsyncDisposable
     // Below the ports that the system gives to outgoing connections.
     private static readonly int[] LastPort = [10_000 + (Environment.ProcessId % 20 * 1000)];
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-xds-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("praetor-xds-").FullName;
     private readonly StringBuilder _log = new();
     private readonly HttpClient _http = new();
     private readonly JsonObject _config;
@@ -53,7 +53,7 @@ public sealed class RunningAgent : IAsyncDisposable
             WriteServerCertificate(binary);
         }
 
-        File.WriteAllText(Path.Combine(_folder, "agent.json"), _config.ToJsonString());
+        File.WriteAllText(Path.Combine(_directory, "agent.json"), _config.ToJsonString());
         string[] arguments =
         [
             "agent",
@@ -63,7 +63,7 @@ public sealed class RunningAgent : IAsyncDisposable
         Process = Process.Start(
             new ProcessStartInfo(binary, arguments)
             {
-                WorkingDirectory = _folder,
+                WorkingDirectory = _directory,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             }
@@ -195,7 +195,7 @@ public sealed class RunningAgent : IAsyncDisposable
         await Process.WaitForExitAsync();
         Process.Dispose();
         _http.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        Directory.Delete(_directory, recursive: true);
     }
 
     /// <summary>The files that the recorded configuration names.</summary>
@@ -204,14 +204,14 @@ public sealed class RunningAgent : IAsyncDisposable
         foreach (var arguments in (string[])["tls ca create", $"tls cert create -server -node {_config["node_name"]}"])
         {
             using var command = Process.Start(
-                new ProcessStartInfo(binary, arguments) { WorkingDirectory = _folder, RedirectStandardOutput = true }
+                new ProcessStartInfo(binary, arguments) { WorkingDirectory = _directory, RedirectStandardOutput = true }
             )!;
             command.WaitForExit();
         }
 
-        File.Move(Path.Combine(_folder, "consul-agent-ca.pem"), Path.Combine(_folder, "rpc-ca.pem"));
-        File.Move(Path.Combine(_folder, "dc1-server-consul-0.pem"), Path.Combine(_folder, "rpc-cert.pem"));
-        File.Move(Path.Combine(_folder, "dc1-server-consul-0-key.pem"), Path.Combine(_folder, "rpc-key.pem"));
+        File.Move(Path.Combine(_directory, "consul-agent-ca.pem"), Path.Combine(_directory, "rpc-ca.pem"));
+        File.Move(Path.Combine(_directory, "dc1-server-consul-0.pem"), Path.Combine(_directory, "rpc-cert.pem"));
+        File.Move(Path.Combine(_directory, "dc1-server-consul-0-key.pem"), Path.Combine(_directory, "rpc-key.pem"));
     }
 
     private void Keep(object sender, DataReceivedEventArgs line)

@@ -183,7 +183,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     private static JsonNode? Decode(Resource resource)
     {
         var message = resource.Resource_.Unpack(EnvoyJson.Types);
-        return EnvoyRules.FaultOf(message, unpacks: true) is { } fault
+        return EnvoyRules.Validate(message, unpacks: true) is { } fault
             ? throw new ReplayException($"Envoy would refuse {resource.Name}: {fault}")
             : JsonNode.Parse(Formatter.Format(message));
     }

@@ -127,11 +127,11 @@ public abstract class TransportContract
         {
             var (here, gone) = (bind(), bind());
             await gone.DisposeAsync();
-            var refused = await Assert.ThrowsAsync<TransportException>(() =>
+            var rejected = await Assert.ThrowsAsync<TransportException>(() =>
                 here.DialAsync(gone.LocalAddress, CancellationToken.None).AsTask()
             );
-            Assert.Equal($"dial tcp {gone.LocalAddress}: connect: connection refused", refused.Message);
-            Assert.True(refused.IsAddressVacant);
+            Assert.Equal($"dial tcp {gone.LocalAddress}: connect: connection refused", rejected.Message);
+            Assert.True(rejected.IsAddressVacant);
             foreach (var address in Unreachable(gone.LocalAddress).Skip(1))
             {
                 await Assert.ThrowsAsync<TransportException>(() =>

@@ -87,7 +87,7 @@ public sealed class ReloadTests
         {
             agent.Local.Change(static view => view with { IsNodeInSync = true });
             var (config, view, counts) = (agent.Config, agent.Local.View, agent.CheckCounts);
-            var refused = ConfigOf(
+            var rejected = ConfigOf(
                 $$"""
                 node_meta = { color = "blue" }
                 discard_check_output = true
@@ -96,7 +96,7 @@ public sealed class ReloadTests
                 {{bad}}
                 """
             );
-            var fault = await agent.ReloadAsync(refused, CancellationToken.None);
+            var fault = await agent.ReloadAsync(rejected, CancellationToken.None);
             Assert.Equal(text, fault?.Text);
             Assert.Same(config, agent.Config);
             Assert.Equal("red", agent.LocalNode.Meta["color"]);

@@ -35,7 +35,7 @@ public sealed class AgentFlagsTests
     {
         var flags = new AgentFlags();
 
-        Assert.Equal(FlagOutcome.Refused, flags.Set.Parse([argument]));
+        Assert.Equal(FlagOutcome.Rejected, flags.Set.Parse([argument]));
         Assert.Equal(error, flags.Set.Error);
     }
 

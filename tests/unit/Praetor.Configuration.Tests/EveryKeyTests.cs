@@ -23,9 +23,9 @@ public sealed class EveryKeyTests
         var without = ConfigText.Of(Load("a.json", sample.Base()).Config!);
         var outcomes = Files.Select(file => Load(file, sample.Document())).ToList();
 
-        if (RefusalOf(path) is { } refusal)
+        if (GetRejection(path) is { } rejection)
         {
-            Assert.All(outcomes, outcome => Assert.Equal(refusal, outcome.ErrorText));
+            Assert.All(outcomes, outcome => Assert.Equal(rejection, outcome.ErrorText));
             return;
         }
 
@@ -201,7 +201,7 @@ public sealed class EveryKeyTests
         path == (isServer ? "skip_leave_on_interrupt" : "leave_on_terminate");
 
     /// <summary>What is said of keys that are known, and refused wherever they are set, or without others.</summary>
-    private static string? RefusalOf(string path) =>
+    private static string? GetRejection(string path) =>
         path switch
         {
             "segment" => "Network segments are not supported in this version of Consul",

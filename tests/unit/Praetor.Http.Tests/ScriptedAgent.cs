@@ -103,7 +103,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     {
         Requests.Add(request);
         return ValueTask.FromResult(
-            _response(request) is RpcError error ? error : RpcResult.Of((SavedSnapshot)_response(request))
+            _response(request) is RpcError error ? error : RpcResult.Success((SavedSnapshot)_response(request))
         );
     }
 
@@ -164,7 +164,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
             _response(Requests[^1]) switch
             {
                 RpcError error => error,
-                var reply => RpcResult.Of((TReply)reply),
+                var reply => RpcResult.Success((TReply)reply),
             }
         );
     }
@@ -195,7 +195,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
             return ConfigPathKind.Unreadable;
         }
 
-        public IReadOnlyList<string>? List(string folder, out string reason)
+        public IReadOnlyList<string>? List(string directory, out string reason)
         {
             reason = "";
             return [];

@@ -103,7 +103,7 @@ public sealed class QueryFollowerTests
             }
 
             await Task.Delay(TimeSpan.FromSeconds(secondsEach), _world, cancellationToken);
-            return responses[requested.Count - 1] is { } responded ? RpcResult.Of(responded) : RpcError.NoLeader;
+            return responses[requested.Count - 1] is { } responded ? RpcResult.Success(responded) : RpcError.NoLeader;
         }
     }
 }

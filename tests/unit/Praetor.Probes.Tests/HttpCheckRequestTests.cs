@@ -139,15 +139,15 @@ public sealed class HttpCheckRequestTests
     public async Task A_definition_that_cannot_be_sent_is_critical_with_a_plain_reason()
     {
         var type = new CheckType { Http = "http://127.0.0.1:1/" };
-        await AssertRefused(type with { Method = "PO ST" }, "net/http: invalid method \"PO ST\"");
-        await AssertRefused(
+        await AssertRejected(type with { Method = "PO ST" }, "net/http: invalid method \"PO ST\"");
+        await AssertRejected(
             type with
             {
                 Header = Headers(("Bad Name", "x")),
             },
             "Get \"http://127.0.0.1:1/\": net/http: invalid header field name \"Bad Name\""
         );
-        await AssertRefused(
+        await AssertRejected(
             type with
             {
                 Header = Headers(("X", "a\r\nb")),
@@ -164,7 +164,7 @@ public sealed class HttpCheckRequestTests
     [InlineData("ftp://web.internal/", "unsupported protocol scheme \"ftp\"")]
     [InlineData("http://", "invalid URL")]
     public Task A_URL_that_is_not_HTTP_is_critical_with_a_plain_reason(string url, string reason) =>
-        AssertRefused(new CheckType { Http = url }, $"Get \"{url}\": {reason}");
+        AssertRejected(new CheckType { Http = url }, $"Get \"{url}\": {reason}");
 
     /// <summary>It was shown as <c>[[::1]]:1</c>.</summary>
     [Fact]
@@ -174,7 +174,7 @@ public sealed class HttpCheckRequestTests
         Assert.StartsWith("Get \"http://[::1]:1/\": dial tcp [::1]:1: connect: ", output, StringComparison.Ordinal);
     }
 
-    private async Task AssertRefused(CheckType type, string output) =>
+    private async Task AssertRejected(CheckType type, string output) =>
         Assert.Equal((HealthStatus.Critical, output), await Probing.RunAsync(_probe, type));
 
     private static Func<string, string> RedirectTo(string location) =>

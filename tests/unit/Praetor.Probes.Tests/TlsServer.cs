@@ -103,7 +103,7 @@ internal sealed class TlsServer : IAsyncDisposable
             Request = Encoding.UTF8.GetString(buffer, 0, length);
             await tls.WriteAsync(Encoding.UTF8.GetBytes(Answer), _stopping.Token);
         }
-        catch (Exception refused) when (refused is IOException or AuthenticationException)
+        catch (Exception failure) when (failure is IOException or AuthenticationException)
         {
             // The client does not accept the certificate.
         }

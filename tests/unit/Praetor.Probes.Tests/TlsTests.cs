@@ -14,7 +14,7 @@ public sealed class TlsTests
     private static readonly TimeSpan Valid = TimeSpan.FromDays(10);
     private static readonly TimeSpan Expired = TimeSpan.FromDays(1);
 
-    public static TheoryData<string, string, string> Refusals =>
+    public static TheoryData<string, string, string> Rejections =>
         new()
         {
             { "web.internal", "web.internal", "x509: certificate signed by unknown authority" },
@@ -28,7 +28,7 @@ public sealed class TlsTests
         };
 
     [Theory]
-    [MemberData(nameof(Refusals))]
+    [MemberData(nameof(Rejections))]
     public async Task A_certificate_that_is_not_accepted_is_explained_in_Gos_words(
         string certified,
         string expected,

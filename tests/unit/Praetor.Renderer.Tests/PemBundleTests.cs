@@ -22,23 +22,23 @@ public sealed class PemBundleTests
     {
         var text = before + Leaf.TrimEnd().Replace("\n", lineEnd, StringComparison.Ordinal) + after;
 
-        Assert.Equal(Leaf, Assert.Single(PemBundle.Of(text).Certificates).Pem);
+        Assert.Equal(Leaf, Assert.Single(PemBundle.Parse(text).Certificates).Pem);
     }
 
     [Fact]
     public void Leaf_comes_first_and_each_certificate_once() =>
-        Assert.Equal([Leaf, CA], PemBundle.Of(CA + Leaf + CA + Leaf).Certificates.Select(static it => it.Pem));
+        Assert.Equal([Leaf, CA], PemBundle.Parse(CA + Leaf + CA + Leaf).Certificates.Select(static it => it.Pem));
 
     /// <summary>Bug: a lone certificate of an authority was taken for the leaf.</summary>
     [Fact]
     public void Only_a_single_leaf_of_the_requested_name_is_used_again()
     {
-        Assert.True(PemBundle.Of(CA + Leaf).IsIssuedTo("A.test"));
-        Assert.True(PemBundle.Of(Leaf).IsIssuedTo(commonName: null));
-        Assert.False(PemBundle.Of(Leaf).IsIssuedTo("b.test"));
-        Assert.False(PemBundle.Of(CA).IsIssuedTo("a.test"));
-        Assert.False(PemBundle.Of(Leaf + Certificate("b.test", isCA: false)).IsIssuedTo("a.test"));
-        Assert.False(PemBundle.Of(Leaf + PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])).IsIssuedTo("a.test"));
+        Assert.True(PemBundle.Parse(CA + Leaf).IsIssuedTo("A.test"));
+        Assert.True(PemBundle.Parse(Leaf).IsIssuedTo(commonName: null));
+        Assert.False(PemBundle.Parse(Leaf).IsIssuedTo("b.test"));
+        Assert.False(PemBundle.Parse(CA).IsIssuedTo("a.test"));
+        Assert.False(PemBundle.Parse(Leaf + Certificate("b.test", isCA: false)).IsIssuedTo("a.test"));
+        Assert.False(PemBundle.Parse(Leaf + PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])).IsIssuedTo("a.test"));
     }
 
     private static string Certificate(string name, bool isCA)

@@ -30,13 +30,13 @@ public sealed class PublishPaceTests
     [Fact]
     public void Pause_after_a_value_that_is_too_large_grows_until_one_is_written()
     {
-        Assert.Equal(15, _pace.AfterRefusal().TotalSeconds);
-        Assert.Equal(30, _pace.AfterRefusal().TotalSeconds);
-        Assert.True(_pace.IsRefused);
+        Assert.Equal(15, _pace.AfterRejection().TotalSeconds);
+        Assert.Equal(30, _pace.AfterRejection().TotalSeconds);
+        Assert.True(_pace.IsRejected);
 
         _pace.AfterWrite(TimeSpan.Zero);
 
-        Assert.False(_pace.IsRefused);
-        Assert.Equal(15, _pace.AfterRefusal().TotalSeconds);
+        Assert.False(_pace.IsRejected);
+        Assert.Equal(15, _pace.AfterRejection().TotalSeconds);
     }
 }

@@ -29,7 +29,7 @@ public sealed class AddressRaceTests : IDisposable
 
     [Fact]
     public async Task Failure_starts_the_next_attempt_without_the_delay() =>
-        Assert.Same(_winner, await RaceAsync(Long, RefuseAsync, AcceptAsync));
+        Assert.Same(_winner, await RaceAsync(Long, RejectAsync, AcceptAsync));
 
     [Fact]
     public async Task Prompt_connection_prevents_further_attempts() =>
@@ -73,7 +73,7 @@ public sealed class AddressRaceTests : IDisposable
     {
         var unreachable = Task.FromException<Socket>(new SocketException((int)SocketError.NetworkUnreachable));
 
-        var failure = await Assert.ThrowsAsync<SocketException>(() => RaceAsync(Long, RefuseAsync, _ => unreachable));
+        var failure = await Assert.ThrowsAsync<SocketException>(() => RaceAsync(Long, RejectAsync, _ => unreachable));
 
         Assert.Equal(SocketError.ConnectionRefused, failure.SocketErrorCode);
     }
@@ -108,6 +108,6 @@ public sealed class AddressRaceTests : IDisposable
     private static Task<Socket> SilentAsync(CancellationToken cancelled) =>
         new TaskCompletionSource<Socket>().Task.WaitAsync(cancelled);
 
-    private static Task<Socket> RefuseAsync(CancellationToken cancelled) =>
+    private static Task<Socket> RejectAsync(CancellationToken cancelled) =>
         Task.FromException<Socket>(new SocketException((int)SocketError.ConnectionRefused));
 }

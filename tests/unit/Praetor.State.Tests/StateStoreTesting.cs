@@ -21,7 +21,7 @@ internal sealed class StateStoreTesting
     {
         using var transaction = Store.Begin(++Index);
         var outcome = entry(transaction);
-        if (!outcome.IsRefused)
+        if (!outcome.IsRejected)
         {
             transaction.Commit();
         }

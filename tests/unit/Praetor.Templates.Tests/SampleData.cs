@@ -37,10 +37,10 @@ internal static class SampleData
                 ("S", "añb <&'\">"),
                 ("E", ""),
                 ("X", GoString.FromBytes([(byte)'a', 0xff, (byte)'\n'])),
-                ("Names", GoValues.ListOf(["x", "y z"])),
+                ("Names", GoValues.ToList(["x", "y z"])),
                 ("Any", new GoList(GoType.AnyList, [(nint)1, "two", null, 4.5])),
-                ("None", GoValues.ListOf([])),
-                ("Meta", new GoMap(GoType.MapOf(GoType.String, GoType.String), [("b", "2"), ("a", "1")])),
+                ("None", GoValues.ToList([])),
+                ("Meta", new GoMap(GoType.CreateMap(GoType.String, GoType.String), [("b", "2"), ("a", "1")])),
                 ("Tree", new GoMap(GoType.AnyMap, [("k", new GoMap(GoType.AnyMap, [("n", (nint)99)])), ("z", false)])),
                 ("Pair", new GoStruct(Pair, ["web", (nint)80])),
             ]

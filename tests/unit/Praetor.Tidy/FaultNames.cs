@@ -15,13 +15,13 @@ public sealed partial class FaultNames
             from line in Repository.Lines("src", ".cs")
             let retired = RetiredName().Match(line.Line)
             where retired.Success
-            select $"{line.Place}: {retired.Groups[1].Value}; call it FaultOf..., or DenialOf... if it checks rights";
+            select $"{line.Place}: {retired.Groups[1].Value}; call it FaultOf..., or Authorize... if it checks rights";
 
         Assert.Empty(wrong);
     }
 
     [GeneratedRegex(
-        @"(?:string|Error|Fault)\?>? ((?:Refus|Why|Problem|Obstacle|Conflict|Validate)\w*|Check|\w+Fault(?:Of)?)\("
+        @"(?:string|Error|Fault)\?>? ((?:Refus|Why|Problem|Obstacle|Conflict|FaultOf|DenialOf)\w*|Check|\w+Fault(?:Of)?)\("
     )]
     private static partial Regex RetiredName();
 }

@@ -10,7 +10,7 @@ namespace Praetor.Tidy;
 /// </summary>
 public sealed partial class FuzzTargets
 {
-    private const string KeptFolder = "tests/support/Praetor.TestKit/Fuzzing/Kept";
+    private const string KeptDirectory = "tests/support/Praetor.TestKit/Fuzzing/Kept";
 
     [Fact]
     public void Every_decoder_is_fuzzed()
@@ -45,8 +45,8 @@ public sealed partial class FuzzTargets
         var expected = Repository
             .Files("tests", ".cs")
             .SelectMany(static file => FuzzTest().Matches(file.Text))
-            .Select(static test => $"{KeptFolder}/{test.Groups[1].Value}.txt");
-        var kept = Repository.Files(KeptFolder, "").Select(static file => file.Path).ToList();
+            .Select(static test => $"{KeptDirectory}/{test.Groups[1].Value}.txt");
+        var kept = Repository.Files(KeptDirectory, "").Select(static file => file.Path).ToList();
 
         Assert.NotEmpty(kept);
         Assert.Empty(kept.Except(expected, StringComparer.Ordinal));

@@ -10,7 +10,7 @@ namespace Praetor.Tidy;
 /// </summary>
 public sealed partial class PureCores
 {
-    private static readonly string[] Folders =
+    private static readonly string[] Directories =
     [
         "src/Praetor/Migration/Findings/",
         "src/Praetor.Acl/Authorizer/",
@@ -44,10 +44,10 @@ public sealed partial class PureCores
     {
         var cores = Repository
             .Files("src", ".cs")
-            .Where(static file => Folders.Any(folder => IsIn(file.Path, folder)) || SaysPure().IsMatch(file.Text))
+            .Where(static file => Directories.Any(directory => IsIn(file.Path, directory)) || SaysPure().IsMatch(file.Text))
             .ToList();
 
-        Assert.All(Folders.Concat(Exceptions), place => Assert.Contains(cores, file => IsIn(file.Path, place)));
+        Assert.All(Directories.Concat(Exceptions), place => Assert.Contains(cores, file => IsIn(file.Path, place)));
         Assert.Empty(
             from file in cores
             where !Exceptions.Contains(file.Path)

@@ -86,8 +86,8 @@ public sealed partial class RepositoryRules
                 .Concat(Repository.Lines(".", "README.md", "CONTRIBUTING.md", "SECURITY.md"))
             where !line.Place.StartsWith("tests/recordings/golden/", StringComparison.Ordinal)
             from Match link in RelativeLink().Matches(line.Line)
-            let folder = Path.GetDirectoryName(line.Place.Split(':')[0])!
-            let target = Path.Combine(Repository.Root, folder, link.Groups[1].Value)
+            let directory = Path.GetDirectoryName(line.Place.Split(':')[0])!
+            let target = Path.Combine(Repository.Root, directory, link.Groups[1].Value)
             where !File.Exists(target) && !Directory.Exists(target)
             select $"{line.Place}: {link.Groups[1].Value} does not exist";
 

@@ -9,7 +9,7 @@ afterEach(() => {
 const unanswered = (_: string, { signal }: RequestInit) =>
   new Promise((_, reject) => signal?.addEventListener('abort', () => reject(signal.reason)));
 
-test('a write without an answer asks other tabs for a connection, and fails in the end', async () => {
+test('a write without a reply asks other tabs for a connection, and fails in the end', async () => {
   const otherTab = new BroadcastChannel('praetor.connections');
   const asked = new Promise((resolve) => otherTab.addEventListener('message', resolve));
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

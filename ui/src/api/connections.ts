@@ -13,7 +13,7 @@ export async function fetchPromptly(url: string, init: RequestInit): Promise<Res
   const timeout = new AbortController();
   const timers = [
     setTimeout(() => otherTabs.postMessage('release'), releaseAfterSeconds * 1000),
-    setTimeout(() => timeout.abort(new Error(`No answer within ${headersSecondsMax} s.`)), headersSecondsMax * 1000),
+    setTimeout(() => timeout.abort(new Error(`No response within ${headersSecondsMax} s.`)), headersSecondsMax * 1000),
   ];
   return fetchUntil(timeout.signal, url, init).finally(() => timers.forEach(clearTimeout));
 }

@@ -17,7 +17,7 @@ export interface Live<T> {
 }
 
 const waitSeconds = 45; // With the agent's jitter, below the timeouts that haproxy (50 s) and nginx (60 s) come with.
-const answerSecondsMax = 20; // Above the 7 s for which a server holds a request during an election.
+const responseSecondsMax = 20; // Above the 7 s for which a server holds a request during an election.
 const pollSecondsWithoutIndex = 5;
 
 /** Updates `state` from `url` until `stop` aborts. Uses blocking queries, or polls if `pollSeconds` is not 0. */
@@ -27,16 +27,16 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
   let previous: Awaited<ReturnType<typeof read>> | undefined;
   while (!stop.aborted) {
     try {
-      const answer = await read(url, index, stop);
+      const reply = await read(url, index, stop);
       if (stop.aborted) return;
-      const { text, isStale, isFiltered } = answer;
+      const { text, isStale, isFiltered } = reply;
       if (text !== previous?.text || isStale !== previous.isStale || isFiltered !== previous.isFiltered)
         state.set({ data: JSON.parse(text), isStale, isFiltered });
-      previous = answer;
+      previous = reply;
       failures = 0;
       // The end of an election does not wake a blocking query, so poll while the response is stale.
-      const seconds = pollSeconds || (isStale || !answer.index ? pollSecondsWithoutIndex : 0);
-      index = seconds ? 0 : nextIndex(index, answer.index);
+      const seconds = pollSeconds || (isStale || !reply.index ? pollSecondsWithoutIndex : 0);
+      index = seconds ? 0 : nextIndex(index, reply.index);
       await pause(Math.max(seconds * 1000, pauseAfterResponse(text.length)));
     } catch (error) {
       if (stop.aborted) return;
@@ -51,7 +51,7 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
 }
 
 async function read(url: string, index: number, stop: AbortSignal) {
-  const timeout = AbortSignal.timeout((answerSecondsMax + (index ? waitSeconds : 0)) * 1000);
+  const timeout = AbortSignal.timeout((responseSecondsMax + (index ? waitSeconds : 0)) * 1000);
   const response = await request('GET', url, {
     query: index ? { index, wait: `${waitSeconds}s` } : {},
     signal: AbortSignal.any([stop, timeout]),

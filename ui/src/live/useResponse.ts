@@ -9,18 +9,18 @@ import { pauseAfterFailures } from './pacing';
  * kept until the next one arrives, unless the token has changed.
  */
 export function useResponse<T>(ask: () => Promise<T | null>, revision?: unknown): Live<T> {
-  const [answer, setAnswer] = useState<Live<T>>({});
+  const [reply, setReply] = useState<Live<T>>({});
   const secret = useStore(token);
-  useEffect(() => token.subscribe(() => setAnswer({})), []);
+  useEffect(() => token.subscribe(() => setReply({})), []);
   useEffect(() => {
     let isWanted = true;
     let retry: ReturnType<typeof setTimeout> | undefined;
     function attempt(failures: number) {
       ask().then(
-        (data) => isWanted && setAnswer({ data }),
+        (data) => isWanted && setReply({ data }),
         (error) => {
           if (!isWanted) return;
-          setAnswer(({ data }) => ({ data, error }));
+          setReply(({ data }) => ({ data, error }));
           retry = setTimeout(attempt, pauseAfterFailures(failures + 1), failures + 1);
         },
       );
@@ -31,5 +31,5 @@ export function useResponse<T>(ask: () => Promise<T | null>, revision?: unknown)
       clearTimeout(retry);
     };
   }, [ask, revision, secret]);
-  return answer;
+  return reply;
 }

@@ -67,7 +67,7 @@ function Result({ dc, query, onClose }: { dc: string; query: PreparedQuery; onCl
       <Loaded live={live}>
         {({ Datacenter, Nodes }) => (
           <Properties
-            properties={{ [t.answeredBy]: Datacenter, [t.instances]: Nodes?.map(addressOf).sort().join(', ') }}
+            properties={{ [t.servedBy]: Datacenter, [t.instances]: Nodes?.map(addressOf).sort().join(', ') }}
           />
         )}
       </Loaded>

@@ -8,7 +8,7 @@ export const useText = defineMessages(
     template: 'Template',
     run: 'Run',
     definition: 'Definition',
-    answeredBy: 'Datacenter',
+    servedBy: 'Datacenter',
     instances: 'Instances',
   },
   {
@@ -18,7 +18,7 @@ export const useText = defineMessages(
     template: '模板',
     run: '执行',
     definition: '定义',
-    answeredBy: '数据中心',
+    servedBy: '数据中心',
     instances: '实例',
   },
 );

@@ -44,13 +44,13 @@ function ReaderList({ kind, name }: Props) {
   const live = useLive<{ Complete: boolean; Readers: Reader[] }>('/v1/praetor/readers', { [kind]: name }, 3);
   return (
     <Loaded live={live}>
-      {(answer) => (
+      {(reply) => (
         <>
           <p className="padded muted">
-            {t.scope} {!answer.Complete && <strong>{t.incomplete}</strong>}
+            {t.scope} {!reply.Complete && <strong>{t.incomplete}</strong>}
           </p>
           <Items
-            items={answer.Readers}
+            items={reply.Readers}
             keyOf={(it) => `${it.Node} ${it.Via} ${it.Address} ${it.Recursive} ${it.Name} ${it.Program}`}
             first={10}
             empty={t.empty}

@@ -39,17 +39,17 @@ export async function beginOidcLogin(AuthMethod: string, isRemembered: boolean) 
 /** After the provider's redirect, exchanges the code for a token and returns to the page where the login began. */
 export async function finishOidcLogin() {
   if (location.pathname !== callbackPath) return;
-  const answer = new URLSearchParams(location.search);
+  const reply = new URLSearchParams(location.search);
   // Keeps the code out of the browser's history.
   navigate('', { replace: true });
   try {
     const { returnTo, isRemembered, ...login } = takePendingLogin();
     navigate(returnTo, { replace: true });
-    const refusal = answer.get('error_description') ?? answer.get('error');
-    if (refusal) throw new Error(refusal);
+    const rejection = reply.get('error_description') ?? reply.get('error');
+    if (rejection) throw new Error(rejection);
     const { SecretID } = await requestJson<Token>('POST', '/v1/acl/oidc/callback', {
       secret: '',
-      json: { ...login, State: answer.get('state'), Code: answer.get('code') },
+      json: { ...login, State: reply.get('state'), Code: reply.get('code') },
     });
     setToken(SecretID, isRemembered);
   } catch (error) {

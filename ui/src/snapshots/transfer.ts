@@ -17,9 +17,9 @@ export async function transferSnapshot(query: Query, file?: File, onProgress?: (
     request.send(file);
   });
   rejectProxyResponse(request.status, (name) => request.getResponseHeader(name));
-  const answer: Blob = request.response ?? new Blob();
-  if (request.status !== 200) throw new ApiError(request.status, await answer.text());
-  return answer;
+  const reply: Blob = request.response ?? new Blob();
+  if (request.status !== 200) throw new ApiError(request.status, await reply.text());
+  return reply;
 }
 
 export const snapshotName = (prefix: string) => `${prefix}-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.snap`;

@@ -33,8 +33,8 @@ export function csharp(url: string, hasToken: boolean): string {
   return [
     'using var http = new HttpClient();',
     ...(hasToken ? [header] : []),
-    `var answer = await http.GetStringAsync(\n    ${JSON.stringify(url)});`,
-    'Console.WriteLine(answer);',
+    `var reply = await http.GetStringAsync(\n    ${JSON.stringify(url)});`,
+    'Console.WriteLine(reply);',
   ].join('\n');
 }
 

@@ -15,7 +15,7 @@ internal static class AuthMethodText
             .AddAny("MaxTokenTTL", method.MaxTokenTtl == GoDuration.Zero ? "" : method.MaxTokenTtl.ToString())
             .AddAny("TokenLocality", method.TokenLocality)
             .AddMeta(showsMeta, method)
-            .Line("Config:") + AclJson.Text(AclJson.Of(method)["Config"], indent: 2);
+            .Line("Config:") + AclJson.Text(AclJson.From(method)["Config"], indent: 2);
 
     public static string OfListed(AclAuthMethod method, bool showsMeta) =>
         TextBlock

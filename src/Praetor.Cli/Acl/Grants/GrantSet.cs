@@ -17,7 +17,7 @@ internal sealed record GrantSet
 
     public bool IsEmpty => Policies.Count + Roles.Count + Services.Count + Nodes.Count + Templated.Count == 0;
 
-    public static GrantSet Of(AclToken token) =>
+    public static GrantSet From(AclToken token) =>
         new()
         {
             Policies = token.Policies ?? [],
@@ -27,7 +27,7 @@ internal sealed record GrantSet
             Templated = token.TemplatedPolicies ?? [],
         };
 
-    public static GrantSet Of(AclRole role) =>
+    public static GrantSet From(AclRole role) =>
         new()
         {
             Policies = role.Policies ?? [],

@@ -7,18 +7,18 @@ internal static class GrantText
 {
     public static TextBlock AddGrants(this TextBlock block, GrantSet grants) =>
         block
-            .AddSection("Policies", grants.Policies.Select(Of))
-            .AddSection("Roles", grants.Roles.Select(Of))
-            .AddSection("Service Identities", grants.Services.Select(Of))
-            .AddSection("Node Identities", grants.Nodes.Select(Of))
+            .AddSection("Policies", grants.Policies.Select(Format))
+            .AddSection("Roles", grants.Roles.Select(Format))
+            .AddSection("Service Identities", grants.Services.Select(Format))
+            .AddSection("Node Identities", grants.Nodes.Select(Format))
             .AddSection("Templated Policies", grants.Templated.SelectMany(LinesOf));
 
-    public static string Of(AclServiceIdentity service) =>
+    public static string Format(AclServiceIdentity service) =>
         $"{service.ServiceName} (Datacenters: {AllOr(service.Datacenters)})";
 
-    public static string Of(AclNodeIdentity node) => $"{node.NodeName} (Datacenter: {node.Datacenter})";
+    public static string Format(AclNodeIdentity node) => $"{node.NodeName} (Datacenter: {node.Datacenter})";
 
-    private static string Of(AclLink link) => $"{link.ID} - {link.Name}";
+    private static string Format(AclLink link) => $"{link.ID} - {link.Name}";
 
     public static IEnumerable<string> LinesOf(AclTemplatedPolicy policy)
     {

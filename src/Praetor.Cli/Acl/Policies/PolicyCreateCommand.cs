@@ -36,6 +36,6 @@ internal sealed class PolicyCreateCommand : AclCommand
         var created = await call
             .Api.Policies.CreateAsync(policy, cancellationToken)
             .OrFailAsync("Failed to create new policy");
-        return _format.Show(created, PolicyText.Of);
+        return _format.Show(created, PolicyText.Format);
     }
 }

@@ -31,6 +31,6 @@ internal sealed class PolicyReadCommand : AclCommand
         var policy = _which.IsByName
             ? await call.Api.Policies.FindByNameAsync(key, Reading, cancellationToken).OrFailAsync(failure)
             : await call.Api.Policies.ReadAsync(key, Reading, cancellationToken).OrFailAsync(failure);
-        return _format.Show(policy ?? throw new CommandException($"Error policy not found: {key}"), PolicyText.Of);
+        return _format.Show(policy ?? throw new CommandException($"Error policy not found: {key}"), PolicyText.Format);
     }
 }

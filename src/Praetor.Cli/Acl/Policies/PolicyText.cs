@@ -5,7 +5,7 @@ namespace Praetor.Cli.Acl.Policies;
 /// <summary>A policy in the format <c>pretty</c>.</summary>
 internal static class PolicyText
 {
-    public static string Of(AclPolicy policy, bool showsMeta) =>
+    public static string Format(AclPolicy policy, bool showsMeta) =>
         WithDetails(new TextBlock().Add("ID", policy.ID).Add("Name", policy.Name), policy, showsMeta)
         + "Rules:\n"
         + policy.Rules;

@@ -45,6 +45,6 @@ internal sealed class PolicyUpdateCommand : AclCommand
         var updated = await call
             .Api.Policies.UpdateAsync(id, policy, cancellationToken)
             .OrFailAsync($"Error updating policy {GoQuote.Quote(id)}");
-        return _format.Show(updated, PolicyText.Of);
+        return _format.Show(updated, PolicyText.Format);
     }
 }

@@ -52,6 +52,6 @@ internal sealed class RoleCreateCommand : AclCommand
         var created = await call
             .Api.Roles.CreateAsync(role, cancellationToken)
             .OrFailAsync("Failed to create new role");
-        return _format.Show(created, RoleText.Of);
+        return _format.Show(created, RoleText.Format);
     }
 }

@@ -35,6 +35,6 @@ internal sealed class RoleReadCommand : AclCommand
             ?? throw new CommandException(
                 $"Role not found with {(_which.IsByName ? "name" : "ID")} {GoQuote.Quote(key)}"
             );
-        return _format.Show(role, RoleText.Of);
+        return _format.Show(role, RoleText.Format);
     }
 }

@@ -6,7 +6,7 @@ namespace Praetor.Cli.Acl.Roles;
 /// <summary>A role in the format <c>pretty</c>.</summary>
 internal static class RoleText
 {
-    public static string Of(AclRole role, bool showsMeta) =>
+    public static string Format(AclRole role, bool showsMeta) =>
         WithDetails(new TextBlock().Add("ID", role.ID).Add("Name", role.Name), role, showsMeta);
 
     public static string OfListed(AclRole role, bool showsMeta) =>
@@ -15,6 +15,6 @@ internal static class RoleText
     private static string WithDetails(TextBlock head, AclRole role, bool showsMeta) =>
         head.Add("Description", role.Description)
             .AddMeta(showsMeta, role, role.Hash)
-            .AddGrants(GrantSet.Of(role))
+            .AddGrants(GrantSet.From(role))
             .ToString();
 }

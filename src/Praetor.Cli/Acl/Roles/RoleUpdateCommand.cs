@@ -47,7 +47,7 @@ internal sealed class RoleUpdateCommand : AclCommand
                 .OrFailAsync("Error when retrieving current role")
             ?? throw new CommandException($"Role not found with ID {GoQuote.Quote(id)}");
         var kept = _noMerge.Value ? new AclRole { ID = id } : stored;
-        var grants = GrantSet.Of(kept).With(await _grants.ReadAsync(call, cancellationToken));
+        var grants = GrantSet.From(kept).With(await _grants.ReadAsync(call, cancellationToken));
         grants = await _templates.ApplyAsync(call, grants, cancellationToken);
         var role = grants.GivenTo(kept) with
         {
@@ -57,6 +57,6 @@ internal sealed class RoleUpdateCommand : AclCommand
         var updated = await call
             .Api.Roles.UpdateAsync(id, role, cancellationToken)
             .OrFailAsync($"Error updating role {GoQuote.Quote(id)}");
-        return _format.Show(updated, RoleText.Of);
+        return _format.Show(updated, RoleText.Format);
     }
 }

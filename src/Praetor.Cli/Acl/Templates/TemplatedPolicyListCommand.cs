@@ -26,7 +26,7 @@ internal sealed class TemplatedPolicyListCommand : AclCommand
             .OrFailAsync("Failed to retrieve the templated policies list");
         var byName = templates.Select(static template => new KeyValuePair<string, JsonNode?>(
             template.TemplateName,
-            AclJson.Of(template)
+            AclJson.From(template)
         ));
         return _format.IsJson
             ? AclJson.Text(new JsonObject(byName))

@@ -35,6 +35,6 @@ internal sealed class TemplatedPolicyPreviewCommand : AclCommand
         var policy =
             await call.Api.PreviewAsync(templated, cancellationToken).OrFailAsync(Failure)
             ?? throw new CommandException($"{Failure}: the agent has no templates");
-        return _format.Show(policy, PolicyText.Of);
+        return _format.Show(policy, PolicyText.Format);
     }
 }

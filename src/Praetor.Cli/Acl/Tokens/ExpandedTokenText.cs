@@ -12,7 +12,7 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
 {
     public async Task<string> ReadAsync(bool showsMeta, CancellationToken cancellationToken)
     {
-        var lines = await LinesOfAsync(GrantSet.Of(expanded.Token), cancellationToken);
+        var lines = await LinesOfAsync(GrantSet.From(expanded.Token), cancellationToken);
         return TokenText.HeadOf(expanded.Token, showsMeta)
             + string.Concat(lines.Select(static line => line + "\n"))
             + $"""
@@ -61,12 +61,12 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
                 "Service Identities:",
                 grants.Services,
                 service =>
-                    IdentityAsync(GrantText.Of(service), ("builtin/service", service.ServiceName), cancellationToken)
+                    IdentityAsync(GrantText.Format(service), ("builtin/service", service.ServiceName), cancellationToken)
             ),
             .. await SectionAsync(
                 "Node Identities:",
                 grants.Nodes,
-                node => IdentityAsync(GrantText.Of(node), ("builtin/node", node.NodeName), cancellationToken)
+                node => IdentityAsync(GrantText.Format(node), ("builtin/node", node.NodeName), cancellationToken)
             ),
             .. await SectionAsync(
                 "Templated Policies:",
@@ -102,7 +102,7 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
 
     private async Task<IEnumerable<string>> RoleAsync(AclRole role, CancellationToken cancellationToken)
     {
-        var grants = await LinesOfAsync(GrantSet.Of(role), cancellationToken);
+        var grants = await LinesOfAsync(GrantSet.From(role), cancellationToken);
         return Below($"Role Name: {role.Name}", [$"ID: {role.ID}", $"Description: {role.Description}", .. grants]);
     }
 

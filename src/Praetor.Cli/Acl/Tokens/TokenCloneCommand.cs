@@ -32,6 +32,6 @@ internal sealed class TokenCloneCommand : AclCommand
         var clone = await call
             .Api.CloneTokenAsync(id, _description.Value, cancellationToken)
             .OrFailAsync("Error cloning token");
-        return _format.Show(clone, TokenText.Of);
+        return _format.Show(clone, TokenText.Format);
     }
 }

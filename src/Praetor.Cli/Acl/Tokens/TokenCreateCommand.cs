@@ -65,6 +65,6 @@ internal sealed class TokenCreateCommand : AclCommand
         var created = await call
             .Api.Tokens.CreateAsync(grants.GivenTo(token), cancellationToken)
             .OrFailAsync("Failed to create new token");
-        return _format.Show(created, TokenText.Of);
+        return _format.Show(created, TokenText.Format);
     }
 }

@@ -23,6 +23,6 @@ internal sealed class TokenListCommand : AclCommand
         var tokens = await call
             .Api.Tokens.ListAsync(Reading, cancellationToken)
             .OrFailAsync("Failed to retrieve the token list");
-        return _format.ShowAll(tokens, TokenText.Of, separator: "\n");
+        return _format.ShowAll(tokens, TokenText.Format, separator: "\n");
     }
 }

@@ -48,12 +48,12 @@ internal sealed class TokenReadCommand : AclCommand
         if (!_expanded.Value)
         {
             var token = self ?? await call.Api.Tokens.ReadAsync(id, Reading, cancellationToken).OrFailAsync(failure);
-            return _format.Show(token, TokenText.Of);
+            return _format.Show(token, TokenText.Format);
         }
 
         var expanded = await call.Api.ReadExpandedAsync(id, Reading, cancellationToken).OrFailAsync(failure);
         return _format.IsJson
-            ? AclJson.Text(AclJson.Of(expanded))
+            ? AclJson.Text(AclJson.From(expanded))
             : await new ExpandedTokenText(call.Api, expanded)
                 .ReadAsync(_format.ShowsMeta, cancellationToken)
                 .OrFailAsync(failure);

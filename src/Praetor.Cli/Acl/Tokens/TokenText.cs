@@ -7,8 +7,8 @@ namespace Praetor.Cli.Acl.Tokens;
 /// <summary>A token in the format <c>pretty</c>.</summary>
 internal static class TokenText
 {
-    public static string Of(AclToken token, bool showsMeta) =>
-        HeadOf(token, showsMeta).AddGrants(GrantSet.Of(token)).ToString();
+    public static string Format(AclToken token, bool showsMeta) =>
+        HeadOf(token, showsMeta).AddGrants(GrantSet.From(token)).ToString();
 
     public static TextBlock HeadOf(AclToken token, bool showsMeta) =>
         new TextBlock(column: 18)
@@ -17,7 +17,7 @@ internal static class TokenText
             .Add("Description", token.Description)
             .Add("Local", token.Local ? "true" : "false")
             .AddAny("Auth Method", token.AuthMethod.Length == 0 ? "" : $"{token.AuthMethod} (Namespace: )")
-            .Add("Create Time", TimeText.Of(token.CreateTime))
-            .AddAny("Expiration Time", token.ExpirationTime is { IsZero: false } end ? TimeText.Of(end) : "")
+            .Add("Create Time", TimeText.Format(token.CreateTime))
+            .AddAny("Expiration Time", token.ExpirationTime is { IsZero: false } end ? TimeText.Format(end) : "")
             .AddMeta(showsMeta, token, token.Hash);
 }

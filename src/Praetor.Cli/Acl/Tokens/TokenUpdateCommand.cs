@@ -55,7 +55,7 @@ internal sealed class TokenUpdateCommand : AclCommand
         var stored = await call
             .Api.Tokens.ReadAsync(id, new(), cancellationToken)
             .OrFailAsync("Error when retrieving current token");
-        var grants = Kept(call, GrantSet.Of(stored))
+        var grants = Kept(call, GrantSet.From(stored))
             .With(await _given.ReadAsync(call, cancellationToken))
             .With(await _appended.ReadAsync(call, cancellationToken));
         grants = await _templates.ApplyAsync(call, grants, cancellationToken);
@@ -63,7 +63,7 @@ internal sealed class TokenUpdateCommand : AclCommand
         var updated = await call
             .Api.Tokens.UpdateAsync(id, token, cancellationToken)
             .OrFailAsync($"Failed to update token {id}");
-        return _format.Show(updated, TokenText.Of);
+        return _format.Show(updated, TokenText.Format);
     }
 
     private GrantSet Kept(AclCall call, GrantSet stored) =>

@@ -28,8 +28,8 @@ internal static class Bootstrap
             Tracing = settings.Keys.Object("envoy_tracing_json"),
         };
         return settings.Keys.Text(BootstrapTemplate.Key) is { Length: > 0 } template
-            ? EnvoyJson.TextOf(BootstrapTemplate.Render(template, settings, parts, cancellationToken))
-            : EnvoyJson.TextOf(DocumentOf(settings, parts)) + "\n";
+            ? EnvoyJson.ToText(BootstrapTemplate.Render(template, settings, parts, cancellationToken))
+            : EnvoyJson.ToText(DocumentOf(settings, parts)) + "\n";
     }
 
     private static JsonObject DocumentOf(BootstrapSettings settings, BootstrapParts parts) =>
@@ -37,14 +37,14 @@ internal static class Bootstrap
         {
             ["admin"] = AdminOf(settings),
             ["node"] = NodeOf(settings),
-            ["layered_runtime"] = With("layers", ListOf(BaseLayer())),
+            ["layered_runtime"] = With("layers", ToList(BaseLayer())),
             ["static_resources"] = new JsonObject
             {
-                ["clusters"] = ListOf(parts.Clusters.Prepend(AgentClusterOf(settings))),
-                ["listeners"] = ListOf(parts.Listeners),
-                ["secrets"] = ListOf(parts.Secrets),
+                ["clusters"] = ToList(parts.Clusters.Prepend(AgentClusterOf(settings))),
+                ["listeners"] = ToList(parts.Listeners),
+                ["secrets"] = ToList(parts.Secrets),
             }.WithoutAbsent(),
-            ["stats_sinks"] = ListOf(parts.Sinks),
+            ["stats_sinks"] = ToList(parts.Sinks),
             ["stats_config"] = parts.Stats,
             ["stats_flush_interval"] = parts.FlushInterval.Length > 0 ? parts.FlushInterval : null,
             ["tracing"] = parts.Tracing,
@@ -54,9 +54,9 @@ internal static class Bootstrap
     private static JsonObject AdminOf(BootstrapSettings settings)
     {
         var admin = settings.AdminLog is { } log
-            ? With("access_log", ListOf(log))
+            ? With("access_log", ToList(log))
             : With("access_log_path", settings.AdminLogPath);
-        admin["address"] = AddressOf(settings.Admin);
+        admin["address"] = CreateAddress(settings.Admin);
         return admin;
     }
 
@@ -90,7 +90,7 @@ internal static class Bootstrap
             ["http2_protocol_options"] = new JsonObject(),
             ["loadAssignment"] = AssignmentOf(
                 AgentCluster,
-                agent.Port is { } port ? AddressOf(port) : PipeOf(agent.SocketPath)
+                agent.Port is { } port ? CreateAddress(port) : PipeOf(agent.SocketPath)
             ),
         }.WithoutAbsent();
     }
@@ -133,7 +133,7 @@ internal static class Bootstrap
                 ["transport_api_version"] = "V3",
                 ["grpc_services"] = new JsonObject
                 {
-                    ["initial_metadata"] = ListOf(new JsonObject { ["key"] = "x-consul-token", ["value"] = token }),
+                    ["initial_metadata"] = ToList(new JsonObject { ["key"] = "x-consul-token", ["value"] = token }),
                     ["envoy_grpc"] = With("cluster_name", AgentCluster),
                 },
             },

@@ -94,8 +94,8 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
     /// </summary>
     public JsonObject? AdminLog(AccessLogsConfig? configured) =>
         _log.Value.Length > 0
-            ? ProxyKeys.JsonOf("-admin-access-log-config", () => UserJson.ObjectOf(_log.Value))
-            : ProxyKeys.JsonOf("AccessLogs.JSONFormat", () => AccessLogJson.Of(configured));
+            ? ProxyKeys.ParseJson("-admin-access-log-config", () => UserJson.ParseObject(_log.Value))
+            : ProxyKeys.ParseJson("AccessLogs.JSONFormat", () => AccessLogJson.Of(configured));
 
     /// <summary>Null if the flags ask for no listener.</summary>
     public HostAndPort? Ready() =>

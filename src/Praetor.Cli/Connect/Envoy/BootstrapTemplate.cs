@@ -35,7 +35,7 @@ internal static class BootstrapTemplate
             var output = Template
                 .Parse(template, new FunctionSet(), Options)
                 .Execute(new GoStruct(type, [.. fields.Select(static it => it.Value)]), cancellationToken);
-            return ProxyKeys.JsonOf($"the output of {Key}", () => UserJson.ObjectOf(output));
+            return ProxyKeys.ParseJson($"the output of {Key}", () => UserJson.ParseObject(output));
         }
         catch (TemplateException wrong)
         {
@@ -52,21 +52,21 @@ internal static class BootstrapTemplate
         // operator's template.
         foreach (var (name, text) in TextsOf(settings).Append(("StatsFlushInterval", parts.FlushInterval)))
         {
-            yield return (name, GoType.String, EnvoyJson.TextOf(text ?? "")[1..^1]);
+            yield return (name, GoType.String, EnvoyJson.ToText(text ?? "")[1..^1]);
         }
 
         yield return ("StaticClustersJSON", GoType.String, Joined(parts.Clusters));
         yield return ("StaticListenersJSON", GoType.String, Joined(parts.Listeners));
         yield return ("StaticSecretsJSON", GoType.String, Joined(parts.Secrets));
         yield return ("StatsSinksJSON", GoType.String, Joined(parts.Sinks));
-        yield return ("StatsConfigJSON", GoType.String, EnvoyJson.TextOf(parts.Stats));
+        yield return ("StatsConfigJSON", GoType.String, EnvoyJson.ToText(parts.Stats));
         yield return (
             "TracingConfigJSON",
             GoType.String,
-            parts.Tracing is { } tracing ? EnvoyJson.TextOf(tracing) : ""
+            parts.Tracing is { } tracing ? EnvoyJson.ToText(tracing) : ""
         );
         yield return ("AgentTLS", GoType.Bool, settings.Agent.CACertificates is not null);
-        var logs = new GoList(GoType.StringList, settings.AdminLog is { } log ? [EnvoyJson.TextOf(log)] : null);
+        var logs = new GoList(GoType.StringList, settings.AdminLog is { } log ? [EnvoyJson.ToText(log)] : null);
         yield return ("AdminAccessLogConfig", GoType.StringList, logs);
     }
 
@@ -96,5 +96,5 @@ internal static class BootstrapTemplate
             ("PrometheusKeyFile", settings.Prometheus.KeyFile),
         ];
 
-    private static string Joined(IEnumerable<JsonNode> objects) => string.Join(",\n", objects.Select(EnvoyJson.TextOf));
+    private static string Joined(IEnumerable<JsonNode> objects) => string.Join(",\n", objects.Select(EnvoyJson.ToText));
 }

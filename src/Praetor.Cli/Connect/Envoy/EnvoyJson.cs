@@ -21,14 +21,14 @@ internal static class EnvoyJson
     };
 
     /// <summary>Indented by two spaces, with only the escapes that JSON needs.</summary>
-    public static string TextOf(JsonNode node) => node.ToJsonString(Indented);
+    public static string ToText(JsonNode node) => node.ToJsonString(Indented);
 
     /// <summary>An object with a single member.</summary>
     public static JsonObject With(string name, JsonNode value) => new() { [name] = value };
 
-    public static JsonArray ListOf(params IEnumerable<JsonNode?> items) => new(items.ToArray());
+    public static JsonArray ToList(params IEnumerable<JsonNode?> items) => new(items.ToArray());
 
-    public static JsonObject AddressOf(HostAndPort address) =>
+    public static JsonObject CreateAddress(HostAndPort address) =>
         With("socket_address", new JsonObject { ["address"] = address.Host, ["port_value"] = address.Port });
 
     public static JsonObject PipeOf(string path) => With("pipe", With("path", path));
@@ -38,7 +38,7 @@ internal static class EnvoyJson
         new()
         {
             ["clusterName"] = cluster,
-            ["endpoints"] = ListOf(With("lbEndpoints", ListOf(With("endpoint", With("address", address))))),
+            ["endpoints"] = ToList(With("lbEndpoints", ToList(With("endpoint", With("address", address))))),
         };
 
     /// <summary>Removes the members that are null or an empty list, and returns the object.</summary>

@@ -50,7 +50,7 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
     {
         if (!_ignoresVersion.Value)
         {
-            await RefuseOldAsync(context, cancellationToken);
+            await RejectOldAsync(context, cancellationToken);
         }
 
         string[] restart = arguments.Any(static it => HotRestartOptions.Contains(it.Split('=', ' ')[0]))
@@ -71,7 +71,7 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
         }
     }
 
-    private async Task RefuseOldAsync(CommandContext context, CancellationToken cancellationToken)
+    private async Task RejectOldAsync(CommandContext context, CancellationToken cancellationToken)
     {
         var run = await ProgramRun.OfAsync(context, [Path, "--version"], "", cancellationToken);
         if (run.Fault is { } fault)

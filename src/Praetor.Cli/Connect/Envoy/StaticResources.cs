@@ -83,7 +83,7 @@ internal sealed class StaticResources
                 ["@type"] = TypePrefix + "extensions.transport_sockets.tls.v3.DownstreamTlsContext",
                 ["commonTlsContext"] = new JsonObject
                 {
-                    ["tlsCertificateSdsSecretConfigs"] = ListOf(With("name", CertificateSecret)),
+                    ["tlsCertificateSdsSecretConfigs"] = ToList(With("name", CertificateSecret)),
                     ["validationContextSdsSecretConfig"] = With("name", CASecret),
                 },
             },
@@ -105,7 +105,7 @@ internal sealed class StaticResources
                     ["connect_timeout"] = "5s",
                     ["type"] = "STATIC",
                     ["http_protocol_options"] = new JsonObject(),
-                    ["loadAssignment"] = AssignmentOf(cluster, AddressOf(backend)),
+                    ["loadAssignment"] = AssignmentOf(cluster, CreateAddress(backend)),
                 }
             );
         }
@@ -119,13 +119,13 @@ internal sealed class StaticResources
 
     private void AddListener(string name, HostAndPort address, JsonObject route, JsonObject? tls)
     {
-        var chain = new JsonObject { ["filters"] = ListOf(HttpFilterOf(name, route)), ["transportSocket"] = tls };
+        var chain = new JsonObject { ["filters"] = ToList(HttpFilterOf(name, route)), ["transportSocket"] = tls };
         Listeners.Add(
             new JsonObject
             {
                 ["name"] = $"{name}_listener",
-                ["address"] = AddressOf(address),
-                ["filter_chains"] = ListOf(chain.WithoutAbsent()),
+                ["address"] = CreateAddress(address),
+                ["filter_chains"] = ToList(chain.WithoutAbsent()),
             }
         );
     }
@@ -136,8 +136,8 @@ internal sealed class StaticResources
         var host = new JsonObject
         {
             ["name"] = AdminCluster,
-            ["domains"] = ListOf((JsonNode)"*"),
-            ["routes"] = ListOf(route, notFound),
+            ["domains"] = ToList((JsonNode)"*"),
+            ["routes"] = ToList(route, notFound),
         };
         var router = new JsonObject
         {
@@ -152,8 +152,8 @@ internal sealed class StaticResources
                 ["@type"] = TypePrefix + "extensions.filters.network.http_connection_manager.v3.HttpConnectionManager",
                 ["stat_prefix"] = name,
                 ["codec_type"] = "HTTP1",
-                ["route_config"] = new JsonObject { ["name"] = "self_admin_route", ["virtual_hosts"] = ListOf(host) },
-                ["http_filters"] = ListOf(router),
+                ["route_config"] = new JsonObject { ["name"] = "self_admin_route", ["virtual_hosts"] = ToList(host) },
+                ["http_filters"] = ToList(router),
             },
         };
     }

@@ -20,11 +20,11 @@ internal sealed class StatsSinks
         Sinks.AddRange(keys.Objects("envoy_extra_stats_sinks_json"));
         FlushInterval = keys.Text("envoy_stats_flush_interval");
 
-        if (TelemetrySocket.FolderOf(keys.Text) is { } folder)
+        if (TelemetrySocket.GetDirectory(keys.Text) is { } directory)
         {
             // The interval applies to all sinks, so the collector's default must not slow down the other sinks.
             FlushInterval = FlushInterval.Length == 0 && Sinks.Count == 0 ? "60s" : FlushInterval;
-            AddCollector(TelemetrySocket.PathOf(folder, settings.ProxyId));
+            AddCollector(TelemetrySocket.PathOf(directory, settings.ProxyId));
         }
     }
 
@@ -48,8 +48,8 @@ internal sealed class StatsSinks
         var address = Expand(written, settings.Environment).Split("://", 2) switch
         {
             ["udp", var rest]
-                when HostAndPort.Of(rest) is { Host.Length: > 0 } port
-                    && !rest.Contains('$', StringComparison.Ordinal) => AddressOf(port),
+                when HostAndPort.Parse(rest) is { Host.Length: > 0 } port
+                    && !rest.Contains('$', StringComparison.Ordinal) => CreateAddress(port),
             ["unix", { Length: > 0 } path] => PipeOf(path),
             _ => throw new CommandException(
                 $"Invalid {key} {GoQuote.Quote(written)}: expected udp://ip:port or unix://path, with no other variable than HOST_IP"

@@ -79,7 +79,7 @@ internal static class StatsTags
             .Concat(patterns.Select(static it => new JsonObject { ["regex"] = it.Pattern, ["tag_name"] = it.Name }))
             .Concat(source.Select(static it => Fixed(it.Name, it.Value)))
             .DistinctBy(static tag => (string?)tag["tag_name"]);
-        return new JsonObject { ["stats_tags"] = EnvoyJson.ListOf(tags), ["use_all_default_tags"] = true };
+        return new JsonObject { ["stats_tags"] = EnvoyJson.ToList(tags), ["use_all_default_tags"] = true };
     }
 
     private static JsonObject Fixed(string name, string value) =>

@@ -70,7 +70,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
         CancellationToken cancellationToken
     )
     {
-        if (FaultOf(choice) is { } fault)
+        if (Validate(choice) is { } fault)
         {
             throw new CommandException(fault);
         }
@@ -90,7 +90,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
         return id;
     }
 
-    private string? FaultOf(ProxyChoice choice)
+    private string? Validate(ProxyChoice choice)
     {
         if (_registers.Value && choice.GatewayKind.Length == 0)
         {

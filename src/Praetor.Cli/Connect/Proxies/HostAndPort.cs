@@ -13,7 +13,7 @@ public sealed record HostAndPort(string Host, int Port)
     public const string Loopback = "127.0.0.1";
 
     /// <summary>Parses <c>host:port</c>, <c>[IPv6]:port</c> or <c>:port</c>. Returns null for anything else.</summary>
-    public static HostAndPort? Of(string address)
+    public static HostAndPort? Parse(string address)
     {
         var colon = address.LastIndexOf(':');
         if (
@@ -38,7 +38,7 @@ public sealed record HostAndPort(string Host, int Port)
     /// <param name="source">The flag or key that has the address, for the error.</param>
     /// <exception cref="CommandException">The address is not of the form host:port.</exception>
     public static HostAndPort Require(string address, string source) =>
-        Of(address) ?? throw new CommandException($"Invalid {source} {GoQuote.Quote(address)}: expected host:port");
+        Parse(address) ?? throw new CommandException($"Invalid {source} {GoQuote.Quote(address)}: expected host:port");
 
     /// <summary>This address, with the given host if it has none.</summary>
     public HostAndPort Or(string host) => Host.Length > 0 ? this : this with { Host = host };

@@ -34,14 +34,14 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
         Text(key) is { Length: > 0 } text ? HostAndPort.Require(text, key).Or("0.0.0.0") : null;
 
     /// <summary>JSON objects with commas between them.</summary>
-    public List<JsonObject> Objects(string key) => JsonOf(key, () => UserJson.ObjectsOf(Text(key)));
+    public List<JsonObject> Objects(string key) => ParseJson(key, () => UserJson.ObjectsOf(Text(key)));
 
     /// <summary>One JSON object; null if the key is not set.</summary>
     public JsonObject? Object(string key) =>
-        Text(key) is { Length: > 0 } text ? JsonOf(key, () => UserJson.ObjectOf(text)) : null;
+        Text(key) is { Length: > 0 } text ? ParseJson(key, () => UserJson.ParseObject(text)) : null;
 
     /// <summary>Runs a parser for a user's JSON, and adds the source's name to its error.</summary>
-    public static T JsonOf<T>(string source, Func<T> read)
+    public static T ParseJson<T>(string source, Func<T> read)
     {
         try
         {

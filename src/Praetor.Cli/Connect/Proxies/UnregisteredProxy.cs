@@ -44,7 +44,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
     /// <exception cref="CommandException">A flag is malformed, or does not fit the others.</exception>
     public AgentService? Of(string service, bool registers)
     {
-        if (FaultOf(service, registers) is { } fault)
+        if (Validate(service, registers) is { } fault)
         {
             throw new CommandException(fault);
         }
@@ -70,7 +70,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
             };
     }
 
-    private string? FaultOf(string service, bool registers)
+    private string? Validate(string service, bool registers)
     {
         if (service.Length == 0)
         {
@@ -106,7 +106,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
     {
         if (
             text.Split(':', 2) is not [{ Length: > 0 } name, var place]
-            || (HostAndPort.Of(place) ?? HostAndPort.Of($":{place}")) is not { Port: > 0 } address
+            || (HostAndPort.Parse(place) ?? HostAndPort.Parse($":{place}")) is not { Port: > 0 } address
         )
         {
             throw new CommandException(

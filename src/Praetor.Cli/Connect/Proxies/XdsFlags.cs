@@ -67,7 +67,7 @@ public sealed class XdsFlags(GoFlagSet flags)
     )
     {
         var authority = client.Transport.Authority;
-        var search = new GrpcPortSearch(HostAndPort.Of(authority)?.Host ?? authority.Trim('[', ']'))
+        var search = new GrpcPortSearch(HostAndPort.Parse(authority)?.Host ?? authority.Trim('[', ']'))
         {
             IsHttps = client.Transport.UsesTls,
             HasCACertificates = CAPathsOf(context, client) is not ("", "", _),
@@ -82,12 +82,12 @@ public sealed class XdsFlags(GoFlagSet flags)
         flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
 
     /// <summary>The CA certificates that are given for gRPC, or else those for HTTP.</summary>
-    private (string File, string Folder, bool AreForGrpc) CAPathsOf(CommandContext context, ApiClient client)
+    private (string File, string DirectoryPath, bool AreForGrpc) CAPathsOf(CommandContext context, ApiClient client)
     {
         var file = TextOf(_caFile, "CONSUL_GRPC_CACERT", context);
-        var folder = TextOf(_caDirectory, "CONSUL_GRPC_CAPATH", context);
-        return file.Length + folder.Length > 0
-            ? (file, folder, true)
+        var directory = TextOf(_caDirectory, "CONSUL_GRPC_CAPATH", context);
+        return file.Length + directory.Length > 0
+            ? (file, directory, true)
             : (client.Tls.CAFile, client.Tls.CADirectory, false);
     }
 
@@ -98,7 +98,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         CancellationToken cancellationToken
     )
     {
-        var (file, folder, hasOwnCACertificates) = CAPathsOf(context, client);
+        var (file, directory, hasOwnCACertificates) = CAPathsOf(context, client);
         var (scheme, rest) = address.Split("://", 2) is [var before, var after]
             ? (before.ToLowerInvariant(), after)
             : ("http", address);
@@ -106,7 +106,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         {
             // A socket address cannot specify TLS, so a gRPC CA certificate enables it. Nomad forwards such a socket to
             // the TLS port.
-            return new XdsAddress(null, rest, hasOwnCACertificates ? CACertificatesOf(file, folder) : null);
+            return new XdsAddress(null, rest, hasOwnCACertificates ? CACertificatesOf(file, directory) : null);
         }
 
         var named = HostAndPort.Require(rest, "gRPC address");
@@ -114,7 +114,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         return scheme switch
         {
             "http" => new XdsAddress(port, "", null) { HostName = named.Host },
-            "https" => new XdsAddress(port, "", CACertificatesOf(file, folder)) { HostName = named.Host },
+            "https" => new XdsAddress(port, "", CACertificatesOf(file, directory)) { HostName = named.Host },
             _ => throw new CommandException($"Unknown protocol scheme: {scheme}"),
         };
     }
@@ -152,9 +152,9 @@ public sealed class XdsFlags(GoFlagSet flags)
         return DefaultAddress;
     }
 
-    private static string CACertificatesOf(string file, string folder)
+    private static string CACertificatesOf(string file, string directory)
     {
-        var path = file.Length > 0 ? file : folder;
+        var path = file.Length > 0 ? file : directory;
         if (path.Length == 0)
         {
             return "";
@@ -162,7 +162,7 @@ public sealed class XdsFlags(GoFlagSet flags)
 
         try
         {
-            var texts = (file.Length > 0 ? [file] : CAFiles.Under(folder)).Select(File.ReadAllText);
+            var texts = (file.Length > 0 ? [file] : CAFiles.Under(directory)).Select(File.ReadAllText);
             var pem = string.Concat(texts.Select(static text => text.EndsWith('\n') ? text : text + "\n"));
 
             // Without a certificate Envoy would accept any server.

@@ -70,7 +70,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     /// <exception cref="CommandException">A flag is missing or has a wrong value.</exception>
     public RedirectionPlan PlanOf(bool hasProxy)
     {
-        if (FaultOf(hasProxy) is { } fault)
+        if (Validate(hasProxy) is { } fault)
         {
             throw new CommandException(fault);
         }
@@ -89,7 +89,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
         };
     }
 
-    private string? FaultOf(bool hasProxy)
+    private string? Validate(bool hasProxy)
     {
         if (_user.Value.Length == 0)
         {

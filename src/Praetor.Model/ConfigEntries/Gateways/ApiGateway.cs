@@ -31,7 +31,7 @@ public sealed partial record ApiGateway : ConfigEntryRecord, IConfigEntryRecord<
             Listeners = Listeners?.Select(static it => it.Normalize()).ToList(),
         };
 
-    public string? Fault() => ApiGatewayRules.FaultOf(this);
+    public string? Fault() => ApiGatewayRules.Validate(this);
 }
 
 /// <summary>One port of an <see cref="ApiGateway"/>.</summary>

@@ -7,21 +7,21 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>Validates an <see cref="ApiGateway"/> in isolation. The error texts and their order are Consul's.</summary>
 internal static class ApiGatewayRules
 {
-    public static string? FaultOf(ApiGateway gateway)
+    public static string? Validate(ApiGateway gateway)
     {
         var names = new HashSet<string>(StringComparer.Ordinal);
         var byPort = new Dictionary<int, ApiGatewayListener>();
-        return FaultOfMeta(gateway.Meta)
+        return ValidateMeta(gateway.Meta)
             ?? (gateway.Listeners is null or [] ? "api gateway must have at least one listener" : null)
-            ?? FaultOfFirst(gateway.Listeners, (it, _) => FaultOfListenerName(it.Name, names))
-            ?? FaultOfFirst(
+            ?? ValidateFirst(gateway.Listeners, (it, _) => ValidateListenerName(it.Name, names))
+            ?? ValidateFirst(
                 gateway.Listeners,
-                (it, _) => byPort.TryAdd(it.Port, it) ? null : FaultOfSharedPort((byPort[it.Port], it))
+                (it, _) => byPort.TryAdd(it.Port, it) ? null : ValidateUniquePort((byPort[it.Port], it))
             )
-            ?? FaultOfFirst(gateway.Listeners, static (it, _) => FaultOf(it));
+            ?? ValidateFirst(gateway.Listeners, static (it, _) => Validate(it));
     }
 
-    private static string? FaultOfListenerName(string name, HashSet<string> seen)
+    private static string? ValidateListenerName(string name, HashSet<string> seen)
     {
         if (!name.Split('.').All(IsLabel))
         {
@@ -40,12 +40,12 @@ internal static class ApiGatewayRules
         label is not ("" or ['-', ..] or [.., '-'])
         && label.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
 
-    private static string? FaultOfSharedPort((ApiGatewayListener First, ApiGatewayListener Later) pair) =>
+    private static string? ValidateUniquePort((ApiGatewayListener First, ApiGatewayListener Later) pair) =>
         (pair.First.Hostname, pair.First.Protocol) == (pair.Later.Hostname, pair.Later.Protocol)
             ? null
             : $"listeners {GoQuote.Quote(pair.First.Name)} and {GoQuote.Quote(pair.Later.Name)} cannot be merged";
 
-    private static string? FaultOf(ApiGatewayListener listener) =>
+    private static string? Validate(ApiGatewayListener listener) =>
         listener switch
         {
             { Protocol: not ("tcp" or "http") } =>
@@ -56,17 +56,17 @@ internal static class ApiGatewayRules
                 $"host {GoQuote.Quote(listener.Hostname)} is not valid, a wildcard specifier is only allowed as the left-most label",
             { Protocol: "tcp" } and ({ Default.Jwt.Providers.Count: > 0 } or { Override.Jwt.Providers.Count: > 0 }) =>
                 "JWT policies are not supported when using TCP",
-            _ => FaultOfFirst(listener.Tls.Certificates, static (it, _) => FaultOfCertificate(it))
-                ?? TlsParameterRules.FaultOf(
+            _ => ValidateFirst(listener.Tls.Certificates, static (it, _) => ValidateCertificate(it))
+                ?? TlsParameterRules.Validate(
                     (listener.Tls.MinVersion, listener.Tls.MaxVersion),
                     listener.Tls.CipherSuites
                 )
-                ?? IntentionRules.FaultOfProviders(listener.Default?.Jwt)
-                ?? IntentionRules.FaultOfProviders(listener.Override?.Jwt)
-                ?? FaultOfHeaderSize(listener.MaxRequestHeadersKB),
+                ?? IntentionRules.ValidateProviders(listener.Default?.Jwt)
+                ?? IntentionRules.ValidateProviders(listener.Override?.Jwt)
+                ?? ValidateHeaderSize(listener.MaxRequestHeadersKB),
         };
 
-    private static string? FaultOfCertificate(EntryReference certificate) =>
+    private static string? ValidateCertificate(EntryReference certificate) =>
         certificate switch
         {
             { Kind: not (ConfigEntryKinds.InlineCertificate or ConfigEntryKinds.FileSystemCertificate) } =>

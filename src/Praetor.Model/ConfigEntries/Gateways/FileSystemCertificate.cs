@@ -27,8 +27,8 @@ public sealed partial record FileSystemCertificate : ConfigEntryRecord, IConfigE
     public FileSystemCertificate Normalize() => this with { Kind = ConfigEntryKinds.FileSystemCertificate };
 
     public string? Fault() =>
-        EntryRules.FaultOfName(Name)
-        ?? EntryRules.FaultOfMeta(Meta)
+        EntryRules.ValidateName(Name)
+        ?? EntryRules.ValidateMeta(Meta)
         ?? (
             EntryRules.CountSet(Certificate, PrivateKey) == 2
                 ? null

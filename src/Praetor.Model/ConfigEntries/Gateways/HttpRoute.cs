@@ -65,7 +65,7 @@ public sealed partial record HttpRoute : ConfigEntryRecord, IConfigEntryRecord<H
             Rules = Rules?.Select(static it => it.Normalize()).ToList(),
         };
 
-    public string? Fault() => RouteRules.FaultOf(this);
+    public string? Fault() => RouteRules.Validate(this);
 }
 
 /// <summary>Sends the requests that fit one of the matches to the services.</summary>

@@ -44,7 +44,7 @@ public sealed partial record IngressGateway : ConfigEntryRecord, IConfigEntryRec
         };
 
     /// <inheritdoc/>
-    public string? Fault() => IngressRules.FaultOf(this);
+    public string? Fault() => IngressRules.Validate(this);
 }
 
 /// <summary>One port of an <see cref="IngressGateway"/>.</summary>

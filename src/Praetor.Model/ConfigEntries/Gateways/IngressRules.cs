@@ -10,25 +10,25 @@ internal static class IngressRules
 {
     private const string ClusterRequired = "TLS.SDS.ClusterName is required if CertResource is set";
 
-    public static string? FaultOf(IngressGateway gateway)
+    public static string? Validate(IngressGateway gateway)
     {
         var ports = new HashSet<int>();
-        return FaultOfMeta(gateway.Meta)
-            ?? FaultOf(gateway.Tls)
+        return ValidateMeta(gateway.Meta)
+            ?? Validate(gateway.Tls)
             ?? (gateway.Tls.Sds is { ClusterName: "", CertResource: not "" } ? ClusterRequired : null)
-            ?? FaultOfFirst(
+            ?? ValidateFirst(
                 gateway.Listeners,
                 (listener, _) =>
                     ports.Add(listener.Port)
-                        ? FaultOf(listener, gateway.Tls)
+                        ? Validate(listener, gateway.Tls)
                         : $"port {listener.Port} declared on two listeners"
             );
     }
 
-    private static string? FaultOf(IngressTls tls) =>
-        TlsParameterRules.FaultOf((tls.TlsMinVersion, tls.TlsMaxVersion), tls.CipherSuites);
+    private static string? Validate(IngressTls tls) =>
+        TlsParameterRules.Validate((tls.TlsMinVersion, tls.TlsMaxVersion), tls.CipherSuites);
 
-    private static string? FaultOf(IngressListener listener, IngressTls gateway) =>
+    private static string? Validate(IngressListener listener, IngressTls gateway) =>
         listener switch
         {
             { Protocol: not ("tcp" or "http" or "http2" or "grpc") } =>
@@ -38,12 +38,12 @@ internal static class IngressRules
                 listener,
                 "Multiple services per listener are only supported for L7 protocols, 'http', 'grpc' and 'http2'"
             ),
-            _ => FaultOf(listener.Tls ?? IngressTls.Empty)
-                ?? At(listener, FaultOfSds(listener, gateway))
-                ?? FaultOfServices(listener, gateway),
+            _ => Validate(listener.Tls ?? IngressTls.Empty)
+                ?? At(listener, ValidateSds(listener, gateway))
+                ?? ValidateServices(listener, gateway),
         };
 
-    private static string? FaultOfSds(IngressListener listener, IngressTls gateway) =>
+    private static string? ValidateSds(IngressListener listener, IngressTls gateway) =>
         (gateway.Sds ?? SdsCertificate.Empty, listener.Tls?.Sds ?? SdsCertificate.Empty) switch
         {
             ({ ClusterName: not "", CertResource: "" }, { CertResource: "" }) =>
@@ -54,28 +54,28 @@ internal static class IngressRules
             _ => null,
         };
 
-    private static string? FaultOfServices(IngressListener listener, IngressTls gateway)
+    private static string? ValidateServices(IngressListener listener, IngressTls gateway)
     {
         var names = new HashSet<string>(NameCase.Comparer);
         var hosts = new HashSet<string>(StringComparer.Ordinal);
         var inheritsCluster = CountSet(gateway.Sds?.ClusterName ?? "", listener.Tls?.Sds?.ClusterName ?? "") > 0;
-        return FaultOfFirst(
+        return ValidateFirst(
             listener.Services,
             (service, _) =>
-                (listener.Protocol == "tcp" ? FaultOfTcpService(service, listener) : null)
-                ?? At(listener, FaultOfListing(service, isRepeated: !names.Add(service.Name)))
-                ?? At(listener, service, FaultOfSds(service, inheritsCluster))
-                ?? FaultOfFirst(
+                (listener.Protocol == "tcp" ? ValidateTcpService(service, listener) : null)
+                ?? At(listener, ValidateListing(service, isRepeated: !names.Add(service.Name)))
+                ?? At(listener, service, ValidateSds(service, inheritsCluster))
+                ?? ValidateFirst(
                     service.Hosts,
                     (host, _) =>
                         hosts.Add(host)
-                            ? FaultOfHost(host, gateway.Enabled)
+                            ? ValidateHost(host, gateway.Enabled)
                             : At(listener, "Hosts must be unique within a specific listener")
                 )
         );
     }
 
-    private static string? FaultOfTcpService(IngressService service, IngressListener listener)
+    private static string? ValidateTcpService(IngressService service, IngressListener listener)
     {
         if (service.RequestHeaders?.ChangesAny() == true)
         {
@@ -100,7 +100,7 @@ internal static class IngressRules
         return null;
     }
 
-    private static string? FaultOfListing(IngressService service, bool isRepeated)
+    private static string? ValidateListing(IngressService service, bool isRepeated)
     {
         if (service.Name.Length == 0)
         {
@@ -120,7 +120,7 @@ internal static class IngressRules
         return null;
     }
 
-    private static string? FaultOfSds(IngressService service, bool inheritsCluster)
+    private static string? ValidateSds(IngressService service, bool inheritsCluster)
     {
         if (service.Tls?.Sds is not { CertResource: not "" } sds)
         {
@@ -140,7 +140,7 @@ internal static class IngressRules
         return null;
     }
 
-    private static string? FaultOfHost(string host, bool hasTls)
+    private static string? ValidateHost(string host, bool hasTls)
     {
         if (host == "*")
         {

@@ -35,5 +35,5 @@ public sealed partial record InlineCertificate : ConfigEntryRecord, IConfigEntry
 
     public InlineCertificate Normalize() => this with { Kind = ConfigEntryKinds.InlineCertificate };
 
-    public string? Fault() => EntryRules.FaultOfMeta(Meta) ?? InlineCertificateRules.FaultOf(this);
+    public string? Fault() => EntryRules.ValidateMeta(Meta) ?? InlineCertificateRules.Validate(this);
 }

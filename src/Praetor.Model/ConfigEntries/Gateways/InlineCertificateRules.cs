@@ -17,9 +17,9 @@ internal static class InlineCertificateRules
 
     private const string AlternativeNamesOid = "2.5.29.17";
 
-    public static string? FaultOf(InlineCertificate entry)
+    public static string? Validate(InlineCertificate entry)
     {
-        if (PemText.FaultOf(entry.PrivateKey + entry.Certificate) is { } tooMany)
+        if (PemText.Validate(entry.PrivateKey + entry.Certificate) is { } tooMany)
         {
             return tooMany;
         }
@@ -39,8 +39,8 @@ internal static class InlineCertificateRules
             using var certificate = X509Certificate2.CreateFromPem(entry.Certificate);
             using var rsa = certificate.GetRSAPublicKey();
             return (rsa?.KeySize < RsaBitsMin ? $"key length must be at least {RsaBitsMin} bits" : null)
-                ?? FaultOfKey(entry)
-                ?? EntryRules.FaultOfFirst(HostsOf(certificate), static (host, _) => RouteRules.FaultOfHostName(host));
+                ?? ValidateKey(entry)
+                ?? EntryRules.ValidateFirst(HostsOf(certificate), static (host, _) => RouteRules.ValidateHostName(host));
         }
         catch (CryptographicException malformed)
         {
@@ -81,7 +81,7 @@ internal static class InlineCertificateRules
         }
     }
 
-    private static string? FaultOfKey(InlineCertificate entry)
+    private static string? ValidateKey(InlineCertificate entry)
     {
         try
         {

@@ -8,30 +8,30 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>Validates the routes of API gateways in isolation. The error texts and their order are Consul's.</summary>
 internal static class RouteRules
 {
-    public static string? FaultOf(TcpRoute route) =>
+    public static string? Validate(TcpRoute route) =>
         (route.Services?.Count > 1 ? "tcp-route currently only supports one service" : null)
-        ?? FaultOfParents(route)
-        ?? FaultOfMeta(route.Meta);
+        ?? ValidateParents(route)
+        ?? ValidateMeta(route.Meta);
 
-    public static string? FaultOf(HttpRoute route) =>
-        FaultOfFirst(
+    public static string? Validate(HttpRoute route) =>
+        ValidateFirst(
             route.Hostnames,
             static (host, _) =>
-                FaultOfHostName(host)
+                ValidateHostName(host)
                 ?? (
                     host.Contains('*', StringComparison.Ordinal)
                         ? $"host {GoQuote.Quote(host)} must not be a wildcard"
                         : null
                 )
         )
-        ?? FaultOfParents(route)
-        ?? FaultOfMeta(route.Meta)
-        ?? FaultOfFirst(route.Rules, static (rule, at) => After($"Rule[{at}], ", FaultOf(rule)));
+        ?? ValidateParents(route)
+        ?? ValidateMeta(route.Meta)
+        ?? ValidateFirst(route.Rules, static (rule, at) => After($"Rule[{at}], ", Validate(rule)));
 
-    public static string? FaultOfHostName(string host) =>
+    public static string? ValidateHostName(string host) =>
         IsHostName(host) ? null : $"host {GoQuote.Quote(host)} must be a valid DNS hostname";
 
-    private static string? FaultOfParents(IGatewayRoute route)
+    private static string? ValidateParents(IGatewayRoute route)
     {
         var seen = new HashSet<(string Name, string Section)>();
         foreach (var parent in route.Parents ?? [])
@@ -50,42 +50,42 @@ internal static class RouteRules
         return null;
     }
 
-    private static string? FaultOf(HttpRouteRule rule) =>
-        After("Filters, ", FaultOf(rule.Filters))
-        ?? FaultOfFirst(rule.Matches, static (match, at) => After($"Match[{at}], ", FaultOf(match)))
-        ?? FaultOfFirst(
+    private static string? Validate(HttpRouteRule rule) =>
+        After("Filters, ", Validate(rule.Filters))
+        ?? ValidateFirst(rule.Matches, static (match, at) => After($"Match[{at}], ", Validate(match)))
+        ?? ValidateFirst(
             rule.Services,
-            static (service, at) => After($"Service[{at}], Filters, ", FaultOf(service.Filters))
+            static (service, at) => After($"Service[{at}], Filters, ", Validate(service.Filters))
         );
 
-    private static string? FaultOf(HttpFilters filters) =>
-        After("RetryFilter ", RouterRules.FaultOfRetries(filters.RetryFilter?.RetryOn))
+    private static string? Validate(HttpFilters filters) =>
+        After("RetryFilter ", RouterRules.ValidateRetries(filters.RetryFilter?.RetryOn))
         ?? (
             filters.TimeoutFilter is { RequestTimeout.Nanoseconds: < 0 } or { IdleTimeout.Nanoseconds: < 0 }
                 ? "TimeoutFilter cannot have a negative timeout"
                 : null
         )
-        ?? IntentionRules.FaultOfProviders(filters.Jwt);
+        ?? IntentionRules.ValidateProviders(filters.Jwt);
 
-    private static string? FaultOf(HttpRouteMatch match) =>
+    private static string? Validate(HttpRouteMatch match) =>
         (
             match.Method.Length == 0 || IsHttpMethod(match.Method)
                 ? null
                 : $"Method contains an invalid method {GoQuote.Quote(match.Method)}"
         )
-        ?? FaultOfFirst(match.Query, static (it, at) => After($"Query[{at}], ", FaultOf(it, "present", "exact")))
-        ?? FaultOfFirst(
+        ?? ValidateFirst(match.Query, static (it, at) => After($"Query[{at}], ", Validate(it, "present", "exact")))
+        ?? ValidateFirst(
             match.Headers,
-            static (it, at) => After($"Headers[{at}], ", FaultOf(it, "present", "exact", "prefix", "suffix"))
+            static (it, at) => After($"Headers[{at}], ", Validate(it, "present", "exact", "prefix", "suffix"))
         )
-        ?? After("Path, ", FaultOf(match.Path));
+        ?? After("Path, ", Validate(match.Path));
 
-    private static string? FaultOf(NamedValueMatch match, params string[] besideRegex) =>
+    private static string? Validate(NamedValueMatch match, params string[] besideRegex) =>
         match.Name.Length == 0 ? "missing required Name field"
         : match.Match == "regex" || besideRegex.Contains(match.Match) ? null
         : $"match type should be one of {string.Join(", ", besideRegex)}, or regex";
 
-    private static string? FaultOf(PathMatch path) =>
+    private static string? Validate(PathMatch path) =>
         path switch
         {
             { Match: "regex" } or { Match: "exact" or "prefix", Value: ['/', ..] } => null,

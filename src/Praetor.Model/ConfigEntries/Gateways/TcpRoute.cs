@@ -34,5 +34,5 @@ public sealed partial record TcpRoute : ConfigEntryRecord, IConfigEntryRecord<Tc
             Parents = EntryReference.WithKind(Parents, ConfigEntryKinds.ApiGateway),
         };
 
-    public string? Fault() => RouteRules.FaultOf(this);
+    public string? Fault() => RouteRules.Validate(this);
 }

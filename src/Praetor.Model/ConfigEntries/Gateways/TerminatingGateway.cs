@@ -27,8 +27,8 @@ public sealed partial record TerminatingGateway : ConfigEntryRecord, IConfigEntr
     public string? Fault()
     {
         var seen = new HashSet<string>(NameCase.Comparer);
-        return EntryRules.FaultOfMeta(Meta)
-            ?? EntryRules.FaultOfFirst(
+        return EntryRules.ValidateMeta(Meta)
+            ?? EntryRules.ValidateFirst(
                 Services,
                 (service, _) =>
                     service switch

@@ -26,32 +26,32 @@ public static class IntentionRules
     /// Whether the write comes from the legacy API, which identifies intentions by ID. Only then may sources have
     /// metadata.
     /// </param>
-    public static string? FaultOf(ServiceIntentions entry, bool hasIds) =>
+    public static string? Validate(ServiceIntentions entry, bool hasIds) =>
         (entry.Name.Length == 0 ? "Name is required" : null)
-        ?? FaultOfWildcard("Name", entry.Name)
-        ?? FaultOfProviders(entry.Jwt)
+        ?? ValidateWildcard("Name", entry.Name)
+        ?? ValidateProviders(entry.Jwt)
         ?? ListOf(EntryRules.MetaFaults(entry.Meta))
         ?? (
             entry.Sources is { Count: > 0 } sources
-                ? FaultOfSources(sources, entry.Name, hasIds)
+                ? ValidateSources(sources, entry.Name, hasIds)
                 : "At least one source is required"
         );
 
     /// <summary>Returns all validation errors of a legacy intention as one text, or null.</summary>
-    public static string? FaultOfLegacy(Intention intention) =>
+    public static string? ValidateLegacy(Intention intention) =>
         ListOf([
             intention.SourceName.Length == 0 ? "SourceName must be set" : null,
             intention.DestinationName.Length == 0 ? "DestinationName must be set" : null,
-            FaultOfWildcard("SourceName", intention.SourceName),
-            FaultOfWildcard("DestinationName", intention.DestinationName),
-            FaultOfDescription(intention.Description),
+            ValidateWildcard("SourceName", intention.SourceName),
+            ValidateWildcard("DestinationName", intention.DestinationName),
+            ValidateDescription(intention.Description),
             .. EntryRules.MetaFaults(intention.Meta),
-            FaultOfAction(intention.Action),
+            ValidateAction(intention.Action),
             intention.Permissions is { Count: > 0 } ? "Permissions must not be set when using the legacy APIs" : null,
             intention.SourceType is "" or IntentionSource.ConsulType ? null : "SourceType must be set to 'consul'",
         ]);
 
-    private static string? FaultOfSources(IReadOnlyList<IntentionSource> sources, string destination, bool hasIds)
+    private static string? ValidateSources(IReadOnlyList<IntentionSource> sources, string destination, bool hasIds)
     {
         if (sources.Count(static it => it.SamenessGroup.Length > 0) > GroupSourcesMax)
         {
@@ -61,19 +61,19 @@ public static class IntentionRules
         var seen = new HashSet<(string Peer, string Group, string Name)>();
         foreach (var (at, source) in sources.Index())
         {
-            if (FaultOfSource(source, destination, hasIds) is { } fault)
+            if (ValidateSource(source, destination, hasIds) is { } fault)
             {
                 return $"Sources[{at}].{fault}";
             }
 
             foreach (var (place, permission) in (source.Permissions ?? []).Index())
             {
-                if ((FaultOfAction(permission.Action) ?? FaultOfHttp(permission.Http)) is { } wrong)
+                if ((ValidateAction(permission.Action) ?? ValidateHttp(permission.Http)) is { } wrong)
                 {
                     return $"Sources[{at}].Permissions[{place}].{wrong}";
                 }
 
-                if (FaultOfProviders(permission.Jwt) is { } providers)
+                if (ValidateProviders(permission.Jwt) is { } providers)
                 {
                     return providers;
                 }
@@ -92,26 +92,26 @@ public static class IntentionRules
         return null;
     }
 
-    private static string? FaultOfSource(IntentionSource source, string destination, bool hasIds) =>
+    private static string? ValidateSource(IntentionSource source, string destination, bool hasIds) =>
         (source.Name.Length == 0 ? "Name is required" : null)
         ?? (
             source is { SamenessGroup: not "", Peer: not "" }
                 ? "SamenessGroup: cannot set SamenessGroup and Peer at the same time"
                 : null
         )
-        ?? FaultOfWildcard("Name", source.Name)
+        ?? ValidateWildcard("Name", source.Name)
         ?? (source.Peer.Contains('*', StringComparison.Ordinal) ? "Peer: cannot use wildcard '*' in peer" : null)
-        ?? FaultOfDescription(source.Description)
+        ?? ValidateDescription(source.Description)
         ?? (!hasIds && source.LegacyMeta is { Count: > 0 } ? "LegacyMeta must be omitted" : null)
-        ?? FaultOfDecision(source, destination)
+        ?? ValidateDecision(source, destination)
         ?? (source.Type == IntentionSource.ConsulType ? null : "Type must be set to 'consul'");
 
     /// <summary>A source has either an action or permissions.</summary>
-    private static string? FaultOfDecision(IntentionSource source, string destination)
+    private static string? ValidateDecision(IntentionSource source, string destination)
     {
         if (source.Permissions is not { Count: > 0 })
         {
-            return FaultOfAction(source.Action);
+            return ValidateAction(source.Action);
         }
 
         if (source.Action.Length > 0)
@@ -127,7 +127,7 @@ public static class IntentionRules
         return null;
     }
 
-    private static string? FaultOfHttp(HttpPermissionMatch? http)
+    private static string? ValidateHttp(HttpPermissionMatch? http)
     {
         if (http is null)
         {
@@ -136,18 +136,18 @@ public static class IntentionRules
 
         var paths = EntryRules.CountSet(http.PathExact, http.PathPrefix, http.PathRegex);
         var (headers, methods) = (http.Header ?? [], http.Methods ?? []);
-        return FaultOfPath("PathExact", http.PathExact)
-            ?? FaultOfPath("PathPrefix", http.PathPrefix)
+        return ValidatePath("PathExact", http.PathExact)
+            ?? ValidatePath("PathPrefix", http.PathPrefix)
             ?? (paths > 1 ? "HTTP should only contain at most one of PathExact, PathPrefix, or PathRegex" : null)
-            ?? headers.Select(FaultOfHeader).FirstOrDefault(static it => it is not null)
-            ?? FaultOfMethods(methods)
+            ?? headers.Select(ValidateHeader).FirstOrDefault(static it => it is not null)
+            ?? ValidateMethods(methods)
             ?? (paths + headers.Count + methods.Count == 0 ? "HTTP should not be empty" : null);
     }
 
-    private static string? FaultOfPath(string field, string path) =>
+    private static string? ValidatePath(string field, string path) =>
         path is "" or ['/', ..] ? null : $"HTTP.{field} doesn't start with '/': {GoQuote.Quote(path)}";
 
-    private static string? FaultOfHeader(HeaderMatch header, int at)
+    private static string? ValidateHeader(HeaderMatch header, int at)
     {
         if (header.Name.Length == 0)
         {
@@ -171,7 +171,7 @@ public static class IntentionRules
         return null;
     }
 
-    private static string? FaultOfMethods(IReadOnlyList<string> methods)
+    private static string? ValidateMethods(IReadOnlyList<string> methods)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var method in methods)
@@ -190,22 +190,22 @@ public static class IntentionRules
         return null;
     }
 
-    internal static string? FaultOfProviders(JwtRequirement? jwt) =>
+    internal static string? ValidateProviders(JwtRequirement? jwt) =>
         ListOf(
             (jwt?.Providers ?? []).Select(static it => it.Name.Length == 0 ? "JWT provider name is required" : null)
         );
 
-    private static string? FaultOfWildcard(string field, string name) =>
+    private static string? ValidateWildcard(string field, string name) =>
         name != ServiceIntentions.Wildcard && name.Contains('*', StringComparison.Ordinal)
             ? $"{field}: wildcard character '*' cannot be used with partial values"
             : null;
 
-    private static string? FaultOfDescription(string description) =>
+    private static string? ValidateDescription(string description) =>
         Encoding.UTF8.GetByteCount(description) > DescriptionBytesMax
             ? $"Description exceeds maximum length {DescriptionBytesMax}"
             : null;
 
-    private static string? FaultOfAction(string action) => action is "allow" or "deny" ? null : ActionFault;
+    private static string? ValidateAction(string action) => action is "allow" or "deny" ? null : ActionFault;
 
-    private static string? ListOf(IEnumerable<string?> faults) => EntryRules.FaultOfAll(faults.OfType<string>());
+    private static string? ListOf(IEnumerable<string?> faults) => EntryRules.ValidateAll(faults.OfType<string>());
 }

@@ -65,7 +65,7 @@ public sealed partial record JwtProvider : ConfigEntryRecord, IConfigEntryRecord
         };
 
     /// <inheritdoc/>
-    public string? Fault() => JwtProviderRules.FaultOf(this);
+    public string? Fault() => JwtProviderRules.Validate(this);
 }
 
 /// <summary>One location of a token in a request. Exactly one field is set.</summary>

@@ -10,20 +10,20 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 /// </summary>
 internal static class JwtProviderRules
 {
-    public static string? FaultOf(JwtProvider provider) =>
-        FaultOfName(provider.Name)
-        ?? FaultOfMeta(provider.Meta)
+    public static string? Validate(JwtProvider provider) =>
+        ValidateName(provider.Name)
+        ?? ValidateMeta(provider.Meta)
         ?? provider.JsonWebKeySet switch
         {
             null => "JSONWebKeySet is required",
-            { Local: { } local, Remote: null } => FaultOf(local),
-            { Local: null, Remote: { } remote } => FaultOf(remote),
+            { Local: { } local, Remote: null } => Validate(local),
+            { Local: null, Remote: { } remote } => Validate(remote),
             _ => "must specify exactly one of Local or Remote JSON Web key set",
         }
-        ?? FaultOfAll((provider.Locations ?? []).Select(FaultOfLocation).OfType<string>())
+        ?? ValidateAll((provider.Locations ?? []).Select(ValidateLocation).OfType<string>())
         ?? (provider.Forwarding is { HeaderName: "" } ? "Header name required for forwarding config" : null);
 
-    private static string? FaultOf(LocalKeySet keys)
+    private static string? Validate(LocalKeySet keys)
     {
         if (CountSet(keys.Jwks, keys.Filename) != 1)
         {
@@ -39,7 +39,7 @@ internal static class JwtProviderRules
         return null;
     }
 
-    private static string? FaultOf(RemoteKeySet keys)
+    private static string? Validate(RemoteKeySet keys)
     {
         if (keys.Uri.Length == 0)
         {
@@ -60,35 +60,35 @@ internal static class JwtProviderRules
             return "retry policy backoff's MaxInterval should be greater or equal to BaseInterval";
         }
 
-        return FaultOf(keys.JwksCluster ?? KeySetCluster.Empty);
+        return Validate(keys.JwksCluster ?? KeySetCluster.Empty);
     }
 
-    private static string? FaultOf(KeySetCluster cluster) =>
+    private static string? Validate(KeySetCluster cluster) =>
         cluster.DiscoveryType is not ("" or "STATIC" or "STRICT_DNS" or "LOGICAL_DNS" or "EDS" or "ORIGINAL_DST")
             ? $"unsupported jwks cluster discovery type: {GoQuote.Quote(cluster.DiscoveryType)}"
             : cluster.TlsCertificates switch
             {
                 null or { CACertificateProviderInstance: not null, TrustedCA: null } => null,
-                { CACertificateProviderInstance: null, TrustedCA: { } trusted } => FaultOf(trusted),
+                { CACertificateProviderInstance: null, TrustedCA: { } trusted } => Validate(trusted),
                 _ =>
                     "must specify exactly one of: CaCertificateProviderInstance or TrustedCA for JKWS' TLSCertificates",
             };
 
-    private static string? FaultOf(TrustedCA trusted) =>
+    private static string? Validate(TrustedCA trusted) =>
         CountSet(trusted.Filename, trusted.EnvironmentVariable, trusted.InlineString)
         == (trusted.InlineBytes?.Length > 0 ? 0 : 1)
             ? null
             : "must specify exactly one of: Filename, EnvironmentVariable, InlineString or InlineBytes for JWKS' TrustedCA";
 
-    private static string? FaultOfLocation(JwtLocation location) =>
+    private static string? ValidateLocation(JwtLocation location) =>
         (location.Header, location.QueryParam, location.Cookie) switch
         {
-            ({ } header, null, null) => FaultOfLocationName(header.Name, "header"),
-            (null, { } query, null) => FaultOfLocationName(query.Name, "query param"),
-            (null, null, { } cookie) => FaultOfLocationName(cookie.Name, "cookie"),
+            ({ } header, null, null) => ValidateLocationName(header.Name, "header"),
+            (null, { } query, null) => ValidateLocationName(query.Name, "query param"),
+            (null, null, { } cookie) => ValidateLocationName(cookie.Name, "cookie"),
             _ => "must set exactly one of: JWT location header, query param or cookie",
         };
 
-    private static string? FaultOfLocationName(string name, string place) =>
+    private static string? ValidateLocationName(string name, string place) =>
         name.Length == 0 ? $"JWT location {place} name must be specified" : null;
 }

@@ -43,7 +43,7 @@ public sealed partial record ServiceIntentions : ConfigEntryRecord, IConfigEntry
         };
 
     /// <inheritdoc/>
-    public string? Fault() => IntentionRules.FaultOf(this, hasIds: false);
+    public string? Fault() => IntentionRules.Validate(this, hasIds: false);
 }
 
 /// <summary>

@@ -11,7 +11,7 @@ public static class StoredSources
 {
     /// <summary>Creates a destination's config entry without any sources.</summary>
     public static ConfigEntry NewEntry(string destination) =>
-        ConfigEntry.Of(ConfigEntryKinds.ServiceIntentions, new ServiceIntentions { Name = destination });
+        ConfigEntry.Create(ConfigEntryKinds.ServiceIntentions, new ServiceIntentions { Name = destination });
 
     /// <summary>The sources in their order, in a list that the caller may change.</summary>
     public static List<StoredRecord<IntentionSource>> Of(ConfigEntry entry) =>

@@ -8,7 +8,7 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// </summary>
 internal static class LoadBalancerRules
 {
-    public static string? FaultOf(LoadBalancer balancer)
+    public static string? Validate(LoadBalancer balancer)
     {
         var policy = GoQuote.Quote(balancer.Policy);
         return balancer switch
@@ -21,14 +21,14 @@ internal static class LoadBalancerRules
                 $"Bad LoadBalancer configuration. LeastRequestConfig specified for incompatible load balancing policy {policy}",
             { HashPolicies.Count: > 0 } when !balancer.IsHashBased() =>
                 $"Bad LoadBalancer configuration: HashPolicies specified for non-hash-based Policy: {policy}",
-            _ => FaultOfFirst(
+            _ => ValidateFirst(
                 balancer.HashPolicies,
-                static (hash, at) => After($"Bad LoadBalancer HashPolicy[{at}]: ", FaultOf(hash))
+                static (hash, at) => After($"Bad LoadBalancer HashPolicy[{at}]: ", Validate(hash))
             ),
         };
     }
 
-    private static string? FaultOf(HashPolicy hash)
+    private static string? Validate(HashPolicy hash)
     {
         var field = GoQuote.Quote(hash.Field);
         return hash switch

@@ -12,26 +12,26 @@ internal static class ResolverRules
     // The name of a subset becomes a label of a host name.
     private const int SubsetLengthMax = 63;
 
-    public static string? FaultOf(ServiceResolver resolver) =>
-        FaultOfName(resolver.Name)
-        ?? FaultOfMeta(resolver.Meta)
-        ?? FaultOfFirst(resolver.Subsets, static (subset, _) => FaultOfSubset(subset.Key, subset.Value))
+    public static string? Validate(ServiceResolver resolver) =>
+        ValidateName(resolver.Name)
+        ?? ValidateMeta(resolver.Meta)
+        ?? ValidateFirst(resolver.Subsets, static (subset, _) => ValidateSubset(subset.Key, subset.Value))
         ?? (
             resolver.HasSubset(resolver.DefaultSubset)
                 ? null
                 : $"DefaultSubset {GoQuote.Quote(resolver.DefaultSubset)} is not a valid subset"
         )
         ?? resolver.PrioritizeByLocality?.Fault()
-        ?? (resolver.Redirect is { } redirect ? FaultOf(redirect, resolver) : null)
-        ?? FaultOfFirst(
+        ?? (resolver.Redirect is { } redirect ? Validate(redirect, resolver) : null)
+        ?? ValidateFirst(
             resolver.Failover,
             (failover, _) =>
-                After($"Bad Failover[{GoQuote.Quote(failover.Key)}]", FaultOf(failover.Value, failover.Key, resolver))
+                After($"Bad Failover[{GoQuote.Quote(failover.Key)}]", Validate(failover.Value, failover.Key, resolver))
         )
-        ?? FaultOfConnectTimeout(resolver.ConnectTimeout)
-        ?? (resolver.LoadBalancer is { } balancer ? LoadBalancerRules.FaultOf(balancer) : null);
+        ?? ValidateConnectTimeout(resolver.ConnectTimeout)
+        ?? (resolver.LoadBalancer is { } balancer ? LoadBalancerRules.Validate(balancer) : null);
 
-    private static string? FaultOfSubset(string name, ServiceSubset subset)
+    private static string? ValidateSubset(string name, ServiceSubset subset)
     {
         if (name.Length == 0)
         {
@@ -54,12 +54,12 @@ internal static class ResolverRules
 
         return After(
             $"Filter for subset {GoQuote.Quote(name)} is not a valid expression: ",
-            RecordFilter.FaultOfSyntax(subset.Filter)
+            RecordFilter.ValidateSyntax(subset.Filter)
         );
     }
 
-    private static string? FaultOf(ResolverRedirect redirect, ServiceResolver resolver) =>
-        After("Redirect: ", FaultOfEnterprise(("Partition", redirect.Partition), ("Namespace", redirect.Namespace)))
+    private static string? Validate(ResolverRedirect redirect, ServiceResolver resolver) =>
+        After("Redirect: ", ValidateEnterprise(("Partition", redirect.Partition), ("Namespace", redirect.Namespace)))
         ?? redirect switch
         {
             _ when resolver.Failover?.Count > 0 => "Redirect and Failover cannot both be set",
@@ -75,32 +75,32 @@ internal static class ResolverRules
             { Service: "", Peer: not "" } => "Redirect.Peer defined without Redirect.Service",
             _ => After(
                 "Redirect.",
-                FaultOfOwnSubset(resolver, (redirect.Service, redirect.ServiceSubset), resolver.Name)
+                ValidateOwnSubset(resolver, (redirect.Service, redirect.ServiceSubset), resolver.Name)
             ),
         };
 
     /// <summary>The error text is appended to the name of the failover, so it begins with a colon or a dot.</summary>
-    private static string? FaultOf(ResolverFailover failover, string subset, ServiceResolver resolver) =>
-        After(": ", FaultOfFields(failover, subset, resolver) ?? FaultOfCombination(failover))
-        ?? FaultOfFirst(failover.Targets, (target, at) => After($".Targets[{at}]: ", FaultOf(target, resolver)))
+    private static string? Validate(ResolverFailover failover, string subset, ServiceResolver resolver) =>
+        After(": ", ValidateFields(failover, subset, resolver) ?? ValidateCombination(failover))
+        ?? ValidateFirst(failover.Targets, (target, at) => After($".Targets[{at}]: ", Validate(target, resolver)))
         ?? (
             failover.Datacenters?.Any(static it => it.Length == 0) == true
                 ? ".Datacenters: found empty datacenter"
                 : null
         );
 
-    private static string? FaultOfFields(ResolverFailover failover, string subset, ServiceResolver resolver) =>
-        FaultOfEnterprise(("Namespace", failover.Namespace))
+    private static string? ValidateFields(ResolverFailover failover, string subset, ServiceResolver resolver) =>
+        ValidateEnterprise(("Namespace", failover.Namespace))
         ?? failover switch
         {
             _ when subset != "*" && resolver.Subsets?.ContainsKey(subset) != true => "not a valid subset subset",
             { Service: "", ServiceSubset: "", SamenessGroup: "", Targets: null or [], Datacenters: null or [] } =>
                 "one of Service, ServiceSubset, Namespace, Targets, SamenessGroup, or Datacenters is required",
             _ when failover.Policy?.Fault() is { } policy => policy,
-            _ => FaultOfOwnSubset(resolver, (failover.Service, failover.ServiceSubset), failover.Service),
+            _ => ValidateOwnSubset(resolver, (failover.Service, failover.ServiceSubset), failover.Service),
         };
 
-    private static string? FaultOfCombination(ResolverFailover failover) =>
+    private static string? ValidateCombination(ResolverFailover failover) =>
         failover switch
         {
             { SamenessGroup: not "", Datacenters.Count: > 0 } => "SamenessGroup cannot be set with Datacenters",
@@ -113,17 +113,17 @@ internal static class ResolverRules
             _ => null,
         };
 
-    private static string? FaultOf(FailoverTarget target, ServiceResolver resolver) =>
-        FaultOfEnterprise(("Partition", target.Partition), ("Namespace", target.Namespace))
+    private static string? Validate(FailoverTarget target, ServiceResolver resolver) =>
+        ValidateEnterprise(("Partition", target.Partition), ("Namespace", target.Namespace))
         ?? target switch
         {
             { Peer: not "", ServiceSubset: not "" } => "Peer cannot be set with ServiceSubset",
             { Peer: not "", Datacenter: not "" } => "Peer cannot be set with Datacenter",
-            _ => FaultOfOwnSubset(resolver, (target.Service, target.ServiceSubset), resolver.Name),
+            _ => ValidateOwnSubset(resolver, (target.Service, target.ServiceSubset), resolver.Name),
         };
 
     /// <summary>The subsets of other services are checked when the chain is compiled.</summary>
-    private static string? FaultOfOwnSubset(
+    private static string? ValidateOwnSubset(
         ServiceResolver resolver,
         (string Service, string Subset) named,
         string shownName
@@ -132,12 +132,12 @@ internal static class ResolverRules
             ? $"ServiceSubset {GoQuote.Quote(named.Subset)} is not a valid subset of {GoQuote.Quote(shownName)}"
             : null;
 
-    private static string? FaultOfEnterprise(params (string Name, string Value)[] fields) =>
-        FaultOfFirst(
+    private static string? ValidateEnterprise(params (string Name, string Value)[] fields) =>
+        ValidateFirst(
             fields,
             static (field, _) => field.Value.Length > 0 ? $"Setting {field.Name} requires Consul Enterprise" : null
         );
 
-    private static string? FaultOfConnectTimeout(GoDuration timeout) =>
+    private static string? ValidateConnectTimeout(GoDuration timeout) =>
         timeout < GoDuration.Zero ? $"Bad ConnectTimeout '{timeout}', must be >= 0" : null;
 }

@@ -36,22 +36,22 @@ internal static class RouterRules
             }
             : route;
 
-    public static string? FaultOf(ServiceRouter router) =>
-        FaultOfName(router.Name)
-        ?? FaultOfMeta(router.Meta)
-        ?? FaultOfFirst(router.Routes, static (route, at) => After($"Route[{at}] ", FaultOf(route)));
+    public static string? Validate(ServiceRouter router) =>
+        ValidateName(router.Name)
+        ?? ValidateMeta(router.Meta)
+        ?? ValidateFirst(router.Routes, static (route, at) => After($"Route[{at}] ", Validate(route)));
 
-    private static string? FaultOf(ServiceRoute route)
+    private static string? Validate(ServiceRoute route)
     {
         var match = route.Match?.Http ?? HttpRequestMatch.Empty;
-        return FaultOfPaths(match)
-            ?? FaultOfFirst(match.Header, static (header, at) => After($"Header[{at}] ", FaultOf(header)))
-            ?? FaultOfFirst(match.QueryParam, static (query, at) => After($"QueryParam[{at}] ", FaultOf(query)))
-            ?? FaultOfMethods(match.Methods)
-            ?? FaultOf(route.Destination ?? ServiceRouteDestination.Empty, match);
+        return ValidatePaths(match)
+            ?? ValidateFirst(match.Header, static (header, at) => After($"Header[{at}] ", Validate(header)))
+            ?? ValidateFirst(match.QueryParam, static (query, at) => After($"QueryParam[{at}] ", Validate(query)))
+            ?? ValidateMethods(match.Methods)
+            ?? Validate(route.Destination ?? ServiceRouteDestination.Empty, match);
     }
 
-    private static string? FaultOfPaths(HttpRequestMatch match)
+    private static string? ValidatePaths(HttpRequestMatch match)
     {
         if (match.PathExact is [not '/', ..])
         {
@@ -71,7 +71,7 @@ internal static class RouterRules
         return null;
     }
 
-    private static string? FaultOf(HeaderMatch header)
+    private static string? Validate(HeaderMatch header)
     {
         if (header.Name.Length == 0)
         {
@@ -91,7 +91,7 @@ internal static class RouterRules
         return null;
     }
 
-    private static string? FaultOf(QueryParameterMatch query)
+    private static string? Validate(QueryParameterMatch query)
     {
         if (query.Name.Length == 0)
         {
@@ -106,10 +106,10 @@ internal static class RouterRules
         return null;
     }
 
-    private static string? FaultOfMethods(IReadOnlyList<string>? methods)
+    private static string? ValidateMethods(IReadOnlyList<string>? methods)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        return FaultOfFirst(
+        return ValidateFirst(
             methods,
             (method, _) =>
                 !IsHttpMethod(method) ? $"Methods contains an invalid method {GoQuote.Quote(method)}"
@@ -118,12 +118,12 @@ internal static class RouterRules
         );
     }
 
-    private static string? FaultOf(ServiceRouteDestination destination, HttpRequestMatch match) =>
+    private static string? Validate(ServiceRouteDestination destination, HttpRequestMatch match) =>
         destination.PrefixRewrite.Length > 0 && CountSet(match.PathExact, match.PathPrefix) == 0
             ? "cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix"
-            : FaultOfRetries(destination.RetryOn);
+            : ValidateRetries(destination.RetryOn);
 
-    public static string? FaultOfRetries(IReadOnlyList<string>? conditions) =>
+    public static string? ValidateRetries(IReadOnlyList<string>? conditions) =>
         conditions?.FirstOrDefault(static it => !RetryConditions.Contains(it)) is { } unknown
             ? $"contains an invalid retry condition: {GoQuote.Quote(unknown)}"
             : null;

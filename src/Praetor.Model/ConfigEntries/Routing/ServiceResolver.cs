@@ -69,7 +69,7 @@ public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRe
     public ServiceResolver Normalize() => this with { Kind = ConfigEntryKinds.ServiceResolver };
 
     /// <inheritdoc/>
-    public string? Fault() => ResolverRules.FaultOf(this);
+    public string? Fault() => ResolverRules.Validate(this);
 }
 
 /// <summary>Selects some of a service's instances.</summary>

@@ -30,7 +30,7 @@ public sealed partial record ServiceRouter : ConfigEntryRecord, IConfigEntryReco
         };
 
     /// <inheritdoc/>
-    public string? Fault() => RouterRules.FaultOf(this);
+    public string? Fault() => RouterRules.Validate(this);
 }
 
 /// <summary>One route of a <see cref="ServiceRouter"/>.</summary>

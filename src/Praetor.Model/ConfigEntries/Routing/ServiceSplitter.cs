@@ -31,7 +31,7 @@ public sealed partial record ServiceSplitter : ConfigEntryRecord, IConfigEntryRe
         };
 
     /// <inheritdoc/>
-    public string? Fault() => SplitterRules.FaultOf(this);
+    public string? Fault() => SplitterRules.Validate(this);
 }
 
 /// <summary>One weighted destination of a <see cref="ServiceSplitter"/>.</summary>

@@ -11,16 +11,16 @@ internal static class SplitterRules
 {
     private const int HundredthsOfAll = 100 * 100;
 
-    public static string? FaultOf(ServiceSplitter splitter) =>
-        FaultOfName(splitter.Name)
+    public static string? Validate(ServiceSplitter splitter) =>
+        ValidateName(splitter.Name)
         ?? (
             splitter.Splits is { Count: > 0 } splits
-                ? FaultOfMeta(splitter.Meta) ?? FaultOfRepetition(splits, splitter.Name) ?? FaultOfSum(splits)
+                ? ValidateMeta(splitter.Meta) ?? ValidateRepetition(splits, splitter.Name) ?? ValidateSum(splits)
                 : "no splits configured"
         );
 
     /// <summary>Rejects duplicate destinations. Splits that modify headers are exempt.</summary>
-    private static string? FaultOfRepetition(IReadOnlyList<ServiceSplit> splits, string own)
+    private static string? ValidateRepetition(IReadOnlyList<ServiceSplit> splits, string own)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         var destinations =
@@ -31,7 +31,7 @@ internal static class SplitterRules
         return After("split destination occurs more than once: ", destinations.FirstOrDefault(it => !seen.Add(it)));
     }
 
-    private static string? FaultOfSum(IReadOnlyList<ServiceSplit> splits)
+    private static string? ValidateSum(IReadOnlyList<ServiceSplit> splits)
     {
         var sum = splits.Aggregate(Int128.Zero, static (total, split) => total + ServiceSplit.Hundredths(split.Weight));
         return sum == HundredthsOfAll

@@ -131,15 +131,15 @@ internal sealed class AuthMethodHandlers(
     )
     {
         var present = store.View().AclAuthMethod(request.AuthMethod.Name);
-        if (caller.DenialOfAclWrite(FaultOf(request.AuthMethod, present)) is { } refusal)
+        if (caller.AuthorizeAclWrite(Validate(request.AuthMethod, present)) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         var method = request.AuthMethod with { Type = present?.Type ?? request.AuthMethod.Type };
         try
         {
-            await validators.Of(method).CheckProviderAsync(cancellationToken);
+            await validators.Get(method).CheckProviderAsync(cancellationToken);
         }
         catch (AuthMethodException invalid)
         {
@@ -148,10 +148,10 @@ internal sealed class AuthMethodHandlers(
 
         var entry = new AclAuthMethodSetEntry { AuthMethods = [method] };
         return await proposals.WriteAsync(MessageType.AclAuthMethodSet, entry, caller.Author, cancellationToken)
-            ?? RpcResult.Of(store.View().AclAuthMethod(method.Name) ?? method);
+            ?? RpcResult.Success(store.View().AclAuthMethod(method.Name) ?? method);
     }
 
-    private string? FaultOf(AclAuthMethod method, AclAuthMethod? present) =>
+    private string? Validate(AclAuthMethod method, AclAuthMethod? present) =>
         method switch
         {
             { Name: "" } => $"{Invalid}: no Name is set",
@@ -174,9 +174,9 @@ internal sealed class AuthMethodHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.DenialOfAclWrite() is { } refusal)
+        if (caller.AuthorizeAclWrite() is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         if (store.View().AclAuthMethod(request.AuthMethodName) is not { } method)
@@ -186,6 +186,6 @@ internal sealed class AuthMethodHandlers(
 
         var entry = new AclAuthMethodDeleteEntry { AuthMethodNames = [method.Name] };
         return await proposals.WriteAsync(MessageType.AclAuthMethodDelete, entry, caller.Author, cancellationToken)
-            ?? RpcResult.Of(true);
+            ?? RpcResult.Success(true);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class BindingRuleHandlers(
         queries.ReadAclAsync<AclBindingRuleReply>(
             request,
             caller,
-            UuidText.FaultOfLookup(request.BindingRuleID, Table),
+            UuidText.ValidateLookup(request.BindingRuleID, Table),
             (view, watch, _) =>
                 new AclBindingRuleReply
                 {
@@ -75,19 +75,19 @@ internal sealed class BindingRuleHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.DenialOfAclWrite() is { } denial)
+        if (caller.AuthorizeAclWrite() is { } denial)
         {
             return denial;
         }
 
-        if (!Decide(request.BindingRule, store.View()).TryGet(out var rule, out var refusal))
+        if (!Decide(request.BindingRule, store.View()).TryGet(out var rule, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         var entry = new AclBindingRuleSetEntry { BindingRules = [rule] };
         return await proposals.WriteAsync(MessageType.AclBindingRuleSet, entry, caller.Author, cancellationToken)
-            ?? RpcResult.Of(store.View().AclBindingRule(rule.ID) ?? rule);
+            ?? RpcResult.Success(store.View().AclBindingRule(rule.ID) ?? rule);
     }
 
     /// <summary>Validates the rule, and completes it for the Raft log.</summary>
@@ -120,7 +120,7 @@ internal sealed class BindingRuleHandlers(
             return RpcError.Invalid($"cannot find auth method with name {GoQuote.Quote(name)}");
         }
 
-        if (Bindings.FaultOf(rule, validators.Of(method).EmptyIdentity) is { } fault)
+        if (Bindings.Validate(rule, validators.Get(method).EmptyIdentity) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -138,9 +138,9 @@ internal sealed class BindingRuleHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.DenialOfAclWrite(UuidText.FaultOfLookup(request.BindingRuleID, Table)) is { } refusal)
+        if (caller.AuthorizeAclWrite(UuidText.ValidateLookup(request.BindingRuleID, Table)) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         if (store.View().AclBindingRule(request.BindingRuleID) is not { } rule)
@@ -150,6 +150,6 @@ internal sealed class BindingRuleHandlers(
 
         var entry = new AclBindingRuleDeleteEntry { BindingRuleIDs = [rule.ID] };
         return await proposals.WriteAsync(MessageType.AclBindingRuleDelete, entry, caller.Author, cancellationToken)
-            ?? RpcResult.Of(true);
+            ?? RpcResult.Success(true);
     }
 }

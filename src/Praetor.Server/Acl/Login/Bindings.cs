@@ -19,7 +19,7 @@ internal static class Bindings
     private const string Invalid = "Invalid Binding Rule";
 
     /// <summary>Validates a rule against an example identity. Returns the error text, or null.</summary>
-    public static string? FaultOf(AclBindingRule rule, LoginIdentity example)
+    public static string? Validate(AclBindingRule rule, LoginIdentity example)
     {
         example.Matches(rule.Selector, out var fault);
         return rule switch
@@ -31,7 +31,7 @@ internal static class Bindings
                 $"{Invalid}: unknown BindType {GoQuote.Quote(rule.BindType)}",
             { BindType: not Template, BindVars: not null } =>
                 "invalid Binding Rule: BindVars cannot be set when bind type is not templated-policy.",
-            _ => FaultOfName(rule, ScopeOf(example, static _ => "example")),
+            _ => ValidateName(rule, ScopeOf(example, static _ => "example")),
         };
     }
 
@@ -62,7 +62,7 @@ internal static class Bindings
         return token;
     }
 
-    private static string? FaultOfName(AclBindingRule rule, InterpolationScope scope)
+    private static string? ValidateName(AclBindingRule rule, InterpolationScope scope)
     {
         var fault = $"{Invalid}: invalid BindName{(rule.BindType == Template ? " or BindVars" : "")}";
         if (!InterpolatedText.TryRender(PatternOf(rule), scope, out var name, out var error))
@@ -106,7 +106,7 @@ internal static class Bindings
             Service or Node => ObjectNames.IsIdentity(name),
             Role => ObjectNames.IsRole(name),
             Policy => ObjectNames.IsPolicy(name),
-            Template => PolicyTemplate.Find(rule.BindName) is { } template && template.FaultOf(name) is null,
+            Template => PolicyTemplate.Find(rule.BindName) is { } template && template.Validate(name) is null,
             _ => false,
         };
 

@@ -74,7 +74,7 @@ internal sealed partial class LoginHandlers(
             return error;
         }
 
-        var identity = await validators.Of(method).ValidateAsync(login.BearerToken, cancellationToken);
+        var identity = await validators.Get(method).ValidateAsync(login.BearerToken, cancellationToken);
         return await IssueAsync(method, identity, Describe("token created via login", login.Meta), cancellationToken);
     }
 
@@ -119,7 +119,7 @@ internal sealed partial class LoginHandlers(
             );
 
     private OidcValidator OidcOf(AclAuthMethod method) =>
-        validators.Of(method) as OidcValidator
+        validators.Get(method) as OidcValidator
         ?? throw new AuthMethodException($"auth method \"{method.Name}\" is not of type \"oidc\"");
 
     private static string Describe(string origin, IReadOnlyDictionary<string, string>? meta) =>

@@ -31,9 +31,9 @@ internal sealed class LoginMethodTable(AclMethodTable table, ServerSettings sett
                     ? await run(request, caller, cancellationToken)
                     : new RpcError(RpcErrorCode.FeatureDisabled, WellKnownErrors.LoginNeedsReplication);
             }
-            catch (AuthMethodException refused)
+            catch (AuthMethodException failure)
             {
-                return refused.ToError();
+                return failure.ToError();
             }
         }
     }

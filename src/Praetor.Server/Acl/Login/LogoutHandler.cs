@@ -33,6 +33,6 @@ internal sealed class LogoutHandler(TokenWriter writer, StateStore store, RaftNo
 
         return token.AuthMethod.Length == 0
             ? RpcError.Denied("token wasn't created via login")
-            : await writer.DeleteAsync(token.AccessorID, caller.Author, cancellationToken) ?? RpcResult.Of(true);
+            : await writer.DeleteAsync(token.AccessorID, caller.Author, cancellationToken) ?? RpcResult.Success(true);
     }
 }

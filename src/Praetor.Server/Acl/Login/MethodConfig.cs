@@ -9,11 +9,11 @@ namespace Praetor.Server.Acl.Login;
 internal static class MethodConfig
 {
     /// <exception cref="AuthMethodException">A key is unknown, or a value has the wrong type.</exception>
-    public static T Of<T>(AclAuthMethod method)
+    public static T Parse<T>(AclAuthMethod method)
         where T : IWireRecord<T>, IShapedRecord
     {
         var given = method.Config ?? WireMap<object?>.Empty;
-        var config = WeakDecoder.Read<T>(UntypedValue.ObjectOf(given), out var errors);
+        var config = WeakDecoder.Read<T>(UntypedValue.ToObject(given), out var errors);
         // The decoder accepts underscores in keys. A server of Consul in the same cluster could not use such an auth
         // method.
         var unknown = given

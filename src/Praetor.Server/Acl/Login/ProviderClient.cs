@@ -37,7 +37,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
     /// <exception cref="AuthMethodException">
     /// The text is not an HTTP or HTTPS URL; the message begins with the name.
     /// </exception>
-    public static Uri UrlOf(string text, string name) =>
+    public static Uri ParseUrl(string text, string name) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
             ? url
             : throw new AuthMethodException($"{name} is not an HTTP or HTTPS URL");

@@ -21,15 +21,15 @@ internal sealed class Validators(LoginSeams seams)
     private readonly ConditionalWeakTable<AclAuthMethod, IValidator> _made = [];
 
     /// <exception cref="AuthMethodException">The type or the configuration is invalid.</exception>
-    public IValidator Of(AclAuthMethod method) => _made.GetValue(method, Create);
+    public IValidator Get(AclAuthMethod method) => _made.GetValue(method, Create);
 
     private IValidator Create(AclAuthMethod method) =>
         method.Type switch
         {
-            "jwt" => new JwtValidator(MethodConfig.Of<JwtConfig>(method), seams),
-            "kubernetes" => new KubernetesValidator(MethodConfig.Of<KubernetesConfig>(method), seams),
-            "aws-iam" => new AwsIamValidator(MethodConfig.Of<AwsIamConfig>(method), seams),
-            OidcType => new OidcValidator(MethodConfig.Of<OidcConfig>(method), seams),
+            "jwt" => new JwtValidator(MethodConfig.Parse<JwtConfig>(method), seams),
+            "kubernetes" => new KubernetesValidator(MethodConfig.Parse<KubernetesConfig>(method), seams),
+            "aws-iam" => new AwsIamValidator(MethodConfig.Parse<AwsIamConfig>(method), seams),
+            OidcType => new OidcValidator(MethodConfig.Parse<OidcConfig>(method), seams),
             // The text of Consul's free edition, which has no oidc.
             _ => throw new AuthMethodException("Type should be one of: [aws-iam jwt kubernetes]"),
         };

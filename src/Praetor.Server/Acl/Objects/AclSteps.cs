@@ -29,13 +29,13 @@ internal static class AclSteps
         CancellationToken cancellationToken
     )
         where TReply : QueryMeta =>
-        DenialOf(caller, AclAccess.Read, fault) ?? await queries.RunAsync(request, caller, query, cancellationToken);
+        Authorize(caller, AclAccess.Read, fault) ?? await queries.RunAsync(request, caller, query, cancellationToken);
 
     /// <summary>
     /// Returns a denial if the caller lacks <c>acl:write</c>. Otherwise returns the validation error, if any.
     /// </summary>
-    public static RpcError? DenialOfAclWrite(this Caller caller, string? fault = null) =>
-        DenialOf(caller, AclAccess.Write, fault);
+    public static RpcError? AuthorizeAclWrite(this Caller caller, string? fault = null) =>
+        Authorize(caller, AclAccess.Write, fault);
 
     /// <summary>Proposes a log entry. Returns the error, or null once the entry is applied.</summary>
     public static async ValueTask<RpcError?> WriteAsync<TEntry>(
@@ -57,9 +57,9 @@ internal static class AclSteps
     )
         where T : class
     {
-        if (!(caller.DenialOfAclWrite() ?? decide()).TryGet(out var decided, out var refusal))
+        if (!(caller.AuthorizeAclWrite() ?? decide()).TryGet(out var decided, out var rejection))
         {
-            return refusal;
+            return rejection;
         }
 
         if (await write(decided) is { } error)
@@ -77,7 +77,7 @@ internal static class AclSteps
     /// <param name="requested">The ID and the name in the request. The ID is empty for a new object.</param>
     /// <param name="foundById">The ID of the stored object with the requested ID; null if there is none.</param>
     /// <param name="foundByName">The ID of the stored object with the requested name; null if there is none.</param>
-    public static string? FaultOfIdOrName(
+    public static string? ValidateIdOrName(
         string kind,
         (string Id, string Name) requested,
         string? foundById,
@@ -111,7 +111,7 @@ internal static class AclSteps
     public static T[] Existing<T>(IEnumerable<string>? ids, Func<string, T?> find)
         where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];
 
-    private static RpcError? DenialOf(Caller caller, AclAccess access, string? fault)
+    private static RpcError? Authorize(Caller caller, AclAccess access, string? fault)
     {
         if (caller.Permissions.Require(AclResource.Acl, access) is { } denial)
         {

@@ -52,7 +52,7 @@ internal sealed partial class BootstrapHandler(
         var token = writer.Management("Bootstrap Token (Global Management)", request.BootstrapSecret);
         if (
             (
-                FaultOfRepetition(view.AclBootstrapIndex) ?? TokenValidation.FaultOfId("SecretID", view, token.SecretID)
+                ValidateRepetition(view.AclBootstrapIndex) ?? TokenValidation.ValidateId("SecretID", view, token.SecretID)
             ) is
             { } fault
         )
@@ -74,7 +74,7 @@ internal sealed partial class BootstrapHandler(
         return writer.Stored(token);
     }
 
-    private string? FaultOfRepetition(ulong last) =>
+    private string? ValidateRepetition(ulong last) =>
         (last == 0 ? 0 : ReadResetIndex()) switch
         {
             var given when given == last => null,

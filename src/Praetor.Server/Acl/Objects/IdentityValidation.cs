@@ -14,13 +14,13 @@ internal static class IdentityValidation
         "has an invalid name. Only lowercase alphanumeric characters, '-' and '_' are allowed";
 
     /// <summary>Returns the first validation error, or null.</summary>
-    public static string? FaultOf(IAclGrants grants)
+    public static string? Validate(IAclGrants grants)
     {
         var (owner, isLocal) = grants is AclToken token ? ("token", token.Local) : ("role", false);
         return (grants.ServiceIdentities ?? [])
-            .Select(it => FaultOf(it, owner, isLocal))
-            .Concat((grants.NodeIdentities ?? []).Select(it => FaultOf(it, owner)))
-            .Concat((grants.TemplatedPolicies ?? []).Select(it => FaultOf(it, owner)))
+            .Select(it => Validate(it, owner, isLocal))
+            .Concat((grants.NodeIdentities ?? []).Select(it => Validate(it, owner)))
+            .Concat((grants.TemplatedPolicies ?? []).Select(it => Validate(it, owner)))
             .FirstOrDefault(fault => fault is not null);
     }
 
@@ -49,7 +49,7 @@ internal static class IdentityValidation
             ? all
             : null;
 
-    private static string? FaultOf(AclServiceIdentity identity, string owner, bool isLocal)
+    private static string? Validate(AclServiceIdentity identity, string owner, bool isLocal)
     {
         if (identity.ServiceName.Length == 0)
         {
@@ -69,7 +69,7 @@ internal static class IdentityValidation
         return null;
     }
 
-    private static string? FaultOf(AclNodeIdentity identity, string owner)
+    private static string? Validate(AclNodeIdentity identity, string owner)
     {
         if (identity.NodeName.Length == 0)
         {
@@ -89,7 +89,7 @@ internal static class IdentityValidation
         return null;
     }
 
-    private static string? FaultOf(AclTemplatedPolicy policy, string owner)
+    private static string? Validate(AclTemplatedPolicy policy, string owner)
     {
         if (policy.TemplateName.Length == 0)
         {
@@ -101,7 +101,7 @@ internal static class IdentityValidation
             return $"no such ACL templated policy with Name {GoQuote.Quote(policy.TemplateName)}";
         }
 
-        if (template.FaultOf(policy.TemplateVariables?.Name ?? "") is { } fault)
+        if (template.Validate(policy.TemplateVariables?.Name ?? "") is { } fault)
         {
             return $"validation error for templated policy {GoQuote.Quote(policy.TemplateName)}: {fault}";
         }

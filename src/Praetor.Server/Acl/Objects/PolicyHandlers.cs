@@ -32,7 +32,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         queries.ReadAclAsync<AclPolicyReply>(
             request,
             caller,
-            request.PolicyID.Length > 0 ? UuidText.FaultOfLookup(request.PolicyID, "acl policy") : null,
+            request.PolicyID.Length > 0 ? UuidText.ValidateLookup(request.PolicyID, "acl policy") : null,
             (view, watch, _) =>
             {
                 var policy =
@@ -118,7 +118,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
             return RpcError.Invalid("Invalid Policy: no Name is set");
         }
 
-        if (policy.Name != BuiltinOf(policy)?.Name && ObjectNames.FaultOfPolicy(policy.Name) is { } invalid)
+        if (policy.Name != BuiltinOf(policy)?.Name && ObjectNames.ValidatePolicy(policy.Name) is { } invalid)
         {
             return RpcError.Invalid($"Invalid Policy: invalid Name. {invalid}");
         }
@@ -126,19 +126,19 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         var present = view.AclPolicyById(policy.ID);
         var named = view.AclPolicyByName(policy.Name);
         var fault =
-            AclSteps.FaultOfIdOrName("Policy", (policy.ID, policy.Name), present?.ID, named?.ID)
-            ?? FaultOfRules(policy, present?.Rules);
+            AclSteps.ValidateIdOrName("Policy", (policy.ID, policy.Name), present?.ID, named?.ID)
+            ?? ValidateRules(policy, present?.Rules);
         return fault is null ? (policy with { ID = present?.ID ?? ids.NewUuid() }).Hashed() : RpcError.Invalid(fault);
     }
 
-    private static string? FaultOfRules(AclPolicy policy, string? presentRules) =>
+    private static string? ValidateRules(AclPolicy policy, string? presentRules) =>
         BuiltinOf(policy)?.Name switch
         {
             { } name when policy.Datacenters is [_, ..] =>
                 $"Changing the Datacenters of the {name} policy is not permitted",
             { } name when policy.Rules != presentRules =>
                 $"Changing the Rules for the builtin {name} policy is not permitted",
-            _ => PolicyParser.FaultOfNew(policy.Rules),
+            _ => PolicyParser.ValidateNew(policy.Rules),
         };
 
     private static AclPolicy? BuiltinOf(AclPolicy policy) =>
@@ -150,9 +150,9 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         CancellationToken cancellationToken
     )
     {
-        if (caller.DenialOfAclWrite(UuidText.FaultOfLookup(request.PolicyID, "acl policy")) is { } refusal)
+        if (caller.AuthorizeAclWrite(UuidText.ValidateLookup(request.PolicyID, "acl policy")) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         if (store.View().AclPolicyById(request.PolicyID) is not { } policy)
@@ -167,6 +167,6 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
 
         var entry = new AclPolicyDeleteEntry { PolicyIDs = [policy.ID] };
         return await proposals.WriteAsync(MessageType.AclPolicyDelete, entry, caller.Author, cancellationToken)
-            ?? RpcResult.Of(policy.Name);
+            ?? RpcResult.Success(policy.Name);
     }
 }

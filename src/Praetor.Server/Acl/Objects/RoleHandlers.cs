@@ -32,7 +32,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         queries.ReadAclAsync<AclRoleReply>(
             request,
             caller,
-            request.RoleID.Length > 0 ? UuidText.FaultOfLookup(request.RoleID, "acl role") : null,
+            request.RoleID.Length > 0 ? UuidText.ValidateLookup(request.RoleID, "acl role") : null,
             (view, watch, _) =>
             {
                 var role =
@@ -74,7 +74,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         queries.ReadAclAsync<AclRoleListReply>(
             request,
             caller,
-            request.Policy.Length > 0 ? UuidText.FaultOfLookup(request.Policy, "acl role") : null,
+            request.Policy.Length > 0 ? UuidText.ValidateLookup(request.Policy, "acl role") : null,
             (view, watch, _) =>
             {
                 IEnumerable<AclRole> roles = view.AclRoles(watch);
@@ -131,9 +131,9 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         var named = view.AclRoleByName(role.Name);
         var policies = AclLinks.ToPolicies(view, role.Policies);
         var fault =
-            AclSteps.FaultOfIdOrName("Role", (role.ID, role.Name), present?.ID, named?.ID)
+            AclSteps.ValidateIdOrName("Role", (role.ID, role.Name), present?.ID, named?.ID)
             ?? policies.Error?.Text
-            ?? IdentityValidation.FaultOf(role);
+            ?? IdentityValidation.Validate(role);
         if (fault is not null)
         {
             return RpcError.Invalid(fault);
@@ -156,9 +156,9 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         CancellationToken cancellationToken
     )
     {
-        if (caller.DenialOfAclWrite(UuidText.FaultOfLookup(request.RoleID, "acl role")) is { } refusal)
+        if (caller.AuthorizeAclWrite(UuidText.ValidateLookup(request.RoleID, "acl role")) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         if (store.View().AclRoleById(request.RoleID) is not { } role)
@@ -168,6 +168,6 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
 
         var entry = new AclRoleDeleteEntry { RoleIDs = [role.ID] };
         return await proposals.WriteAsync(MessageType.AclRoleDelete, entry, caller.Author, cancellationToken)
-            ?? RpcResult.Of(role.Name);
+            ?? RpcResult.Success(role.Name);
     }
 }

@@ -30,7 +30,7 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
         queries.ReadAclAsync<AclTokenListReply>(
             request,
             caller,
-            FaultOfFilters(request),
+            ValidateFilters(request),
             (view, watch, permissions) =>
             {
                 var now = time.GetUtcNow();
@@ -69,7 +69,7 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
     private static AclToken Shown(AclToken token, StateView view, Authorizer permissions) =>
         (permissions.CanSeeTokens() ? token : token with { SecretID = AclToken.HiddenSecret }).WithCurrentLinks(view);
 
-    private static string? FaultOfFilters(AclTokenListRequest request)
+    private static string? ValidateFilters(AclTokenListRequest request)
     {
         string[] filters = [request.Policy, request.Role, request.AuthMethod, request.ServiceName];
         if (filters.Count(filter => filter.Length > 0) > 1)
@@ -79,7 +79,7 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
 
         if (request.Policy + request.Role is { Length: > 0 } id)
         {
-            return UuidText.FaultOfLookup(id, "acl token");
+            return UuidText.ValidateLookup(id, "acl token");
         }
 
         return null;

@@ -19,10 +19,10 @@ internal static class TokenValidation
     {
         if (
             (
-                FaultOfId("AccessorID", view, token.AccessorID)
-                ?? FaultOfId("SecretID", view, token.SecretID)
-                ?? FaultOfEqualIds(token)
-                ?? FaultOfTtl(token)
+                ValidateId("AccessorID", view, token.AccessorID)
+                ?? ValidateId("SecretID", view, token.SecretID)
+                ?? ValidateDistinctIds(token)
+                ?? ValidateTtl(token)
             ) is
             { } fault
         )
@@ -31,7 +31,7 @@ internal static class TokenValidation
         }
 
         var end =
-            token.ExpirationTtl == GoDuration.Zero ? EndOf(token) : GoTime.From(now + token.ExpirationTtl.ToTimeSpan());
+            token.ExpirationTtl == GoDuration.Zero ? GetExpiration(token) : GoTime.From(now + token.ExpirationTtl.ToTimeSpan());
         if (end?.ToDateTimeOffset() - now is { } lifetime && lifetime < LifetimeMin.ToTimeSpan())
         {
             return RpcError.Invalid(
@@ -70,7 +70,7 @@ internal static class TokenValidation
             );
         }
 
-        var fault = FaultOfUpdate(token, present);
+        var fault = ValidateUpdate(token, present);
         return fault is null
             ? WithGrantsOf(token, view, present with { Description = token.Description })
             : RpcError.Invalid(fault);
@@ -80,7 +80,7 @@ internal static class TokenValidation
     /// Returns why a new token cannot use the ID, or null. Accessor IDs are not confidential, so they must differ from
     /// all secrets.
     /// </summary>
-    public static string? FaultOfId(string field, StateView view, string id)
+    public static string? ValidateId(string field, StateView view, string id)
     {
         if (!UuidText.IsValid(id))
         {
@@ -100,7 +100,7 @@ internal static class TokenValidation
         return null;
     }
 
-    private static string? FaultOfUpdate(AclToken token, AclToken present)
+    private static string? ValidateUpdate(AclToken token, AclToken present)
     {
         var accessor = token.AccessorID;
         if (token.SecretID.Length > 0 && token.SecretID != present.SecretID)
@@ -120,7 +120,7 @@ internal static class TokenValidation
 
         if (
             token.ExpirationTtl != GoDuration.Zero
-            || (EndOf(token) is { } end && end.CompareTo(EndOf(present) ?? GoTime.Zero) != 0)
+            || (GetExpiration(token) is { } end && end.CompareTo(GetExpiration(present) ?? GoTime.Zero) != 0)
         )
         {
             return $"Cannot change expiration time of {accessor}";
@@ -130,17 +130,17 @@ internal static class TokenValidation
     }
 
     // The accessor ID appears in logs and errors, so it must not be the secret.
-    private static string? FaultOfEqualIds(AclToken token) =>
+    private static string? ValidateDistinctIds(AclToken token) =>
         NameCase.Same(token.SecretID, token.AccessorID) ? "Invalid Token: SecretID must differ from AccessorID" : null;
 
-    private static string? FaultOfTtl(AclToken token)
+    private static string? ValidateTtl(AclToken token)
     {
         if (token.ExpirationTtl < GoDuration.Zero)
         {
             return $"Token Expiration TTL '{token.ExpirationTtl}' should be > 0";
         }
 
-        if (token.ExpirationTtl > GoDuration.Zero && EndOf(token) is not null)
+        if (token.ExpirationTtl > GoDuration.Zero && GetExpiration(token) is not null)
         {
             return "Token Expiration TTL and Expiration Time cannot both be set";
         }
@@ -148,7 +148,7 @@ internal static class TokenValidation
         return null;
     }
 
-    private static GoTime? EndOf(AclToken token) => token.ExpirationTime is { IsZero: false } end ? end : null;
+    private static GoTime? GetExpiration(AclToken token) => token.ExpirationTime is { IsZero: false } end ? end : null;
 
     private static RpcResult<AclToken> WithGrantsOf(AclToken requested, StateView view, AclToken token)
     {
@@ -160,7 +160,7 @@ internal static class TokenValidation
             return error;
         }
 
-        if (IdentityValidation.FaultOf(requested) is { } fault)
+        if (IdentityValidation.Validate(requested) is { } fault)
         {
             return RpcError.Invalid(fault);
         }

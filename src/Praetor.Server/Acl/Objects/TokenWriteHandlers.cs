@@ -35,7 +35,7 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.DenialOfAclWrite()
+        caller.AuthorizeAclWrite()
         ?? await (
             request.Create || request.AclToken.AccessorID.Length == 0
                 ? writer.CreateAsync(request.AclToken, isFromLogin: false, caller.Author, cancellationToken)
@@ -49,9 +49,9 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
     )
     {
         var (requested, view) = (request.AclToken, store.View());
-        if (caller.DenialOfAclWrite(UuidText.FaultOfLookup(requested.AccessorID, "acl token")) is { } refusal)
+        if (caller.AuthorizeAclWrite(UuidText.ValidateLookup(requested.AccessorID, "acl token")) is { } rejection)
         {
-            return refusal;
+            return rejection;
         }
 
         if (view.AclTokenByAccessor(requested.AccessorID) is not { } original || original.IsExpired(time.GetUtcNow()))
@@ -80,15 +80,15 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
     )
     {
         var accessor = request.TokenID;
-        if (caller.DenialOfAclWrite(FaultOfDeletion(accessor, caller)) is { } denial)
+        if (caller.AuthorizeAclWrite(ValidateDeletion(accessor, caller)) is { } denial)
         {
             return denial;
         }
 
-        return await writer.DeleteAsync(accessor, caller.Author, cancellationToken) ?? RpcResult.Of(accessor);
+        return await writer.DeleteAsync(accessor, caller.Author, cancellationToken) ?? RpcResult.Success(accessor);
     }
 
-    private string? FaultOfDeletion(string accessor, Caller caller)
+    private string? ValidateDeletion(string accessor, Caller caller)
     {
         if (!UuidText.IsValid(accessor))
         {

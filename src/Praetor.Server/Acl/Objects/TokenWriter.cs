@@ -50,7 +50,7 @@ internal sealed class TokenWriter(
             ProhibitUnprivileged = isFromLogin,
         };
         token = token with { AccessorID = OrRandom(token.AccessorID), SecretID = OrRandom(token.SecretID) };
-        return FaultOfLocality(token)
+        return ValidateLocality(token)
             ?? await WriteAsync(token, TokenValidation.Created, conditions, author, cancellationToken);
     }
 
@@ -59,7 +59,7 @@ internal sealed class TokenWriter(
         CommandAuthor author,
         CancellationToken cancellationToken
     ) =>
-        FaultOfLocality(token)
+        ValidateLocality(token)
         ?? await WriteAsync(
             token,
             TokenValidation.Updated,
@@ -95,7 +95,7 @@ internal sealed class TokenWriter(
             AccessorID = stored is null ? accessor : ids.NewUuid(),
             SecretID = ids.NewUuid(),
         };
-        return FaultOfLocality(wanted)
+        return ValidateLocality(wanted)
             ?? await WriteAsync(
                 wanted,
                 static (token, view, _) =>
@@ -118,7 +118,7 @@ internal sealed class TokenWriter(
         CancellationToken cancellationToken
     ) =>
         store.View().AclTokenByAccessor(accessor) is { } token
-            ? FaultOfLocality(token)
+            ? ValidateLocality(token)
                 ?? await proposals.WriteAsync(
                     MessageType.AclTokenDelete,
                     new AclTokenDeleteEntry { TokenIDs = [token.AccessorID] },
@@ -186,7 +186,7 @@ internal sealed class TokenWriter(
         }
     }
 
-    private RpcError? FaultOfLocality(AclToken token) =>
+    private RpcError? ValidateLocality(AclToken token) =>
         !settings.HasLocalTokens ? new RpcError(RpcErrorCode.FeatureDisabled, "Local tokens are disabled")
         : !settings.IsPrimary && !token.Local ? RpcError.Invalid("Cannot upsert global tokens within this datacenter")
         : null;

@@ -48,7 +48,7 @@ internal sealed partial class AclReplication
         table.Add(
             AclMethods.ReplicationStatus,
             ServedBy.Leader,
-            (_, _, _) => ValueTask.FromResult(RpcResult.Of(IsEnabled ? Status() : AclReplicationStatus.Empty)),
+            (_, _, _) => ValueTask.FromResult(RpcResult.Success(IsEnabled ? Status() : AclReplicationStatus.Empty)),
             resolvesToken: false,
             redirect: static request => request with { AllowStale = false }
         );

@@ -48,7 +48,7 @@ internal sealed partial class ReplicationRounds
                     )
             )
             ?? await CopyTokensAsync(changed, cancellationToken)
-            ?? RpcResult.Of(list.Index);
+            ?? RpcResult.Success(list.Index);
     }
 
     /// <summary>
@@ -119,10 +119,10 @@ internal sealed partial class ReplicationRounds
                     CommandAuthor.Replication,
                     cancellationToken
                 ) is
-                { } refusal
+                { } rejection
             )
             {
-                return refusal;
+                return rejection;
             }
         }
 

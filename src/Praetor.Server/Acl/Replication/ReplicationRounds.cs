@@ -93,7 +93,7 @@ internal sealed partial class ReplicationRounds(
                     cancellationToken
                 ),
         };
-        return await ApplyAsync(changes, EntryBytes) ?? RpcResult.Of(list.Index);
+        return await ApplyAsync(changes, EntryBytes) ?? RpcResult.Success(list.Index);
     }
 
     public async ValueTask<RpcResult<ulong>> RolesAsync(ulong since, CancellationToken cancellationToken)
@@ -140,7 +140,7 @@ internal sealed partial class ReplicationRounds(
         // The first replication uses a single log entry. Once any role exists locally, servers stop asking the primary,
         // and would skip the deny rules of a missing role.
         return await ApplyAsync(changes, view.AclRolesIndex == 0 ? int.MaxValue : EntryBytes)
-            ?? RpcResult.Of(list.Index);
+            ?? RpcResult.Success(list.Index);
     }
 
     // A record that was replicated while a linked object was deleted lacks that link, but has the same hash. The link

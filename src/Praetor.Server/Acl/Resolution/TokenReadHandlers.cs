@@ -90,7 +90,7 @@ internal sealed class TokenReadHandlers(
         queries.ReadAclAsync<AclTokenReply>(
             request,
             caller,
-            UuidText.FaultOfLookup(request.TokenID, "acl token"),
+            UuidText.ValidateLookup(request.TokenID, "acl token"),
             (view, watch, permissions) =>
                 ReplyOf(request, view, view.AclTokenByAccessor(request.TokenID, watch), !permissions.CanSeeTokens()),
             cancellationToken
@@ -141,7 +141,7 @@ internal sealed class TokenReadHandlers(
     private AclTokenReply Expanded(AclTokenReply reply, AclToken token, StateView view)
     {
         var roles = AclLinks.RolesOf(token, view);
-        var synthetic = SyntheticPolicies.Of(token).Concat(roles.SelectMany(SyntheticPolicies.Of));
+        var synthetic = SyntheticPolicies.Create(token).Concat(roles.SelectMany(SyntheticPolicies.Create));
         return reply with
         {
             ExpandedPolicies =
@@ -161,7 +161,7 @@ internal sealed class TokenReadHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        DenialOfUnlinked(request, request.PolicyIDs, AclLinks.PolicyIdsOf)
+        AuthorizeUnlinked(request, request.PolicyIDs, AclLinks.PolicyIdsOf)
         ?? await queries.RunAsync<AclPolicyBatchReply>(
             request with
             {
@@ -181,7 +181,7 @@ internal sealed class TokenReadHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        DenialOfUnlinked(request, request.RoleIDs, static (token, _) => (token.Roles ?? []).Select(link => link.ID))
+        AuthorizeUnlinked(request, request.RoleIDs, static (token, _) => (token.Roles ?? []).Select(link => link.ID))
         ?? await queries.RunAsync<AclRoleListReply>(
             request with
             {
@@ -200,7 +200,7 @@ internal sealed class TokenReadHandlers(
     /// Denies IDs that the caller's token does not link to. The denial tells an agent that its cached token is out of
     /// date.
     /// </summary>
-    private RpcError? DenialOfUnlinked(
+    private RpcError? AuthorizeUnlinked(
         AclQuery request,
         IReadOnlyList<string>? ids,
         Func<AclToken, StateView, IEnumerable<string>> linked

@@ -29,7 +29,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
     private readonly AsyncSlots _connections = new(32);
 
     /// <summary>Parses the JSON object in a response. The result is empty if the body is empty or invalid.</summary>
-    public static ForeignJson JsonOf(WebReply response)
+    public static ForeignJson ParseJson(WebReply response)
     {
         try
         {
@@ -44,14 +44,14 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
 
     /// <summary>Returns the response if its status indicates success.</summary>
     /// <exception cref="CAException">The response has an error status.</exception>
-    public static WebReply SuccessOf(VaultCall call, WebReply response)
+    public static WebReply EnsureSuccess(VaultCall call, WebReply response)
     {
         if (response.IsSuccess)
         {
             return response;
         }
 
-        var errors = string.Join("; ", JsonOf(response)["errors"].Items.Select(static it => it.Text.Trim()));
+        var errors = string.Join("; ", ParseJson(response)["errors"].Items.Select(static it => it.Text.Trim()));
         var text = string.Concat(errors.Take(ErrorLengthMax).Select(static it => char.IsControl(it) ? ' ' : it));
         throw new CAException(
             new RpcError(
@@ -67,7 +67,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
 
     /// <summary>The text of a file of this server, without white space at its ends.</summary>
     /// <exception cref="CAException">It cannot be read.</exception>
-    public string TextOf(string path)
+    public string GetText(string path)
     {
         var reason = "this server has no file access";
         return seams.Files?.Read(path, out reason)?.Trim() ?? throw new CAException($"open {path}: {reason}");
@@ -120,7 +120,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
             Headers = [.. headers.Where(static header => header.Value.Length > 0)],
             Body = call.Body is { } body ? new ForeignJson(ObjectOf(body)).ToJson() : null,
             CACertificates = CACertificates(),
-            Certificate = config.CertFile.Length > 0 ? (TextOf(config.CertFile), TextOf(config.KeyFile)) : null,
+            Certificate = config.CertFile.Length > 0 ? (GetText(config.CertFile), GetText(config.KeyFile)) : null,
             ServerName = config.TLSServerName,
             TrustsAnyServer = config.TLSSkipVerify,
         };
@@ -135,6 +135,6 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
             : seams.Files?.List(config.CAPath, out reason) ?? throw new CAException($"open {config.CAPath}: {reason}");
         // If a file or directory is configured, the result must not be empty. An empty string would trust the host's
         // CAs.
-        return config is { CAFile: "", CAPath: "" } ? "" : string.Join('\n', files.Select(TextOf)) + "\n";
+        return config is { CAFile: "", CAPath: "" } ? "" : string.Join('\n', files.Select(GetText)) + "\n";
     }
 }

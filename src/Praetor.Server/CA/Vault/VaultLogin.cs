@@ -10,7 +10,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>
-/// Builds the request that logs in to Vault. <see cref="VaultSettings.DenialOf"/> has already checked that the files of
+/// Builds the request that logs in to Vault. <see cref="VaultSettings.Authorize"/> has already checked that the files of
 /// the login may be read.
 /// </summary>
 internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSeams seams)
@@ -61,13 +61,13 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
                 "kubernetes" =>
                 [
                     ("role", Required("role")),
-                    ("jwt", api.TextOf(Text("token_path", ServiceAccountFile))),
+                    ("jwt", api.GetText(Text("token_path", ServiceAccountFile))),
                 ],
-                "jwt" => [("role", Required("role")), ("jwt", api.TextOf(Required("path")))],
+                "jwt" => [("role", Required("role")), ("jwt", api.GetText(Required("path")))],
                 "approle" =>
                 [
-                    ("role_id", api.TextOf(Required("role_id_file_path"))),
-                    ("secret_id", Text("secret_id_file_path") is { Length: > 0 } file ? api.TextOf(file) : ""),
+                    ("role_id", api.GetText(Required("role_id_file_path"))),
+                    ("secret_id", Text("secret_id_file_path") is { Length: > 0 } file ? api.GetText(file) : ""),
                 ],
                 "aws" when Text("type", "iam") == "iam" => await OfAwsAsync(cancellationToken),
                 "gcp" when Text("type", "gce") == "gce" => await OfGoogleAsync(cancellationToken),

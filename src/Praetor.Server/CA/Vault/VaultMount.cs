@@ -32,7 +32,7 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
             BadRequest
                 when Encoding.UTF8.GetString(response.Body).Contains("no default issuer", StringComparison.Ordinal) =>
                 "",
-            _ => Encoding.UTF8.GetString(VaultApi.SuccessOf(call, response).Body).Trim(),
+            _ => Encoding.UTF8.GetString(VaultApi.EnsureSuccess(call, response).Body).Trim(),
         };
     }
 
@@ -82,5 +82,5 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
         string route,
         (string, object?)[]? body,
         CancellationToken cancellationToken
-    ) => VaultApi.JsonOf(await vault.SendAsync(new(method, $"{path}/{route}", space, body), cancellationToken))["data"];
+    ) => VaultApi.ParseJson(await vault.SendAsync(new(method, $"{path}/{route}", space, body), cancellationToken))["data"];
 }

@@ -51,7 +51,7 @@ internal sealed class VaultProvider : ICAProvider
         if (
             state.Active is not { } active
             || own is not { Length: > 0 }
-            || DetailsOf(own).Fingerprint != (state.Intermediate is { } stored ? DetailsOf(stored).Fingerprint : null)
+            || GetDetails(own).Fingerprint != (state.Intermediate is { } stored ? GetDetails(stored).Fingerprint : null)
             || (_isPrimary && await RootIdAsync(cancellationToken) != active.ID)
         )
         {
@@ -68,7 +68,7 @@ internal sealed class VaultProvider : ICAProvider
 
     /// <summary>The ID of the root that Vault has; empty if it has none.</summary>
     public async ValueTask<string> RootIdAsync(CancellationToken cancellationToken) =>
-        await _root.CertificateAsync(Own, cancellationToken) is { Length: > 0 } pem ? DetailsOf(pem).Fingerprint : "";
+        await _root.CertificateAsync(Own, cancellationToken) is { Length: > 0 } pem ? GetDetails(pem).Fingerprint : "";
 
     public async ValueTask<string> RootAsync(CAState state, CancellationToken cancellationToken)
     {
@@ -150,7 +150,7 @@ internal sealed class VaultProvider : ICAProvider
         }
 
         var pem = CertificateIn(signed);
-        var details = DetailsOf(pem);
+        var details = GetDetails(pem);
         return IsAsRequested(details, request)
             ? new IssuedCert
             {
@@ -194,7 +194,7 @@ internal sealed class VaultProvider : ICAProvider
     private (string, object?)[] NewKey(SubjectNames names) =>
         [.. NamesOf(names), ("key_bits", (long)Common.PrivateKeyBits), ("key_type", Common.PrivateKeyType)];
 
-    private CertificateDetails DetailsOf(string pem) => _seams.Certificates.DetailsOf(pem);
+    private CertificateDetails GetDetails(string pem) => _seams.Certificates.GetDetails(pem);
 
     private async ValueTask SetUpAsync(bool isMounted, CancellationToken cancellationToken)
     {

@@ -39,7 +39,7 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
 
     /// <summary>Returns the member <c>data</c> of a successful response.</summary>
     public async ValueTask<ForeignJson> DataAsync(VaultCall call, CancellationToken cancellationToken) =>
-        VaultApi.JsonOf(VaultApi.SuccessOf(call, await SendAsync(call, cancellationToken)))["data"];
+        VaultApi.ParseJson(VaultApi.EnsureSuccess(call, await SendAsync(call, cancellationToken)))["data"];
 
     /// <summary>
     /// Renews the token once half of its TTL has passed. Logs in again if the renewal adds too little time.
@@ -60,8 +60,8 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
         if (isRenewable && 2 * left <= lease)
         {
             var call = new VaultCall("PUT", "auth/token/renew-self", config.Namespace, [("increment", lease)]);
-            var renewed = VaultApi.SuccessOf(call, await SendAsync(call, cancellationToken));
-            left = SecondsOf(VaultApi.JsonOf(renewed)["auth"]["lease_duration"]);
+            var renewed = VaultApi.EnsureSuccess(call, await SendAsync(call, cancellationToken));
+            left = SecondsOf(VaultApi.ParseJson(renewed)["auth"]["lease_duration"]);
         }
 
         if (2 * left <= lease)
@@ -116,8 +116,8 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
     private async ValueTask<string> LogInAsync(VaultAuthMethod method, CancellationToken cancellationToken)
     {
         var call = await new VaultLogin(method, _api, seams).CallAsync(config.Namespace, cancellationToken);
-        var response = VaultApi.SuccessOf(call, await _api.SendAsync(call, token: "", cancellationToken));
-        return VaultApi.JsonOf(response)["auth"]["client_token"].Text is { Length: > 0 } token
+        var response = VaultApi.EnsureSuccess(call, await _api.SendAsync(call, token: "", cancellationToken));
+        return VaultApi.ParseJson(response)["auth"]["client_token"].Text is { Length: > 0 } token
             ? token
             : throw new CAException("login response did not return client token");
     }

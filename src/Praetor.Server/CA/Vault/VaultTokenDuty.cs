@@ -51,7 +51,7 @@ internal sealed partial class VaultTokenDuty(
 
     private async ValueTask<TimeSpan> KeepAliveAsync(CancellationToken term) =>
         store.Read() is { Configuration: { Provider: ProviderSettings.Vault } stored } state
-        && providers.Of(state, stored, CommandAuthor.None) is VaultProvider vault
+        && providers.Create(state, stored, CommandAuthor.None) is VaultProvider vault
         && await vault.Session.KeepAliveAsync(term) is { } left
             ? TimeSpan.FromTicks(Math.Clamp(left.Ticks / 4, PauseMin.Ticks, PauseMax.Ticks))
             : PauseMax;

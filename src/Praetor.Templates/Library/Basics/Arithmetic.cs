@@ -28,7 +28,7 @@ internal static class Arithmetic
         unchecked((long)Compute<Int128>(name, left, right));
 
     private static object NumberOf(string name, object? value) =>
-        GoValues.ScalarOf(value) switch
+        GoValues.ToScalar(value) switch
         {
             nint number => (long)number,
             byte number => (ulong)number,
@@ -42,9 +42,9 @@ internal static class Arithmetic
         {
             (double, _) or (_, double) => name switch
             {
-                "minimum" => RealOf(left) < RealOf(right) ? left : right,
-                "maximum" => RealOf(left) > RealOf(right) ? left : right,
-                _ => Compute<double>(name, RealOf(left), RealOf(right)),
+                "minimum" => ToReal(left) < ToReal(right) ? left : right,
+                "maximum" => ToReal(left) > ToReal(right) ? left : right,
+                _ => Compute<double>(name, ToReal(left), ToReal(right)),
             },
             (ulong one, ulong other) => Compute<ulong>(name, one, other),
             _ => (object)Compute(name, SignedOf(left), SignedOf(right)),
@@ -66,7 +66,7 @@ internal static class Arithmetic
             _ => left % right,
         };
 
-    private static double RealOf(object number) => number as double? ?? (double)(GoValues.IntegerOf(number) ?? 0);
+    private static double ToReal(object number) => number as double? ?? (double)(GoValues.ToInteger(number) ?? 0);
 
-    private static long SignedOf(object number) => unchecked((long)(GoValues.IntegerOf(number) ?? 0));
+    private static long SignedOf(object number) => unchecked((long)(GoValues.ToInteger(number) ?? 0));
 }

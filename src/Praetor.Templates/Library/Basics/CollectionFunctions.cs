@@ -53,15 +53,15 @@ internal static class CollectionFunctions
     private static bool Contains(object? all, object? one) =>
         all is GoList list
             ? list.Items.Any(item => AreEqual(item, one))
-            : GoValues.ScalarOf(all) is string text
-                && GoValues.ScalarOf(one) is string part
+            : GoValues.ToScalar(all) is string text
+                && GoValues.ToScalar(one) is string part
                 && text.Contains(part, StringComparison.Ordinal);
 
     private static bool AreEqual(object? left, object? right) =>
-        (GoValues.ScalarOf(left), GoValues.ScalarOf(right)) switch
+        (GoValues.ToScalar(left), GoValues.ToScalar(right)) switch
         {
             (string one, string other) => one == other && (left as GoNamed)?.Type == (right as GoNamed)?.Type,
-            (nint or long, nint or long) => GoValues.IntegerOf(left) == GoValues.IntegerOf(right),
+            (nint or long, nint or long) => GoValues.ToInteger(left) == GoValues.ToInteger(right),
             (double one, double other) => one == other,
             _ => false,
         };
@@ -80,7 +80,7 @@ internal static class CollectionFunctions
     }
 
     private static long BoundOf(object? value) =>
-        GoValues.IntegerOf(value) is { } number ? unchecked((long)number)
-        : GoValues.ScalarOf(value) is string text ? TextFunctions.ParseInt(text)
+        GoValues.ToInteger(value) is { } number ? unchecked((long)number)
+        : GoValues.ToScalar(value) is string text ? TextFunctions.ParseInt(text)
         : throw new TemplateException(GoFormat.Sprintf("loop: bad argument type: %T", [value]));
 }

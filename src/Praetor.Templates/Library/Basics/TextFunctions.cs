@@ -9,11 +9,11 @@ namespace Praetor.Templates.Library.Basics;
 /// <summary>The functions of consul-template that cut, join and change strings.</summary>
 internal static class TextFunctions
 {
-    public static readonly GoType StringMap = GoType.MapOf(GoType.String, GoType.String);
+    public static readonly GoType StringMap = GoType.CreateMap(GoType.String, GoType.String);
 
     public static void AddTo(FunctionSet functions) =>
         functions
-            .Add("split", static (string separator, string text) => GoValues.ListOf(Split(separator, text)))
+            .Add("split", static (string separator, string text) => GoValues.ToList(Split(separator, text)))
             .Add("join", static (string separator, IReadOnlyList<string> parts) => GoStrings.Join(separator, parts))
             .Add<string, string, string>("splitToMap", SplitToMap)
             .Add("trim", static (string set, string text) => GoStrings.Trim(text, set))

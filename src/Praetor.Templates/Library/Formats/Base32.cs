@@ -15,7 +15,7 @@ internal static class Base32
     {
         var digits = string.Concat(text.Where(static it => it is not ('\r' or '\n')));
         var end = digits.TakeWhile(Alphabet.Contains).Count();
-        if (FaultOf(digits, end) is { } position)
+        if (Validate(digits, end) is { } position)
         {
             throw new TemplateException($"illegal base32 data at input byte {position}");
         }
@@ -47,7 +47,7 @@ internal static class Base32
     /// Validates the text after the last digit. Returns the error position that Go reports, or null if the text is
     /// valid.
     /// </summary>
-    private static int? FaultOf(string digits, int end)
+    private static int? Validate(string digits, int end)
     {
         var (given, padding) = (end % 8, digits[end..]);
         if (padding.Length == 0)

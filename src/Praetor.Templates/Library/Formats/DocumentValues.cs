@@ -13,13 +13,13 @@ internal static class DocumentValues
     public static object? PlainOf(object? value) =>
         value switch
         {
-            GoObject time when time.Type == TimeValues.TimeType => TimeValues.MomentOf(time),
+            GoObject time when time.Type == TimeValues.TimeType => TimeValues.ToMoment(time),
             GoNamed { Value: string digits } number when number.Type == JsonValues.NumberType => YamlScalars.Resolve(
                 digits
             ),
             GoNamed named when named.Type == TimeValues.DurationType || named.Type.Underlying is null =>
-                GoFormat.TextOf(named),
+                GoFormat.ToText(named),
             GoStruct { IsNil: true } => null,
-            _ => GoValues.ScalarOf(value),
+            _ => GoValues.ToScalar(value),
         };
 }

@@ -48,7 +48,7 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
     private void Print(object? value)
     {
         using var level = _walk.Enter();
-        switch (value is GoObject { Type.JsonForm: not null } ? value : GoValues.ScalarOf(value))
+        switch (value is GoObject { Type.JsonForm: not null } ? value : GoValues.ToScalar(value))
         {
             case GoObject { Type.JsonForm: { } form } own and not GoStruct { IsNil: true }:
                 Print(form(own));
@@ -72,7 +72,7 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
                 break;
             case GoMap map:
                 var members = map.Entries.Select(static it =>
-                    (Name: GoFormat.TextOf(GoValues.ScalarOf(it.Key)), it.Value)
+                    (Name: GoFormat.ToText(GoValues.ToScalar(it.Key)), it.Value)
                 );
                 PrintAll(
                     '{',
@@ -90,7 +90,7 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
                 );
                 break;
             case var scalar:
-                _output.Append(GoFormat.TextOf(scalar));
+                _output.Append(GoFormat.ToText(scalar));
                 break;
         }
     }

@@ -39,7 +39,7 @@ internal sealed class TomlPrinter
         {
             GoStruct record => record.Type.Fields.Select(static it => it.Name).Zip(record.Values),
             GoMap { Type.Key.Kind: GoKind.String } map => map.Entries.Select(static it =>
-                (GoFormat.TextOf(it.Key), it.Value)
+                (GoFormat.ToText(it.Key), it.Value)
             ),
             _ => throw new TemplateException("toml: cannot encode a map with non-string key type"),
         };
@@ -76,7 +76,7 @@ internal sealed class TomlPrinter
             double.NegativeInfinity => "-inf",
             double number => (double.IsNegative(number) ? "-" : "") + ExactDecimal.Of(Math.Abs(number)).WithPoint(),
             GoObject other => throw new TemplateException($"unsupported type: {other.Type}"),
-            _ => GoFormat.TextOf(value),
+            _ => GoFormat.ToText(value),
         };
 
     private void PrintTable(object? table, string[] path)

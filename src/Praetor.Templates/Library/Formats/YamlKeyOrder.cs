@@ -11,7 +11,7 @@ internal static class YamlKeyOrder
     public static readonly IComparer<object> Comparer = Comparer<object>.Create(Compare);
 
     private static int Compare(object left, object right) =>
-        (GoValues.ScalarOf(left), GoValues.ScalarOf(right)) switch
+        (GoValues.ToScalar(left), GoValues.ToScalar(right)) switch
         {
             (string one, string other) => Compare(one, other),
             (string, _) => 1,
@@ -20,7 +20,7 @@ internal static class YamlKeyOrder
         };
 
     private static double NumberOf(object key) =>
-        key as double? ?? (double)(GoValues.IntegerOf(key) ?? (key is true ? 1 : 0));
+        key as double? ?? (double)(GoValues.ToInteger(key) ?? (key is true ? 1 : 0));
 
     private static int Compare(string left, string right)
     {

@@ -109,7 +109,7 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
             double.PositiveInfinity => ".inf",
             double.NegativeInfinity => "-.inf",
             GoObject other => throw new TemplateException($"cannot marshal type: {other.Type}"),
-            _ => GoFormat.TextOf(value),
+            _ => GoFormat.ToText(value),
         };
 
     private void Print(object? value)

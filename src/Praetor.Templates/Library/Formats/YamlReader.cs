@@ -10,7 +10,7 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
 {
     public const string TagPrefix = "tag:yaml.org,2002:";
 
-    private static readonly GoType MapType = GoType.MapOf(GoType.Any, GoType.Any);
+    private static readonly GoType MapType = GoType.CreateMap(GoType.Any, GoType.Any);
 
     // The placeholder for an anchor whose value is still being read. It detects a value that contains itself.
     private static readonly object Unfinished = new();

@@ -19,7 +19,7 @@ internal static class Casts
             string text => IntegerOf(text),
             double number => Math.Abs(number) < long.MaxValue ? (long)number : long.MinValue,
             true => 1,
-            var other => unchecked((long)(GoValues.IntegerOf(other) ?? 0)),
+            var other => unchecked((long)(GoValues.ToInteger(other) ?? 0)),
         };
 
     public static double Real(object? value) =>
@@ -28,14 +28,14 @@ internal static class Casts
             string text => GoNumber.ParseFloat(text, out var number) == GoNumberFault.None ? number : 0,
             double number => number,
             true => 1,
-            var other => (double)(GoValues.IntegerOf(other) ?? 0),
+            var other => (double)(GoValues.ToInteger(other) ?? 0),
         };
 
     /// <summary>The name of the value's kind in Go's reflect package.</summary>
-    public static string KindOf(object? value) =>
+    public static string GetKind(object? value) =>
         value is null
             ? "invalid"
-            : GoValues.TypeOf(value) switch
+            : GoValues.GetGoType(value) switch
             {
                 { Kind: GoKind.List } => "slice",
                 { Kind: GoKind.Map } => "map",
@@ -46,7 +46,7 @@ internal static class Casts
             };
 
     private static object? PlainOf(object? value) =>
-        value is GoNamed named && named.Type == TimeValues.DurationType ? null : GoValues.ScalarOf(value);
+        value is GoNamed named && named.Type == TimeValues.DurationType ? null : GoValues.ToScalar(value);
 
     /// <summary>Parses a Go integer literal, which may end in a point and zeros. Returns 0 for invalid text.</summary>
     private static long IntegerOf(string text)

@@ -35,15 +35,15 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
 
         using var key = type switch
         {
-            "" or "rsa" => Of(RSA.Create(4096)),
-            "ecdsa" => Of(ECDsa.Create(ECCurve.NamedCurves.nistP256)),
+            "" or "rsa" => From(RSA.Create(4096)),
+            "ecdsa" => From(ECDsa.Create(ECCurve.NamedCurves.nistP256)),
             "ed25519" => OfEd25519(entropy.NextBytes(Ed25519.SecretKeySize)),
             _ => null,
         };
         return key?.Pem ?? $"Unknown type {type}";
     }
 
-    public static PrivateKey Of(RSA key) =>
+    public static PrivateKey From(RSA key) =>
         new(key.ExportRSAPrivateKeyPem(), X509SignatureGenerator.CreateForRSA(key, RSASignaturePadding.Pkcs1), key);
 
     /// <exception cref="TemplateException">The text holds no RSA, ECDSA or Ed25519 key.</exception>
@@ -62,12 +62,12 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
 
         if (Imported(RSA.Create(), block) is { } rsa)
         {
-            return Of(rsa);
+            return From(rsa);
         }
 
         if (Imported(ECDsa.Create(), block) is { } curve)
         {
-            return Of(curve);
+            return From(curve);
         }
 
         throw new TemplateException("parsing private key: it is no RSA, ECDSA or Ed25519 key");
@@ -75,7 +75,7 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
 
     public void Dispose() => owned?.Dispose();
 
-    private static PrivateKey Of(ECDsa key) =>
+    private static PrivateKey From(ECDsa key) =>
         new(key.ExportECPrivateKeyPem(), X509SignatureGenerator.CreateForECDsa(key), key);
 
     private static PrivateKey OfEd25519(byte[] seed) =>

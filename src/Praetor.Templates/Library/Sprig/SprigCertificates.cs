@@ -82,7 +82,7 @@ internal static class SprigCertificates
             using var issuerKey = parameters.Issuer is null
                 ? null
                 : PrivateKey.Read(Casts.Text(parameters.Issuer.Values[1]));
-            using var key = keyPem is null ? PrivateKey.Of(RSA.Create(2048)) : PrivateKey.Read(keyPem);
+            using var key = keyPem is null ? PrivateKey.From(RSA.Create(2048)) : PrivateKey.Read(keyPem);
             var request = RequestOf(parameters, key.Signer.PublicKey);
             if (issuer?.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } identifier)
             {

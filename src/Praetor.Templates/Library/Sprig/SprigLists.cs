@@ -6,59 +6,59 @@ namespace Praetor.Templates.Library.Sprig;
 /// <summary>Sprig's functions for lists of any type: https://masterminds.github.io/sprig/lists.html.</summary>
 internal static class SprigLists
 {
-    private static readonly GoType ListOfLists = GoType.ListOf(GoType.AnyList);
+    private static readonly GoType ListOfLists = GoType.CreateList(GoType.AnyList);
 
     public static void AddTo(FunctionSet sprig) =>
         sprig
-            .Add<object?[]>("list", ListOf)
+            .Add<object?[]>("list", ToList)
             .Alias("list", "tuple")
             .Add<object?[]>("concat", Concat)
-            .Add("first", static (object? list) => ItemsOf(list, "find first on") is [var first, ..] ? first : null)
-            .Add("last", static (object? list) => ItemsOf(list, "find last on") is [.., var last] ? last : null)
+            .Add("first", static (object? list) => GetItems(list, "find first on") is [var first, ..] ? first : null)
+            .Add("last", static (object? list) => GetItems(list, "find last on") is [.., var last] ? last : null)
             .Add(
                 "rest",
                 static (object? list) =>
-                    ItemsOf(list, "find rest on") is [_, ..] items ? ListOf(items.Skip(1)) : GoType.AnyList.Zero
+                    GetItems(list, "find rest on") is [_, ..] items ? ToList(items.Skip(1)) : GoType.AnyList.Zero
             )
             .Add(
                 "initial",
                 static (object? list) =>
-                    ItemsOf(list, "find initial on") is [_, ..] items ? ListOf(items.SkipLast(1)) : GoType.AnyList.Zero
+                    GetItems(list, "find initial on") is [_, ..] items ? ToList(items.SkipLast(1)) : GoType.AnyList.Zero
             )
-            .Add("append", static (object? list, object? item) => ListOf(ItemsOf(list, "push on").Append(item)))
+            .Add("append", static (object? list, object? item) => ToList(GetItems(list, "push on").Append(item)))
             .Alias("append", "push")
-            .Add("prepend", static (object? list, object? item) => ListOf(ItemsOf(list, "prepend on").Prepend(item)))
-            .Add("reverse", static (object? list) => ListOf(ItemsOf(list, "find reverse on").Reverse()))
-            .Add("uniq", static (CancellationToken token, object? list) => Unique(ItemsOf(list, "find uniq on"), token))
+            .Add("prepend", static (object? list, object? item) => ToList(GetItems(list, "prepend on").Prepend(item)))
+            .Add("reverse", static (object? list) => ToList(GetItems(list, "find reverse on").Reverse()))
+            .Add("uniq", static (CancellationToken token, object? list) => Unique(GetItems(list, "find uniq on"), token))
             .Add(
                 "without",
                 static (CancellationToken token, object? list, object?[] unwanted) =>
-                    ListOf(ItemsOf(list, "find without on").Where(it => !Has(unwanted, it, token)))
+                    ToList(GetItems(list, "find without on").Where(it => !Has(unwanted, it, token)))
             )
             .Add(
                 "has",
                 static (CancellationToken token, object? item, object? list) =>
-                    list is not null && Has(ItemsOf(list, "find has on"), item, token)
+                    list is not null && Has(GetItems(list, "find has on"), item, token)
             )
-            .Add("compact", static (object? list) => ListOf(ItemsOf(list, "compact on").Where(GoValues.IsTrue)))
+            .Add("compact", static (object? list) => ToList(GetItems(list, "compact on").Where(GoValues.IsTrue)))
             .Add<object?, object?[]>("slice", Slice)
             .Add<nint, object?>("chunk", Chunk)
             .AlsoAsMust("first", "last", "rest", "initial", "append", "push", "prepend", "reverse")
             .AlsoAsMust("uniq", "without", "has", "compact", "slice", "chunk");
 
-    public static GoList ListOf(IEnumerable<object?> items) => new(GoType.AnyList, [.. items]);
+    public static GoList ToList(IEnumerable<object?> items) => new(GoType.AnyList, [.. items]);
 
-    private static IReadOnlyList<object?> ItemsOf(object? list, string action, string ending = "") =>
-        (list as GoList)?.Items ?? throw new TemplateException($"Cannot {action} type {Casts.KindOf(list)}{ending}");
+    private static IReadOnlyList<object?> GetItems(object? list, string action, string ending = "") =>
+        (list as GoList)?.Items ?? throw new TemplateException($"Cannot {action} type {Casts.GetKind(list)}{ending}");
 
     private static object? Concat(object?[] lists)
     {
-        var parts = lists.Select(static it => ItemsOf(it, "concat", " as list")).ToArray();
+        var parts = lists.Select(static it => GetItems(it, "concat", " as list")).ToArray();
         return parts.Sum(static it => (long)it.Count) switch
         {
             0 => GoType.AnyList.Zero,
             > ValueWalk.ValuesMax => throw ValueWalk.TooLarge(),
-            _ => ListOf(parts.SelectMany(static it => it)),
+            _ => ToList(parts.SelectMany(static it => it)),
         };
     }
 
@@ -89,7 +89,7 @@ internal static class SprigLists
     {
         var list =
             value as GoList
-            ?? throw new TemplateException($"list should be type of slice or array but {Casts.KindOf(value)}");
+            ?? throw new TemplateException($"list should be type of slice or array but {Casts.GetKind(value)}");
         var begin = Casts.Integer(bounds.FirstOrDefault());
         var end = bounds.Length > 1 ? Casts.Integer(bounds[1]) : list.Items.Count;
         if (list.Items.Count == 0)
@@ -108,5 +108,5 @@ internal static class SprigLists
     private static GoList Chunk(nint size, object? list) =>
         size < 1
             ? throw new TemplateException("the size of a chunk must be positive")
-            : new GoList(ListOfLists, [.. ItemsOf(list, "chunk").Chunk(int.CreateSaturating(size)).Select(ListOf)]);
+            : new GoList(ListOfLists, [.. GetItems(list, "chunk").Chunk(int.CreateSaturating(size)).Select(ToList)]);
 }

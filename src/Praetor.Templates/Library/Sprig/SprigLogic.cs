@@ -23,17 +23,17 @@ internal static class SprigLogic
             .Add("any", static (object?[] values) => values.Any(GoValues.IsTrue))
             .Add("ternary", static (object? ifTrue, object? ifFalse, bool condition) => condition ? ifTrue : ifFalse)
             .Add<string>("fail", static message => throw new TemplateException(message))
-            .Add<object?>("typeOf", TypeOf)
-            .Add("typeIs", static (string type, object? value) => TypeOf(value) == type)
+            .Add<object?>("typeOf", GetTypeName)
+            .Add("typeIs", static (string type, object? value) => GetTypeName(value) == type)
             .Add(
                 "typeIsLike",
-                static (string type, object? value) => TypeOf(value) == type || TypeOf(value) == "*" + type
+                static (string type, object? value) => GetTypeName(value) == type || GetTypeName(value) == "*" + type
             )
-            .Add<object?>("kindOf", Casts.KindOf)
-            .Add("kindIs", static (string kind, object? value) => Casts.KindOf(value) == kind)
+            .Add<object?>("kindOf", Casts.GetKind)
+            .Add("kindIs", static (string kind, object? value) => Casts.GetKind(value) == kind)
             .Add("deepEqual", static (object? left, object? right) => DeepValues.AreEqual(left, right))
             .Add("deepCopy", static (object? value) => DeepValues.Copy(value, new ValueWalk()))
             .AlsoAsMust("deepCopy");
 
-    private static string TypeOf(object? value) => GoFormat.Sprintf("%T", [value]);
+    private static string GetTypeName(object? value) => GoFormat.Sprintf("%T", [value]);
 }

@@ -27,13 +27,13 @@ internal static class SprigMaps
             .Add(
                 "pluck",
                 static (string key, GoMap[] maps) =>
-                    SprigLists.ListOf(maps.Where(it => it.Entries.ContainsKey(key)).Select(it => it.Entries[key]))
+                    SprigLists.ToList(maps.Where(it => it.Entries.ContainsKey(key)).Select(it => it.Entries[key]))
             )
             .Add(
                 "keys",
-                static (GoMap[] maps) => GoValues.ListOf(maps.SelectMany(static it => it.Entries.Keys).Cast<string>())
+                static (GoMap[] maps) => GoValues.ToList(maps.SelectMany(static it => it.Entries.Keys).Cast<string>())
             )
-            .Add("values", static (GoMap map) => SprigLists.ListOf(map.Entries.Values))
+            .Add("values", static (GoMap map) => SprigLists.ToList(map.Entries.Values))
             .Add("pick", static (GoMap map, string[] keys) => Filtered(map, key => keys.Contains(key)))
             .Add("omit", static (GoMap map, string[] keys) => Filtered(map, key => !keys.Contains(key)))
             .Add<object?[]>("dig", Dig)
@@ -83,9 +83,9 @@ internal static class SprigMaps
     }
 
     private static T As<T>(object? value, GoType type) =>
-        value is T wanted && GoValues.TypeOf(value) == type
+        value is T wanted && GoValues.GetGoType(value) == type
             ? wanted
             : throw new TemplateException(
-                $"interface conversion: {GoType.Any} is {(value is null ? "nil" : GoValues.TypeOf(value).Name)}, not {type}"
+                $"interface conversion: {GoType.Any} is {(value is null ? "nil" : GoValues.GetGoType(value).Name)}, not {type}"
             );
 }

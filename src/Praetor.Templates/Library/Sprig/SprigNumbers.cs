@@ -8,7 +8,7 @@ namespace Praetor.Templates.Library.Sprig;
 /// <summary>Sprig's conversions, arithmetic and sequences: https://masterminds.github.io/sprig/math.html.</summary>
 internal static class SprigNumbers
 {
-    private static readonly GoType IntList = GoType.ListOf(GoType.Int);
+    private static readonly GoType IntList = GoType.CreateList(GoType.Int);
 
     public static void AddTo(FunctionSet sprig)
     {

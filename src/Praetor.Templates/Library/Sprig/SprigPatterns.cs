@@ -65,7 +65,7 @@ internal static class SprigPatterns
         var pattern = Patterns.Read(expression);
         return count == 0
             ? GoType.StringList.Zero
-            : GoValues.ListOf(
+            : GoValues.ToList(
                 text.Length == 0 && expression.Length > 0
                     ? [""]
                     : Patterns.Split(pattern, text, count, cancellationToken)

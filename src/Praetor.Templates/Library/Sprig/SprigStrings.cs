@@ -73,7 +73,7 @@ internal static class SprigStrings
             )
             .Add(
                 "splitList",
-                static (string separator, string text) => GoValues.ListOf(GoStrings.Split(text, separator))
+                static (string separator, string text) => GoValues.ToList(GoStrings.Split(text, separator))
             )
             .Add("split", static (string separator, string text) => Numbered(GoStrings.Split(text, separator)))
             .Add(
@@ -91,11 +91,11 @@ internal static class SprigStrings
             .Add("nindent", static (nint width, string text) => "\n" + Indent(width, text))
             .Add("join", static (string separator, object? list) => GoStrings.Join(separator, Casts.Texts(list)))
             .Add<object?>("toString", Casts.Text)
-            .Add("toStrings", static (object? list) => GoValues.ListOf(Casts.Texts(list)))
+            .Add("toStrings", static (object? list) => GoValues.ToList(Casts.Texts(list)))
             .Add(
                 "sortAlpha",
                 static (object? list) =>
-                    GoValues.ListOf(
+                    GoValues.ToList(
                         list is GoList ? Casts.Texts(list).Order<string>(GoValues.KeyOrder) : [Casts.Text(list)]
                     )
             );

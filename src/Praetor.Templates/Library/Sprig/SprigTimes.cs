@@ -20,13 +20,13 @@ internal static class SprigTimes
 
     public static void AddTo(FunctionSet sprig, LibraryInputs inputs)
     {
-        Moment Now() => TimeValues.MomentOf(TimeValues.Of(inputs.Now()));
+        Moment Now() => TimeValues.ToMoment(TimeValues.From(inputs.Now()));
 
         sprig
             .Add(
                 "toDate",
                 (string layout, string text) =>
-                    TimeValues.Of(
+                    TimeValues.From(
                         TimeReader.Read(layout, text, inputs.LocalZone, out var error)
                             ?? throw new TemplateException(error)
                     )
@@ -36,14 +36,14 @@ internal static class SprigTimes
                 new TemplateFunction(
                     "unixEpoch",
                     [TimeValues.TimeType],
-                    static (_, all) => Casts.Text(TimeValues.MomentOf(all[0]).Seconds)
+                    static (_, all) => Casts.Text(TimeValues.ToMoment(all[0]).Seconds)
                 )
             )
             .Add(
                 new TemplateFunction(
                     "mustDateModify",
                     [GoType.String, TimeValues.TimeType],
-                    static (_, all) => Modified(Casts.Text(all[0]), TimeValues.MomentOf(all[1]))
+                    static (_, all) => Modified(Casts.Text(all[0]), TimeValues.ToMoment(all[1]))
                 )
             )
             .Alias("mustDateModify", "must_date_modify")
@@ -54,7 +54,7 @@ internal static class SprigTimes
 
     private static GoNamed Modified(string change, Moment time) =>
         GoDuration.TryParse(change, out var duration, out var error)
-            ? TimeValues.Of(time.Add(duration.Nanoseconds))
+            ? TimeValues.From(time.Add(duration.Nanoseconds))
             : throw new TemplateException(error);
 
     private static string Ago(object? time, Moment now)

@@ -44,7 +44,7 @@ internal static partial class SprigUrls
         }
 
         var isOpaque = scheme.Length > 0 && !path.StartsWith('/');
-        if ((FaultOf(url, isOpaque ? "" : path) ?? FaultOfHost(host)) is { } fault)
+        if ((Validate(url, isOpaque ? "" : path) ?? ValidateHost(host)) is { } fault)
         {
             throw new TemplateException(fault);
         }
@@ -67,7 +67,7 @@ internal static partial class SprigUrls
         ];
     }
 
-    private static string? FaultOf(string url, string path)
+    private static string? Validate(string url, string path)
     {
         if (url.Split('#')[0].Any(static it => it is < ' ' or '\x7f'))
         {
@@ -93,7 +93,7 @@ internal static partial class SprigUrls
         : host.Contains(':') ? host[host.LastIndexOf(':')..]
         : "";
 
-    private static string? FaultOfHost(string host)
+    private static string? ValidateHost(string host)
     {
         if (host.StartsWith('[') && !host.Contains(']'))
         {
@@ -146,7 +146,7 @@ internal static partial class SprigUrls
         string Part(string name) =>
             parts.Entries.GetValueOrDefault(name, "") as string
             ?? throw new TemplateException(
-                $"unable to parse {name} key, must be of type string, but {Casts.KindOf(parts.Entries[name])} found"
+                $"unable to parse {name} key, must be of type string, but {Casts.GetKind(parts.Entries[name])} found"
             );
 
         var scheme = Around("", Part("scheme"), ":");

@@ -12,7 +12,7 @@ internal static class SprigVersions
     private static readonly GoType StructType = new("semver.Version", GoKind.Struct)
     {
         Methods = Methods,
-        JsonForm = static it => VersionOf(it).ToString(),
+        JsonForm = static it => ToVersion(it).ToString(),
     };
     private static readonly GoType PointerType = StructType with { Name = "*semver.Version", Kind = GoKind.Pointer };
 
@@ -48,7 +48,7 @@ internal static class SprigVersions
             .Add("semver", static (string text) => new GoNamed(PointerType, SemanticVersion.Read(text)))
             .Add("semverCompare", static (string range, string version) => VersionRange.Contains(range, version));
 
-    private static SemanticVersion VersionOf(object? value) =>
+    private static SemanticVersion ToVersion(object? value) =>
         (value as GoNamed)?.Value as SemanticVersion
         ?? throw new TemplateException("runtime error: invalid memory address or nil pointer dereference");
 
@@ -56,19 +56,19 @@ internal static class SprigVersions
         new(StructType, SemanticVersion.Read((before.Original.StartsWith('v') ? "v" : "") + next));
 
     private static void Add(string name, Func<SemanticVersion, object> body) =>
-        Methods.Add(new TemplateFunction(name, [], (_, all) => body(VersionOf(all[0]))));
+        Methods.Add(new TemplateFunction(name, [], (_, all) => body(ToVersion(all[0]))));
 
     private static void AddChange(string name, Func<SemanticVersion, string, SemanticVersion> change) =>
         Methods.Add(
             new TemplateFunction(
                 name,
                 [GoType.String],
-                (_, all) => Next(VersionOf(all[0]), change(VersionOf(all[0]), Casts.Text(all[1])))
+                (_, all) => Next(ToVersion(all[0]), change(ToVersion(all[0]), Casts.Text(all[1])))
             )
         );
 
     private static void AddComparison(string name, Func<int, object> result) =>
         Methods.Add(
-            new TemplateFunction(name, [PointerType], (_, all) => result(VersionOf(all[0]).Compare(VersionOf(all[1]))))
+            new TemplateFunction(name, [PointerType], (_, all) => result(ToVersion(all[0]).Compare(ToVersion(all[1]))))
         );
 }

@@ -32,12 +32,12 @@ internal sealed class TimeReader(string text)
     public static Moment? Read(string layout, string text, TimeZoneInfo localZone, out string error)
     {
         var reader = new TimeReader(text);
-        var fault = reader.FaultOf(layout) ?? reader.FaultOfDate();
+        var fault = reader.Validate(layout) ?? reader.ValidateDate();
         error = fault is null ? "" : $"parsing time {GoQuote.Quote(text)}{fault}";
         return fault is null ? reader.MomentIn(localZone) : null;
     }
 
-    private string? FaultOf(string layout)
+    private string? Validate(string layout)
     {
         var elements = TimeLayout.Read(layout).ToArray();
         foreach (var (index, (plain, element)) in elements.Index())
@@ -217,7 +217,7 @@ internal sealed class TimeReader(string text)
         return number;
     }
 
-    private string? FaultOfDate()
+    private string? ValidateDate()
     {
         if (_dayOfYear is { } count)
         {

@@ -89,7 +89,7 @@ internal static class AclFindings
             );
         }
 
-        return PolicyParser.FaultOfNew(policy.Rules) is { } fault
+        return PolicyParser.ValidateNew(policy.Rules) is { } fault
             ? new(
                 Severity.BehavesDifferently,
                 Areas.Acl,

@@ -16,7 +16,7 @@ internal static class AuthMethodFindings
     private static Finding? OfMethod(AclAuthMethod method)
     {
         var subject = $"auth method {GoQuote.Quote(method.Name)}";
-        var config = UntypedValue.ObjectOf(method.Config ?? WireMap<object?>.Empty);
+        var config = UntypedValue.ToObject(method.Config ?? WireMap<object?>.Empty);
         return method.Type switch
         {
             "jwt" when NeedsUnsupportedKey(WeakDecoder.Read<JwtConfig>(config, out _)) => new(

@@ -22,7 +22,7 @@ internal static class CAFindings
         }
 
         var subject = $"CA provider {GoQuote.Quote(stored.Provider)}";
-        if (ProviderSettings.Of(stored).Error is { } error)
+        if (ProviderSettings.Parse(stored).Error is { } error)
         {
             return
             [
@@ -36,7 +36,7 @@ internal static class CAFindings
             ];
         }
 
-        return stored.Provider == ProviderSettings.Vault ? OfVault(subject, VaultSettings.Of(stored).Value, local) : [];
+        return stored.Provider == ProviderSettings.Vault ? OfVault(subject, VaultSettings.Parse(stored).Value, local) : [];
     }
 
     private static IEnumerable<Finding> OfVault(string subject, VaultConfig vault, AgentConfig? local)
@@ -62,10 +62,10 @@ internal static class CAFindings
 
         var isServer = local is { Node.Server: true };
         var ofFiles =
-            local is { Node.Server: true } && VaultSettings.Of(local.Connect.CA).TryGet(out var own, out _)
+            local is { Node.Server: true } && VaultSettings.Parse(local.Connect.CA).TryGet(out var own, out _)
                 ? own
                 : null;
-        if (VaultSettings.DenialOf(vault, ofFiles) is { } denial)
+        if (VaultSettings.Authorize(vault, ofFiles) is { } denial)
         {
             yield return isServer
                 ? new(

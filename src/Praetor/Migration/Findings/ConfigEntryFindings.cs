@@ -30,7 +30,7 @@ internal static class ConfigEntryFindings
     {
         foreach (var extension in extensions ?? [])
         {
-            if (EnvoyExtensionRules.ArgumentsOf(extension, out var fault) is null or LambdaArguments)
+            if (EnvoyExtensionRules.ParseArguments(extension, out var fault) is null or LambdaArguments)
             {
                 fault ??= "its proxies cannot invoke AWS Lambda functions";
                 yield return new(
@@ -50,9 +50,9 @@ internal static class ConfigEntryFindings
     {
         var subject = SubjectOf(entry.Kind, entry.Name);
         var findings = OfExtensions(Areas.ConfigEntries, subject, ExtensionsOf(entry)).ToList();
-        var kind = ConfigEntryKinds.Of(entry.Kind);
+        var kind = ConfigEntryKinds.Get(entry.Kind);
         // The validation would repeat the error of an extension.
-        if (findings.Count == 0 && kind.FaultOf(kind.Normalize(entry)) is { } fault)
+        if (findings.Count == 0 && kind.Validate(kind.Normalize(entry)) is { } fault)
         {
             findings.Add(Rejected(subject, fault));
         }

@@ -39,14 +39,14 @@ internal static partial class ConfigurationFindings
 
     private static IEnumerable<Finding> OfFiles(LocalInventory local, Func<string, string?> faultOfJoin)
     {
-        string SubjectOf(string source) => $"configuration in {(source.Length > 0 ? source : local.Paths)}";
+        string GetSubject(string source) => $"configuration in {(source.Length > 0 ? source : local.Paths)}";
 
         if (local.Outcome.Config is not { } config)
         {
             return local.Outcome.Problems.Select(problem => new Finding(
                 Severity.WouldBreak,
                 Areas.Configuration,
-                SubjectOf(problem.Source),
+                GetSubject(problem.Source),
                 $"Praetor would not start: {QuotedValue().Replace(problem.Text, "")}",
                 "Correct the files and run the command again, because an error can hide other findings. If the agent gets the setting from a flag, pass the setting with -hcl."
             ));
@@ -54,16 +54,16 @@ internal static partial class ConfigurationFindings
 
         return
         [
-            .. OfTlsFiles(SubjectOf(""), local.TlsFault),
-            .. OfJoinEntries(SubjectOf(config.SourceOf("retry_join")), config.Join.RetryJoin, faultOfJoin),
-            .. OfJoinEntries(SubjectOf(config.SourceOf("retry_join_wan")), config.Join.RetryJoinWan, faultOfJoin),
-            .. OfJoinEntries(SubjectOf(config.SourceOf("primary_gateways")), config.Join.PrimaryGateways, faultOfJoin),
+            .. OfTlsFiles(GetSubject(""), local.TlsFault),
+            .. OfJoinEntries(GetSubject(config.GetSource("retry_join")), config.Join.RetryJoin, faultOfJoin),
+            .. OfJoinEntries(GetSubject(config.GetSource("retry_join_wan")), config.Join.RetryJoinWan, faultOfJoin),
+            .. OfJoinEntries(GetSubject(config.GetSource("primary_gateways")), config.Join.PrimaryGateways, faultOfJoin),
             .. config
                 .WarningsAboutIgnoredKeys()
                 .Select(warning => new Finding(
                     Severity.BehavesDifferently,
                     Areas.Configuration,
-                    SubjectOf(config.SourceOf(warning.Key)),
+                    GetSubject(config.GetSource(warning.Key)),
                     $"{warning.Text}.",
                     "Make sure that you do not depend on the setting. See docs/compatibility/configuration.md."
                 )),

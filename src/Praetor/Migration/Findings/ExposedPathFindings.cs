@@ -18,7 +18,7 @@ internal static class ExposedPathFindings
             from service in node.Services
             where service.Kind == ServiceKinds.ConnectProxy
             from path in CentralPathsOf(service.Proxy, entries)
-            where NeighbourPorts.Of(service, node.Services, exposedChecks: [], agent).Blocks(path, service.Proxy)
+            where NeighbourPorts.From(service, node.Services, exposedChecks: [], agent).Blocks(path, service.Proxy)
             select new Finding(
                 Severity.WouldBreak,
                 Areas.Catalog,
@@ -32,7 +32,7 @@ internal static class ExposedPathFindings
     private static IReadOnlyList<ExposePath> CentralPathsOf(ConnectProxyConfig proxy, EntrySet entries)
     {
         var paths = proxy.Expose.Paths ?? [];
-        var central = entries.DefaultsOf(proxy.DestinationServiceName)?.Expose.Paths is { Count: > 0 } own
+        var central = entries.FindDefaults(proxy.DestinationServiceName)?.Expose.Paths is { Count: > 0 } own
             ? own
             : entries.Proxies.Expose.Paths ?? [];
         return paths.Select(KeyOf).SequenceEqual(central.Select(KeyOf)) ? paths : [];

@@ -18,7 +18,7 @@ internal static class IntentionFindings
         var queriesAgent =
             cluster.Members.Count > 0
             && cluster.Members.All(static it =>
-                MemberVersion.Of(it.Tags) is { } version && version < VersionFindings.IntentionsAreEntries
+                MemberVersion.Parse(it.Tags) is { } version && version < VersionFindings.IntentionsAreEntries
             );
         return
         [
@@ -38,8 +38,8 @@ internal static class IntentionFindings
         return new(
             Severity.WouldBreak,
             Areas.Intentions,
-            $"connections {NameOf(exception with { DestinationName = deciding.DestinationName })}",
-            $"Under Consul, Envoy {inConsul} these connections because of the intention {NameOf(exception)}. Praetor would {inPraetor} them, because the destination's intention for the source \"*\" has the higher precedence.",
+            $"connections {GetName(exception with { DestinationName = deciding.DestinationName })}",
+            $"Under Consul, Envoy {inConsul} these connections because of the intention {GetName(exception)}. Praetor would {inPraetor} them, because the destination's intention for the source \"*\" has the higher precedence.",
             $"To keep the current behaviour, create an intention with the action {exception.Action} that names both the source and the destination."
         );
     }
@@ -49,7 +49,7 @@ internal static class IntentionFindings
         var entries = cluster.IndexEntries();
         foreach (var intention in cluster.Intentions.Where(RequiresJwt))
         {
-            var subject = $"intention {NameOf(intention)}";
+            var subject = $"intention {GetName(intention)}";
             if (HasTcpDestination(intention, entries))
             {
                 yield return new(
@@ -79,7 +79,7 @@ internal static class IntentionFindings
         select new Finding(
             Severity.BehavesDifferently,
             Areas.Intentions,
-            $"intention {NameOf(intention)}",
+            $"intention {GetName(intention)}",
             "The intention matches paths. Praetor normalizes a path before it evaluates intentions, and Consul 1.16 does not. For example, /public/../admin counts as /admin.",
             "Make sure that no client depends on paths with dot segments, or on their percent-encoding."
         );

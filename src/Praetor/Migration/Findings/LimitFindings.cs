@@ -23,10 +23,10 @@ internal static class LimitFindings
     {
         IEnumerable<(string Subject, string? Fault)> names =
         [
-            ($"node {Quote(node.Name)}", NameLength.FaultOf(("Node name", node.Name))),
-            .. node.Services.Select(it => (SubjectOf(it, node), CatalogSizes.FaultOfNames(it))),
+            ($"node {Quote(node.Name)}", NameLength.Validate(("Node name", node.Name))),
+            .. node.Services.Select(it => (SubjectOf(it, node), CatalogSizes.ValidateNames(it))),
             .. node.CheckIds.Select(id =>
-                ($"check {Quote(id)} on node {Quote(node.Name)}", NameLength.FaultOf(("Check ID", id)))
+                ($"check {Quote(id)} on node {Quote(node.Name)}", NameLength.Validate(("Check ID", id)))
             ),
         ];
         return from name in names

@@ -72,7 +72,7 @@ internal static class RegistrationFindings
                 }
             )
             .Concat(
-                entries.DefaultsOf(ServiceConfigRequest.For(service.Service, service.Proxy).Name) is { } defaults
+                entries.FindDefaults(ServiceConfigRequest.For(service.Service, service.Proxy).Name) is { } defaults
                     ? ProxyCode.In(defaults)
                     : []
             );

@@ -58,14 +58,14 @@ internal sealed class TokenPermissions
 
     private Authorizer PermissionsOf(AclToken token)
     {
-        var (sources, _) = RuleSource.Of(
+        var (sources, _) = RuleSource.From(
             token,
             [.. (token.Roles ?? []).SelectMany(link => _roles[link.ID])],
             id => _policies[id].FirstOrDefault(),
             _datacenter
         );
         // A policy that cannot be parsed has a finding of its own.
-        return _ruleSets.Of(sources).TryGet(out var rules, out _)
+        return _ruleSets.Get(sources).TryGet(out var rules, out _)
             ? new Authorizer(rules, token.AccessorID) { Token = token }
             : Authorizer.DenyAll;
     }

@@ -26,7 +26,7 @@ internal static class VersionFindings
         Finding Found(Severity severity, string problem, string remedy) =>
             new(severity, Areas.Version, subject, problem, remedy);
 
-        return MemberVersion.Of(member.Tags) switch
+        return MemberVersion.Parse(member.Tags) switch
         {
             null => Found(
                 Severity.NotChecked,

@@ -68,7 +68,7 @@ public sealed class AuditLogTests
         Assert.Equal(
             4,
             Directory
-                .GetFiles(Path.Combine(client.Folder, "audit"))
+                .GetFiles(Path.Combine(client.DirectoryPath, "audit"))
                 .SelectMany(File.ReadLines)
                 .Count(line => line.Contains("\"PUT\",\"endpoint\":\"/v1/acl/bootstrap\"", StringComparison.Ordinal))
         );
@@ -79,7 +79,7 @@ public sealed class AuditLogTests
         // The end of the agent writes what has queued.
         await agent.Process.SignalAsync("TERM");
         await agent.Process.ExitedAsync(TimeSpan.FromMinutes(1));
-        var files = Directory.GetFiles(Path.Combine(agent.Folder, "audit"));
+        var files = Directory.GetFiles(Path.Combine(agent.DirectoryPath, "audit"));
         var lines = files.SelectMany(File.ReadLines).ToList();
         var events = lines
             .Select(line => JsonNode.Parse(line)?["payload"])
@@ -112,7 +112,7 @@ public sealed class AuditLogTests
                 {
                     ["main"] = new JsonObject
                     {
-                        ["path"] = Path.Combine(agent.Folder, "audit", "audit.json"),
+                        ["path"] = Path.Combine(agent.DirectoryPath, "audit", "audit.json"),
                         ["rotate_bytes"] = 1,
                     },
                 },

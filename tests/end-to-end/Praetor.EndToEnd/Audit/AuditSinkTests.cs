@@ -9,13 +9,13 @@ public sealed class AuditSinkTests
     public async Task Without_access_control_a_token_does_not_hide_the_key_from_a_sink_on_standard_error()
     {
         await using var agent = new AgentProcess(_ => Sink("/dev/stderr"));
-        await agent.StartAsync("sh", "-c", $"exec \"$@\" 2>{agent.Folder}/errors", "sh");
+        await agent.StartAsync("sh", "-c", $"exec \"$@\" 2>{agent.DirectoryPath}/errors", "sh");
         await agent.PutAsync("/v1/kv/prod/db?token=prod/db", "1");
         await StopAsync(agent);
 
         Assert.Contains(
             "/v1/kv/prod/db",
-            await File.ReadAllTextAsync($"{agent.Folder}/errors"),
+            await File.ReadAllTextAsync($"{agent.DirectoryPath}/errors"),
             StringComparison.Ordinal
         );
     }
@@ -26,8 +26,8 @@ public sealed class AuditSinkTests
     [Fact]
     public async Task Unread_pipe_neither_ends_the_agent_nor_keeps_it_from_ending()
     {
-        await using var agent = new AgentProcess(it => Sink($"{it.Folder}/pipe"));
-        await agent.StartAsync("sh", "-c", "mkfifo $0; exec \"$@\" 9<>$0 >$0.out", $"{agent.Folder}/pipe");
+        await using var agent = new AgentProcess(it => Sink($"{it.DirectoryPath}/pipe"));
+        await agent.StartAsync("sh", "-c", "mkfifo $0; exec \"$@\" 9<>$0 >$0.out", $"{agent.DirectoryPath}/pipe");
         for (var request = 0; request < 200; request++)
         {
             using var response = await agent.Http.GetAsync("/v1/kv/" + new string('k', 500));
@@ -37,7 +37,7 @@ public sealed class AuditSinkTests
 
         Assert.Contains(
             "a write was blocked",
-            await File.ReadAllTextAsync($"{agent.Folder}/pipe.out"),
+            await File.ReadAllTextAsync($"{agent.DirectoryPath}/pipe.out"),
             StringComparison.Ordinal
         );
     }
@@ -46,7 +46,7 @@ public sealed class AuditSinkTests
     public async Task Agent_ends_although_its_standard_output_is_not_read()
     {
         await using var agent = new AgentProcess(_ => new JsonObject { ["log_level"] = "info" });
-        var pipe = $"{agent.Folder}/pipe";
+        var pipe = $"{agent.DirectoryPath}/pipe";
         await agent.StartAsync("sh", "-c", "mkfifo $0; exec \"$@\" 1<>$0", pipe);
         // The start ends with the banner. Then dd writes until the pipe is full.
         await Program.RunAsync(

@@ -79,7 +79,7 @@ public sealed class LoadBalancerTests
 
     private static Program StartHaproxy(AgentProcess agent, int port)
     {
-        var file = Path.Combine(agent.Folder, "haproxy.cfg");
+        var file = Path.Combine(agent.DirectoryPath, "haproxy.cfg");
         File.WriteAllText(
             file,
             $"""
@@ -109,9 +109,9 @@ public sealed class LoadBalancerTests
 
     private static Program StartNginx(AgentProcess agent, int port)
     {
-        File.WriteAllText(Path.Combine(agent.Folder, "upstream.conf"), "server 127.0.0.1:1 down;");
+        File.WriteAllText(Path.Combine(agent.DirectoryPath, "upstream.conf"), "server 127.0.0.1:1 down;");
         File.WriteAllText(
-            Path.Combine(agent.Folder, "nginx.conf"),
+            Path.Combine(agent.DirectoryPath, "nginx.conf"),
             $$"""
             daemon off;
             worker_processes 1;
@@ -135,12 +135,12 @@ public sealed class LoadBalancerTests
             }
             """
         );
-        return Program.Start("nginx", ["-p", agent.Folder, "-c", "nginx.conf", "-e", "stderr"], agent.Folder);
+        return Program.Start("nginx", ["-p", agent.DirectoryPath, "-c", "nginx.conf", "-e", "stderr"], agent.DirectoryPath);
     }
 
     private static Program StartWatch(AgentProcess agent)
     {
-        var handler = Path.Combine(agent.Folder, "reload.sh");
+        var handler = Path.Combine(agent.DirectoryPath, "reload.sh");
         File.WriteAllText(
             handler,
             """
@@ -151,6 +151,6 @@ public sealed class LoadBalancerTests
         );
         string[] address = [$"-http-addr=127.0.0.1:{agent.HttpPort}"];
         string[] query = ["-type=service", "-service=web", "-passingonly=true"];
-        return Program.Start(Repository.Binary, ["watch", .. address, .. query, "sh", handler], agent.Folder);
+        return Program.Start(Repository.Binary, ["watch", .. address, .. query, "sh", handler], agent.DirectoryPath);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class PatroniMember : IAsyncDisposable
         "--mount-proc",
     ];
 
-    private readonly string _folder;
+    private readonly string _directory;
     private readonly string _settings;
     private Program? _program;
 
@@ -29,9 +29,9 @@ internal sealed class PatroniMember : IAsyncDisposable
     /// </param>
     public PatroniMember(string name, AgentProcess agent)
     {
-        _folder = Path.Combine(agent.Folder, name);
-        Directory.CreateDirectory(_folder);
-        _settings = Path.Combine(_folder, "patroni.yml");
+        _directory = Path.Combine(agent.DirectoryPath, name);
+        Directory.CreateDirectory(_directory);
+        _settings = Path.Combine(_directory, "patroni.yml");
         File.WriteAllText(_settings, Settings(name, agent));
     }
 
@@ -39,7 +39,7 @@ internal sealed class PatroniMember : IAsyncDisposable
 
     private int ApiPort { get; } = Ports.Free();
 
-    public void Start() => _program = Program.Start("unshare", [.. Machine, "patroni", _settings], _folder);
+    public void Start() => _program = Program.Start("unshare", [.. Machine, "patroni", _settings], _directory);
 
     public Task KillAsync() => _program?.KillAsync() ?? Task.CompletedTask;
 
@@ -85,9 +85,9 @@ internal sealed class PatroniMember : IAsyncDisposable
             postgresql:
               listen: 127.0.0.1:{Port}
               connect_address: 127.0.0.1:{Port}
-              data_dir: {_folder}/data
+              data_dir: {_directory}/data
               bin_dir: {Directory.GetDirectories("/usr/lib/postgresql").Max()}/bin
-              pgpass: {_folder}/pgpass
+              pgpass: {_directory}/pgpass
               authentication:
                 superuser:
                   username: postgres

@@ -34,7 +34,7 @@ public sealed class VictoriaMetricsTests
 
     private static Program StartMonitoring(AgentProcess agent, int port)
     {
-        var file = Path.Combine(agent.Folder, "scrape.yml");
+        var file = Path.Combine(agent.DirectoryPath, "scrape.yml");
         File.WriteAllText(
             file,
             $"""
@@ -60,7 +60,7 @@ public sealed class VictoriaMetricsTests
             "victoria-metrics",
             [
                 $"-httpListenAddr=127.0.0.1:{port}",
-                $"-storageDataPath={Path.Combine(agent.Folder, "metrics")}",
+                $"-storageDataPath={Path.Combine(agent.DirectoryPath, "metrics")}",
                 $"-promscrape.config={file}",
                 "-promscrape.consulSDCheckInterval=1s",
                 "-search.latencyOffset=0s",

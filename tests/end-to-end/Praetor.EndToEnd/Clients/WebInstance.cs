@@ -16,10 +16,10 @@ internal sealed class WebInstance : IAsyncDisposable
 
     public static async Task<WebInstance> StartAsync(AgentProcess agent, string name)
     {
-        var folder = Directory.CreateDirectory(Path.Combine(agent.Folder, name)).FullName;
-        await File.WriteAllTextAsync(Path.Combine(folder, "index.html"), name);
+        var directory = Directory.CreateDirectory(Path.Combine(agent.DirectoryPath, name)).FullName;
+        await File.WriteAllTextAsync(Path.Combine(directory, "index.html"), name);
         var port = Ports.Free();
-        var instance = new WebInstance(agent, name, WebServer.Start(port, folder));
+        var instance = new WebInstance(agent, name, WebServer.Start(port, directory));
         await agent.PutAsync(
             "/v1/agent/service/register",
             $$"""

@@ -71,10 +71,10 @@ public sealed class ClusterTests
         await using var first = Server("s1", null, expect: 1);
         await using var second = Server("s2", first, expect: 0);
         await File.WriteAllTextAsync(
-            Path.Combine(first.ConfigFolder, "cache.hcl"),
+            Path.Combine(first.ConfigDir, "cache.hcl"),
             "raft_logstore { disable_log_cache = true }"
         );
-        var trace = Path.Combine(first.Folder, "reads");
+        var trace = Path.Combine(first.DirectoryPath, "reads");
         await first.StartAsync("strace", "-f", "--seccomp-bpf", "-e", "trace=pread64", "-s", "65536", "-o", trace);
         await first.PutAsync("/v1/kv/key", "an-early-value");
 

@@ -16,7 +16,7 @@ public sealed class DebugArchiveTests
     {
         await using var agent = new AgentProcess(static _ => new JsonObject { ["enable_debug"] = true });
         await agent.StartAsync();
-        var folder = Path.Combine(agent.Folder, "recorded");
+        var directory = Path.Combine(agent.DirectoryPath, "recorded");
         await using var debug = Program.Start(
             "sh",
             [
@@ -26,21 +26,21 @@ public sealed class DebugArchiveTests
                 Repository.Binary,
                 "debug",
                 $"-http-addr=127.0.0.1:{agent.HttpPort}",
-                $"-output={folder}",
+                $"-output={directory}",
             ]
         );
         await Eventually.HoldsAsync(
             "the first profiles are recorded",
-            () => Task.FromResult(File.Exists(Path.Combine(folder, "0", "goroutine.prof"))),
+            () => Task.FromResult(File.Exists(Path.Combine(directory, "0", "goroutine.prof"))),
             static isThere => isThere
         );
         await debug.SignalAsync("INT");
         await debug.ExitedAsync(TimeSpan.FromSeconds(30));
 
         Assert.True(debug.ExitCode == 0, debug.Errors + debug.Output);
-        Assert.Contains($"Saved debug archive: {folder}.tar.gz", debug.Output, StringComparison.Ordinal);
-        Assert.False(Directory.Exists(folder));
-        await using var file = File.OpenRead(folder + ".tar.gz");
+        Assert.Contains($"Saved debug archive: {directory}.tar.gz", debug.Output, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(directory));
+        await using var file = File.OpenRead(directory + ".tar.gz");
         await using var plain = new GZipStream(file, CompressionMode.Decompress);
         await using var archive = new TarReader(plain);
         var names = new List<string>();
@@ -62,11 +62,11 @@ public sealed class DebugArchiveTests
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();
-        var log = Path.Combine(agent.Folder, "out", "consul.log");
+        var log = Path.Combine(agent.DirectoryPath, "out", "consul.log");
         await using var debug = Program.Start(
             Repository.Binary,
             ["debug", $"-http-addr=127.0.0.1:{agent.HttpPort}", "-capture=logs", "-archive=false", "-output=out"],
-            agent.Folder
+            agent.DirectoryPath
         );
         await Eventually.HoldsAsync(
             "the lines of reloads are recorded",

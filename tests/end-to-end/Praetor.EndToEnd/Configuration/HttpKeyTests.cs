@@ -38,8 +38,8 @@ public sealed class HttpKeyTests
 
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/agent/version");
         request.Headers.Add("X-Long", new string('x', 7000));
-        using var refused = await agent.Http.SendAsync(request);
-        Assert.Equal(HttpStatusCode.RequestHeaderFieldsTooLarge, refused.StatusCode);
+        using var rejected = await agent.Http.SendAsync(request);
+        Assert.Equal(HttpStatusCode.RequestHeaderFieldsTooLarge, rejected.StatusCode);
     }
 
     [Fact]
@@ -93,7 +93,7 @@ public sealed class HttpKeyTests
         );
         await agent.StartAsync();
 
-        var mode = await Program.RunAsync("stat", "-c", "%a", Path.Combine(agent.Folder, "http.sock"));
+        var mode = await Program.RunAsync("stat", "-c", "%a", Path.Combine(agent.DirectoryPath, "http.sock"));
         Assert.Equal("607", mode.Trim());
     }
 

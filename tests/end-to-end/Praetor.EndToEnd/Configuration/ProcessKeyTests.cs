@@ -12,24 +12,24 @@ public sealed class ProcessKeyTests
     {
         await using var agent = new AgentProcess(static agent => new JsonObject
         {
-            ["log_file"] = agent.Folder + "/",
-            ["pid_file"] = Path.Combine(agent.Folder, "agent.pid"),
+            ["log_file"] = agent.DirectoryPath + "/",
+            ["pid_file"] = Path.Combine(agent.DirectoryPath, "agent.pid"),
         });
         await agent.StartAsync();
 
         Assert.Equal(
             agent.Process.Id.ToString(CultureInfo.InvariantCulture),
-            await File.ReadAllTextAsync(Path.Combine(agent.Folder, "agent.pid"))
+            await File.ReadAllTextAsync(Path.Combine(agent.DirectoryPath, "agent.pid"))
         );
         await Eventually.HoldsAsync(
             "the file has the agent's log",
-            () => File.ReadAllTextAsync(Path.Combine(agent.Folder, "consul.log")),
+            () => File.ReadAllTextAsync(Path.Combine(agent.DirectoryPath, "consul.log")),
             static log => log.Contains("[INFO]  agent: Consul agent running!", StringComparison.Ordinal)
         );
 
         await agent.Process.SignalAsync("TERM");
         await agent.Process.ExitedAsync(TimeSpan.FromSeconds(30));
-        Assert.False(File.Exists(Path.Combine(agent.Folder, "agent.pid")));
+        Assert.False(File.Exists(Path.Combine(agent.DirectoryPath, "agent.pid")));
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class ProcessKeyTests
     {
         await using var agent = new AgentProcess(static agent => new JsonObject
         {
-            ["log_file"] = agent.Folder + "/",
+            ["log_file"] = agent.DirectoryPath + "/",
             ["log_json"] = true,
             ["log_level"] = "DEBUG",
             ["log_rotate_bytes"] = 400,
@@ -60,12 +60,12 @@ public sealed class ProcessKeyTests
         });
         await agent.StartAsync();
 
-        var lines = await File.ReadAllLinesAsync(Path.Combine(agent.Folder, "consul.log"));
+        var lines = await File.ReadAllLinesAsync(Path.Combine(agent.DirectoryPath, "consul.log"));
         Assert.All(lines, static line => Assert.NotNull(JsonNode.Parse(line)?["@message"]));
         // Each line is about half of a file: the start alone has filled dozens.
         await Eventually.HoldsAsync(
             "two old files are kept",
-            () => Task.FromResult(Directory.GetFiles(agent.Folder, "consul-*.log").Length),
+            () => Task.FromResult(Directory.GetFiles(agent.DirectoryPath, "consul-*.log").Length),
             static count => count == 2
         );
     }
@@ -94,14 +94,14 @@ public sealed class ProcessKeyTests
     {
         await using var agent = new AgentProcess(static agent => new JsonObject
         {
-            ["pid_file"] = Path.Combine(agent.Folder, "agent.pid"),
+            ["pid_file"] = Path.Combine(agent.DirectoryPath, "agent.pid"),
         });
         await agent.StartAsync();
 
-        await using var second = Program.Start(Repository.Binary, ["agent", "-config-dir", agent.ConfigFolder]);
+        await using var second = Program.Start(Repository.Binary, ["agent", "-config-dir", agent.ConfigDir]);
         await second.ExitedAsync(TimeSpan.FromSeconds(60));
 
-        Assert.Equal($"{agent.Process.Id}", await File.ReadAllTextAsync(Path.Combine(agent.Folder, "agent.pid")));
+        Assert.Equal($"{agent.Process.Id}", await File.ReadAllTextAsync(Path.Combine(agent.DirectoryPath, "agent.pid")));
     }
 
     /// <summary>Bug: each loop that logged ended, and the agent went on without it.</summary>
@@ -119,14 +119,14 @@ public sealed class ProcessKeyTests
     {
         await using var agent = new AgentProcess(static agent => new JsonObject
         {
-            ["log_file"] = agent.Folder + "/",
+            ["log_file"] = agent.DirectoryPath + "/",
             ["log_rotate_bytes"] = 1,
         });
         // Root ignores the mode of a folder while it has this capability.
         await agent.StartAsync(
             Environment.IsPrivilegedProcess ? ["setpriv", "--inh-caps=-all", "--bounding-set=-dac_override"] : []
         );
-        await Program.RunAsync("chmod", "u-w", agent.Folder);
+        await Program.RunAsync("chmod", "u-w", agent.DirectoryPath);
 
         await ExpireCheckAsync(agent);
         await Eventually.HoldsAsync(
@@ -134,7 +134,7 @@ public sealed class ProcessKeyTests
             () => Task.FromResult(agent.Process.Output),
             static output => output.Contains("Log entries are missing in log_file", StringComparison.Ordinal)
         );
-        await Program.RunAsync("chmod", "u+w", agent.Folder);
+        await Program.RunAsync("chmod", "u+w", agent.DirectoryPath);
     }
 
     /// <summary>The loop of the checks logs an expiry before it changes the status.</summary>

@@ -19,10 +19,10 @@ public sealed class RaftKeyTests
             await agent.PutAsync($"/v1/kv/{i}", new string('x', 100_000));
         }
 
-        Assert.Equal(3, Directory.GetFiles(Path.Combine(agent.DataFolder, "raft", "log")).Length);
+        Assert.Equal(3, Directory.GetFiles(Path.Combine(agent.DataDir, "raft", "log")).Length);
 
         await agent.KillAsync();
-        File.Delete(Path.Combine(agent.ConfigFolder, "50-test.json"));
+        File.Delete(Path.Combine(agent.ConfigDir, "50-test.json"));
         await agent.StartAsync();
         Assert.Equal(25, (await agent.GetJsonAsync("/v1/kv/?keys")).AsArray().Count);
     }

@@ -31,14 +31,14 @@ public sealed class WatchTests
                 {
                     ["type"] = "key",
                     ["key"] = key,
-                    ["handler"] = $"cat >> {Path.Combine(agent.Folder, key)}",
+                    ["handler"] = $"cat >> {Path.Combine(agent.DirectoryPath, key)}",
                 }
             ),
         };
 
     private static Task HandledAsync(AgentProcess agent, string key, string value)
     {
-        var file = Path.Combine(agent.Folder, key);
+        var file = Path.Combine(agent.DirectoryPath, key);
         return Eventually.HoldsAsync(
             $"the handler of {key} gets {value}",
             async () => File.Exists(file) ? await File.ReadAllTextAsync(file) : "",

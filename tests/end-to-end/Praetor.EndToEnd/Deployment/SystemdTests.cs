@@ -33,7 +33,7 @@ public sealed class SystemdTests
 
     private static async Task<Socket> StartAsync(AgentProcess agent, params string[] variables)
     {
-        var path = Path.Combine(agent.Folder, "notify");
+        var path = Path.Combine(agent.DirectoryPath, "notify");
         var systemd = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
         systemd.Bind(new UnixDomainSocketEndPoint(path));
         await agent.StartAsync(["env", $"NOTIFY_SOCKET={path}", .. variables]);

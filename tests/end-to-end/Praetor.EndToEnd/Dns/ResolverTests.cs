@@ -68,7 +68,7 @@ public sealed class ResolverTests
 
     private static Program StartUnbound(AgentProcess agent, int port)
     {
-        var file = Path.Combine(agent.Folder, "unbound.conf");
+        var file = Path.Combine(agent.DirectoryPath, "unbound.conf");
         File.WriteAllText(
             file,
             $"""
@@ -78,7 +78,7 @@ public sealed class ResolverTests
               do-daemonize: no
               username: ""
               chroot: ""
-              directory: "{agent.Folder}"
+              directory: "{agent.DirectoryPath}"
               pidfile: ""
               use-syslog: no
               do-not-query-localhost: no
@@ -107,7 +107,7 @@ public sealed class ResolverTests
                 "--no-resolv",
                 "--no-hosts",
                 $"--user={Environment.UserName}",
-                $"--pid-file={Path.Combine(agent.Folder, "dnsmasq.pid")}",
+                $"--pid-file={Path.Combine(agent.DirectoryPath, "dnsmasq.pid")}",
                 $"--server=/consul/127.0.0.1#{agent.DnsPort}",
                 $"--host-record={Host},{HostAddress}",
             ]

@@ -16,7 +16,7 @@ public sealed class LostNodeIdTests
         using var put = await agent.Http.PutAsync("/v1/kv/a", new StringContent("kept"));
         await agent.Process.SignalAsync("TERM");
         await agent.Process.ExitedAsync(TimeSpan.FromSeconds(30));
-        var file = Path.Combine(agent.DataFolder, "node-id");
+        var file = Path.Combine(agent.DataDir, "node-id");
         var id = await File.ReadAllTextAsync(file);
 
         await File.WriteAllTextAsync(file, "damaged");

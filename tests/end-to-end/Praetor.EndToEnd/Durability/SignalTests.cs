@@ -21,7 +21,7 @@ public sealed class SignalTests
             // The first signal comes as soon as the agent begins to start, the next ones a little later each time.
             await Eventually.HoldsAsync(
                 "the agent locks its data directory",
-                () => Task.FromResult(File.Exists(Path.Combine(agent.DataFolder, "agent.lock"))),
+                () => Task.FromResult(File.Exists(Path.Combine(agent.DataDir, "agent.lock"))),
                 static isLocked => isLocked
             );
             for (var step = 0; step < steps; step++)
@@ -71,14 +71,14 @@ public sealed class SignalTests
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();
-        var before = Files(agent.DataFolder);
+        var before = Files(agent.DataDir);
 
         await using var second = Program.Start(
             Repository.Binary,
             [
                 "agent",
                 "-config-dir",
-                agent.ConfigFolder,
+                agent.ConfigDir,
                 "-node-id",
                 "99999999-2222-3333-4444-555555555555",
                 "-encrypt",
@@ -86,22 +86,22 @@ public sealed class SignalTests
                 "-bind",
                 "127.0.0.2",
             ],
-            agent.Folder
+            agent.DirectoryPath
         );
         await second.ExitedAsync(TimeSpan.FromSeconds(30));
 
         Assert.Equal(1, second.ExitCode);
         Assert.Contains("another process is using the data directory", second.Errors, StringComparison.Ordinal);
-        Assert.Equal(before, Files(agent.DataFolder));
+        Assert.Equal(before, Files(agent.DataDir));
         await agent.KillAsync();
         await agent.StartAsync();
     }
 
     /// <summary>The files that only a start writes, with their content.</summary>
-    private static SortedList<string, string> Files(string folder) =>
+    private static SortedList<string, string> Files(string directory) =>
         new(
             Directory
-                .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+                .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
                 .Where(static path => Path.GetFileName(path) is "node-id" or "local.keyring" or "remote.keyring")
                 .ToDictionary(static path => path, File.ReadAllText, StringComparer.Ordinal),
             StringComparer.Ordinal

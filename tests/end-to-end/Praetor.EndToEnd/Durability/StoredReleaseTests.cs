@@ -24,10 +24,10 @@ public sealed class StoredReleaseTests
     public async Task Server_starts_from_the_data_directory_of_a_release(string version)
     {
         await using var server = Server(tokens: []);
-        Directory.CreateDirectory(server.DataFolder);
+        Directory.CreateDirectory(server.DataDir);
         await using var file = File.OpenRead(Path.Combine(Releases, version, "data.tar.gz"));
         await using var archive = new GZipStream(file, CompressionMode.Decompress);
-        await TarFile.ExtractToDirectoryAsync(archive, server.DataFolder, overwriteFiles: false);
+        await TarFile.ExtractToDirectoryAsync(archive, server.DataDir, overwriteFiles: false);
 
         await server.StartAsync();
 

@@ -14,7 +14,7 @@ public sealed partial class SyncBeforeAcknowledgementTests
     {
         var marker = $"marker-{Guid.NewGuid():N}";
         await using var agent = new AgentProcess();
-        var trace = Path.Combine(agent.Folder, "trace");
+        var trace = Path.Combine(agent.DirectoryPath, "trace");
         await agent.StartAsync(
             "strace",
             "-f",

@@ -76,7 +76,7 @@ public sealed class AgentTokenTests(GuardedEstate estate)
 
         Assert.Equal(
             $$"""{"agent_recovery":"from-api","agent":"{{own.Secret}}","config_file_service_registration":"{{files.Secret}}"}""",
-            await File.ReadAllTextAsync(Path.Combine(agent.DataFolder, "acl-tokens.json"))
+            await File.ReadAllTextAsync(Path.Combine(agent.DataDir, "acl-tokens.json"))
         );
         await agent.ManageAsync("PUT /v1/agent/reload");
         Assert.Equal(200, (await agent.SendAsync("from-api", "GET /v1/agent/self")).Status);
@@ -99,7 +99,7 @@ public sealed class AgentTokenTests(GuardedEstate estate)
 
         Assert.Equal(200, (await agent.SendAsync("from-file", "GET /v1/agent/self")).Status);
         Assert.Equal(403, (await agent.SendAsync("", "GET /v1/agent/self")).Status);
-        Assert.False(File.Exists(Path.Combine(agent.DataFolder, "acl-tokens.json")));
+        Assert.False(File.Exists(Path.Combine(agent.DataDir, "acl-tokens.json")));
     }
 
     private static Task<Reply> SetAsync(AgentProcess agent, string kind, string secret) =>

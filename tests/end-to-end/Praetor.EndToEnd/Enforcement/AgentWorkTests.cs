@@ -67,7 +67,7 @@ public sealed class AgentWorkTests(AgentWorkTests.GuardedAgent guarded) : IClass
             await File.ReadAllTextAsync(
                 await Eventually.HoldsAsync(
                     "the handler has run",
-                    () => Task.FromResult(Path.Combine(Agent.Folder, file)),
+                    () => Task.FromResult(Path.Combine(Agent.DirectoryPath, file)),
                     File.Exists
                 )
             );

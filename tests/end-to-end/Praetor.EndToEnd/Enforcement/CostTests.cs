@@ -67,10 +67,10 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
         {
             // The large queries exceed the memory for anonymous clients, so the last of them wait and are then
             // rejected.
-            var refusals = await HoldAsync(holder, keyLength: 700_000, rounds: 2, callsEach: 10);
+            var rejections = await HoldAsync(holder, keyLength: 700_000, rounds: 2, callsEach: 10);
             Assert.StartsWith(
                 WellKnownErrors.RateLimited + ": ",
-                Assert.Single(refusals.Distinct()),
+                Assert.Single(rejections.Distinct()),
                 StringComparison.Ordinal
             );
             Assert.Empty(await HoldAsync(holder, keyLength: 1, rounds: 1, callsEach: 5000));

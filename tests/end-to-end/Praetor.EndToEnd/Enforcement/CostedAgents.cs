@@ -42,11 +42,11 @@ public sealed class CostedAgents : IAsyncLifetime
             "POST /v1/query",
             $"{{'Name':'{CostlyCalls.Template}','Template':{{'Type':'name_prefix_match','Regexp':'{string.Concat(Enumerable.Repeat("(?:a?){1000}", 4))}b'}},'Service':{{'Service':'web'}}}}"
         );
-        for (var folder = 0; folder < 80; folder++)
+        for (var directory = 0; directory < 80; directory++)
         {
             var keys = Enumerable
                 .Range(0, 125)
-                .Select(it => $"{{'KV':{{'Verb':'set','Key':'vault/key/{folder}/{it}'}}}}");
+                .Select(it => $"{{'KV':{{'Verb':'set','Key':'vault/key/{directory}/{it}'}}}}");
             await Server.ManageAsync("PUT /v1/txn", $"[{string.Join(',', keys)}]");
         }
 

@@ -89,7 +89,7 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
         var before = await StateAsync(agent, subjects.Run);
         foreach (var row in rows)
         {
-            await CheckRefusedAsync(agent, row);
+            await CheckRejectedAsync(agent, row);
         }
 
         Assert.True(_failures.Count == 0, string.Join('\n', _failures));
@@ -103,10 +103,10 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
         Assert.True(_failures.Count == 0, string.Join('\n', _failures));
     }
 
-    private async Task CheckRefusedAsync(AgentProcess agent, PermissionRow row)
+    private async Task CheckRejectedAsync(AgentProcess agent, PermissionRow row)
     {
         var anonymous = await SendAsync(agent, row, "");
-        Expect(row, "anonymous", anonymous, IsRefused(row, anonymous) && !anonymous.IsFiltered);
+        Expect(row, "anonymous", anonymous, IsRejected(row, anonymous) && !anonymous.IsFiltered);
         foreach (var right in row.Needs)
         {
             var reply = await SendAsync(agent, row, await SecretAsync(row.AllBut(right)));
@@ -116,7 +116,7 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
                 "filters" => reply.IsFiltered,
                 _ => true,
             };
-            Expect(row, $"without {right}", reply, IsRefused(row, reply) && saysWhy);
+            Expect(row, $"without {right}", reply, IsRejected(row, reply) && saysWhy);
         }
 
         foreach (var (kind, secret) in estate.Invalid)
@@ -136,7 +136,7 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
         }
     }
 
-    private static bool IsRefused(PermissionRow row, Reply reply) =>
+    private static bool IsRejected(PermissionRow row, Reply reply) =>
         row.Otherwise switch
         {
             // A transaction reports the denial of an operation among its errors.

@@ -17,17 +17,17 @@ internal sealed class FaultReport(FaultyCluster cluster, History history) : IDis
 
     public void Dispose()
     {
-        var folder = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts/faults")).FullName;
-        File.WriteAllLines(Path.Combine(folder, "faults.txt"), _faults);
+        var directory = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts/faults")).FullName;
+        File.WriteAllLines(Path.Combine(directory, "faults.txt"), _faults);
         File.WriteAllLines(
-            Path.Combine(folder, "history.txt"),
+            Path.Combine(directory, "history.txt"),
             history
                 .Operations.OrderBy(static operation => operation.Called)
                 .Select(static operation => $"{operation.Key} {operation}")
         );
         foreach (var (server, at) in cluster.Servers.Select(static (server, at) => (server, at)))
         {
-            File.WriteAllText(Path.Combine(folder, $"s{at}.log"), server.Process.Output + server.Process.Errors);
+            File.WriteAllText(Path.Combine(directory, $"s{at}.log"), server.Process.Output + server.Process.Errors);
         }
     }
 }

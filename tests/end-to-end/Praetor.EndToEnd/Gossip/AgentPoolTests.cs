@@ -77,9 +77,9 @@ public sealed class AgentPoolTests : IAsyncDisposable
     public async Task Agents_of_another_datacenter_and_without_the_key_are_not_let_in()
     {
         await Task.WhenAll(StartAsync("alpha"), StartAsync("other", it => it["datacenter"] = "dc2"));
-        await using var refused = await EndedAsync("other", "join", AddressOf("alpha"));
-        Assert.Equal(1, refused.ExitCode);
-        Assert.Contains("Member 'alpha' part of wrong datacenter 'dc1'", refused.Errors, StringComparison.Ordinal);
+        await using var rejected = await EndedAsync("other", "join", AddressOf("alpha"));
+        Assert.Equal(1, rejected.ExitCode);
+        Assert.Contains("Member 'alpha' part of wrong datacenter 'dc1'", rejected.Errors, StringComparison.Ordinal);
 
         await StartAsync("open", it => it["encrypt"] = "");
         await using var plain = await EndedAsync("open", "join", AddressOf("alpha"));
@@ -107,7 +107,7 @@ public sealed class AgentPoolTests : IAsyncDisposable
         Assert.DoesNotContain(Old, list, StringComparison.Ordinal);
         foreach (var agent in _agents.Values)
         {
-            var kept = await File.ReadAllTextAsync(Path.Combine(agent.DataFolder, "serf/local.keyring"));
+            var kept = await File.ReadAllTextAsync(Path.Combine(agent.DataDir, "serf/local.keyring"));
             Assert.Equal($"[\n  \"{New}\"\n]", kept);
         }
     }

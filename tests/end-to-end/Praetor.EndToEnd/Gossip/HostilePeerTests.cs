@@ -41,7 +41,7 @@ public sealed class HostilePeerTests
         var before = await one.MeasureAsync();
         await AttackAsync(mutator, [one.Address, other.Address]);
         var after = await one.MeasureAsync();
-        Assert.True(after.Refused > before.Refused + Streams / 4, $"refused {before.Refused}, then {after.Refused}");
+        Assert.True(after.Rejected > before.Rejected + Streams / 4, $"refused {before.Rejected}, then {after.Rejected}");
         Assert.True(after.Bytes < before.Bytes + GrowthMax, $"{before.Bytes} bytes, then {after.Bytes}");
 
         await pool.AgreeAsync();
@@ -91,9 +91,9 @@ public sealed class HostilePeerTests
     /// <summary>What real nodes sent: packets and both sides of streams.</summary>
     private static byte[][] Frames()
     {
-        var folder = Path.Combine(Repository.Root, "tests/support/Praetor.TestKit/Gossip/Captures");
+        var directory = Path.Combine(Repository.Root, "tests/support/Praetor.TestKit/Gossip/Captures");
         var frames = new List<byte[]>();
-        foreach (var line in Directory.GetFiles(folder, "*.jsonl").Order().SelectMany(File.ReadLines))
+        foreach (var line in Directory.GetFiles(directory, "*.jsonl").Order().SelectMany(File.ReadLines))
         {
             using var row = JsonDocument.Parse(line);
             foreach (var side in new[] { "raw", "c2s", "s2c" })

@@ -6,18 +6,18 @@ namespace Praetor.EndToEnd.Gossip;
 /// <summary>Members of both kinds, to be one pool. Ends them all.</summary>
 internal sealed class MixedPool : IAsyncDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-pool-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("praetor-pool-").FullName;
     private readonly List<IPoolMember> _members = [];
 
     public IReadOnlyList<IPoolMember> Members => _members;
 
     /// <summary>A file of the pool's folder.</summary>
-    public string PathOf(string name) => Path.Combine(_folder, name);
+    public string PathOf(string name) => Path.Combine(_directory, name);
 
     /// <summary>Starts a member that knows no other yet.</summary>
     public async Task<IPoolMember> StartAsync(Kind kind, string name, params string[] flags)
     {
-        IPoolMember member = kind == Kind.Serf ? new SerfAgent(name, _folder, flags) : new OwnMember(name, flags);
+        IPoolMember member = kind == Kind.Serf ? new SerfAgent(name, _directory, flags) : new OwnMember(name, flags);
         _members.Add(member);
         await member.StartAsync();
         return member;
@@ -92,6 +92,6 @@ internal sealed class MixedPool : IAsyncDisposable
             await member.DisposeAsync();
         }
 
-        Directory.Delete(_folder, recursive: true);
+        Directory.Delete(_directory, recursive: true);
     }
 }

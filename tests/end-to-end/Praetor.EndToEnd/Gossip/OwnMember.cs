@@ -122,7 +122,7 @@ internal sealed class OwnMember : IPoolMember
     }
 
     /// <summary>How many packets and streams it has refused, and what it holds of memory.</summary>
-    public async Task<(long Refused, long Bytes)> MeasureAsync()
+    public async Task<(long Rejected, long Bytes)> MeasureAsync()
     {
         var response = await RequestAsync("measure");
         return (response["refused"]!.GetValue<long>(), response["bytes"]!.GetValue<long>());

@@ -20,16 +20,16 @@ internal sealed class SerfAgent : IPoolMember
     private Program? _program;
 
     /// <param name="name">Its name.</param>
-    /// <param name="folder">For its handler and what it keeps.</param>
+    /// <param name="directory">For its handler and what it keeps.</param>
     /// <param name="flags">More flags of <c>serf agent</c>.</param>
-    public SerfAgent(string name, string folder, params string[] flags)
+    public SerfAgent(string name, string directory, params string[] flags)
     {
         (Name, _flags) = (name, flags);
         Address = $"{_address}:{PoolAddresses.Port}";
         _rpc = $"{_address}:{PoolAddresses.Port + 1}";
-        _happened = Path.Combine(folder, $"{name}.happened");
-        _config = Path.Combine(folder, $"{name}.json");
-        _handler = Path.Combine(folder, $"{name}.handler");
+        _happened = Path.Combine(directory, $"{name}.happened");
+        _config = Path.Combine(directory, $"{name}.json");
+        _handler = Path.Combine(directory, $"{name}.handler");
         File.WriteAllText(
             _handler,
             $"""

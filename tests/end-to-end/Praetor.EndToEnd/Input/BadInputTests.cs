@@ -25,7 +25,7 @@ public sealed partial class BadInputTests
         await agent.StartAsync();
         var address = new IPEndPoint(IPAddress.Loopback, agent.HttpPort);
         var wrong = new List<string>();
-        var refused = new List<RawRequest>();
+        var rejected = new List<RawRequest>();
         foreach (var (method, target) in Targets())
         {
             var usual = await new RawRequest(method, target, Fault.None).SendAsync(address);
@@ -35,7 +35,7 @@ public sealed partial class BadInputTests
                 var response = await RespondAsync(request, address);
                 if (response.Status >= 400)
                 {
-                    refused.Add(request);
+                    rejected.Add(request);
                 }
 
                 if (
@@ -52,9 +52,9 @@ public sealed partial class BadInputTests
         Assert.All(
             Fault.OfBodies.Concat(Fault.OfParameters),
             fault =>
-                Assert.True(refused.Count(request => request.Fault == fault) > 5, $"{fault.Name} is hardly refused")
+                Assert.True(rejected.Count(request => request.Fault == fault) > 5, $"{fault.Name} is hardly refused")
         );
-        await NothingChangesAsync(agent, address, refused);
+        await NothingChangesAsync(agent, address, rejected);
         Assert.InRange(Resident(agent), 1, ResidentMax);
     }
 
@@ -120,10 +120,10 @@ public sealed partial class BadInputTests
             _ => Fault.OfBodies,
         };
 
-    private static async Task NothingChangesAsync(AgentProcess agent, IPEndPoint address, List<RawRequest> refused)
+    private static async Task NothingChangesAsync(AgentProcess agent, IPEndPoint address, List<RawRequest> rejected)
     {
         var before = await StateAtRestAsync(agent);
-        foreach (var route in refused.GroupBy(static request => (request.Method, request.Target)))
+        foreach (var route in rejected.GroupBy(static request => (request.Method, request.Target)))
         {
             foreach (var request in route)
             {

@@ -16,7 +16,7 @@ public sealed class LockCommandTests : IAsyncLifetime
     [InlineData(2)]
     public async Task No_more_commands_run_at_once_than_may_hold_the_lock(int limit)
     {
-        var log = Path.Combine(_agent.Folder, "log");
+        var log = Path.Combine(_agent.DirectoryPath, "log");
         var contenders = Enumerable
             .Range(0, 6)
             .Select(_ => Lock($"-n={limit}", "jobs/one", $"echo + >> {log}; sleep 0.1; echo - >> {log}"))
@@ -46,7 +46,7 @@ public sealed class LockCommandTests : IAsyncLifetime
     [Fact]
     public async Task The_command_is_ended_when_the_lock_is_lost()
     {
-        var mark = Path.Combine(_agent.Folder, "ended");
+        var mark = Path.Combine(_agent.DirectoryPath, "ended");
         await using var holder = Lock("-verbose", "jobs/two", $"trap 'touch {mark}; exit' TERM; sleep 60 & wait");
         await Eventually.HoldsAsync(
             "the command runs",
@@ -82,7 +82,7 @@ public sealed class LockCommandTests : IAsyncLifetime
     [Fact]
     public async Task A_program_below_the_shell_that_ignores_the_request_to_end_is_killed()
     {
-        var file = Path.Combine(_agent.Folder, "in-use");
+        var file = Path.Combine(_agent.DirectoryPath, "in-use");
         await using var holder = Lock(
             "jobs/four",
             $"flock {file} sh -c 'trap \"\" TERM; echo runs; exec sleep 120'; true"

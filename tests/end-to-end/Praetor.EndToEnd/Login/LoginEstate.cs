@@ -89,7 +89,7 @@ public sealed class LoginEstate : IAsyncLifetime
         return name;
     }
 
-    internal string SinkOf(string method) => Path.Combine(Agent.Folder, method, "token");
+    internal string SinkOf(string method) => Path.Combine(Agent.DirectoryPath, method, "token");
 
     internal Program StartLogin(string method, params string[] flags) =>
         Program.Start(

@@ -24,7 +24,7 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
             project = "shop",
             groups = (string[])["deploy"],
         };
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.Folder, "job.jwt"), signer.Sign(claims), Cancel);
+        await File.WriteAllTextAsync(Path.Combine(estate.Agent.DirectoryPath, "job.jwt"), signer.Sign(claims), Cancel);
 
         var output = await FollowAsync(
             "-type jwt",
@@ -42,8 +42,8 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
     {
         using var signer = new TokenSigner();
         var account = signer.Sign(new { sub = "system:serviceaccount:shop:web" });
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.Folder, "pod.jwt"), account, Cancel);
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.Folder, "ca.crt"), estate.CA, Cancel);
+        await File.WriteAllTextAsync(Path.Combine(estate.Agent.DirectoryPath, "pod.jwt"), account, Cancel);
+        await File.WriteAllTextAsync(Path.Combine(estate.Agent.DirectoryPath, "ca.crt"), estate.CA, Cancel);
 
         await FollowAsync(
             "-type kubernetes",
@@ -80,7 +80,7 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
             Repository.Root
         );
         await provider.WritesAsync($"listening on http://127.0.0.1:{port}");
-        var browser = Path.Combine(estate.Agent.Folder, "browser");
+        var browser = Path.Combine(estate.Agent.DirectoryPath, "browser");
         await File.WriteAllTextAsync(
             browser,
             """
@@ -132,7 +132,7 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
         await using var shell = Program.Start(
             "bash",
             ["-ec", $"praetor() {{ \"$0\" \"$@\"; }}\n{commands}", Repository.Binary],
-            estate.Agent.Folder,
+            estate.Agent.DirectoryPath,
             new Dictionary<string, string>
             {
                 ["CONSUL_HTTP_ADDR"] = $"127.0.0.1:{estate.Agent.HttpPort}",

@@ -131,13 +131,13 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
     {
         var (method, jwt) = await AddJwtMethodAsync();
         var bearerFile = await BearerFileAsync(jwt);
-        var folder = Directory.CreateDirectory(Path.GetDirectoryName(estate.SinkOf(method))!);
+        var directory = Directory.CreateDirectory(Path.GetDirectoryName(estate.SinkOf(method))!);
         File.CreateSymbolicLink(estate.SinkOf(method), bearerFile);
 
         await using var login = estate.StartLogin(method, $"-bearer-token-file={bearerFile}");
 
         Assert.Equal("service web.", await estate.OutcomeAsync(method, login));
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, Assert.Single(folder.GetFiles()).UnixFileMode);
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, Assert.Single(directory.GetFiles()).UnixFileMode);
         Assert.Equal($"{jwt}\n", await File.ReadAllTextAsync(bearerFile, Cancel));
     }
 
@@ -206,7 +206,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
 
     private async Task<string> BearerFileAsync(string jwt)
     {
-        var path = Path.Combine(estate.Agent.Folder, Path.GetRandomFileName());
+        var path = Path.Combine(estate.Agent.DirectoryPath, Path.GetRandomFileName());
         await File.WriteAllTextAsync(path, $"{jwt}\n", Cancel);
         return path;
     }

@@ -14,7 +14,7 @@ public sealed class MainJobTests
     {
         var webPort = Ports.Free();
         await using var agent = new AgentProcess(_ => ServiceFile(webPort));
-        await using var first = WebServer.Start(webPort, agent.Folder);
+        await using var first = WebServer.Start(webPort, agent.DirectoryPath);
         await agent.StartAsync();
 
         // dig finds it by address and by port.
@@ -46,7 +46,7 @@ public sealed class MainJobTests
 
         // It comes back: so does its place.
         var changes = watcher.Output.Length;
-        await using var again = WebServer.Start(webPort, agent.Folder);
+        await using var again = WebServer.Start(webPort, agent.DirectoryPath);
         await Eventually.HoldsAsync(
             "the watcher sees the web server come back",
             () => Task.FromResult(watcher.Output[changes..]),
@@ -59,7 +59,7 @@ public sealed class MainJobTests
     {
         var webPort = Ports.Free();
         await using var agent = new AgentProcess(_ => ServiceFile(webPort));
-        await using var web = WebServer.Start(webPort, agent.Folder);
+        await using var web = WebServer.Start(webPort, agent.DirectoryPath);
         await agent.StartAsync();
         await DigFindsAsync(agent, ["127.0.0.1"]);
         Assert.True(await agent.PutAsync("/v1/kv/config/color", "blue"));

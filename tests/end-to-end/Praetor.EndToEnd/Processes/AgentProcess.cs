@@ -17,7 +17,7 @@ internal sealed class AgentProcess : IAsyncDisposable
     /// </param>
     public AgentProcess(Func<AgentProcess, JsonObject>? configure = null, bool isOnSocket = false)
     {
-        Folder = Directory.CreateTempSubdirectory("praetor-").FullName;
+        DirectoryPath = Directory.CreateTempSubdirectory("praetor-").FullName;
         (HttpPort, DnsPort, ServerPort, SerfLanPort, SerfWanPort) = (
             Ports.Free(),
             Ports.Free(),
@@ -29,7 +29,7 @@ internal sealed class AgentProcess : IAsyncDisposable
         {
             BaseAddress = new Uri($"http://127.0.0.1:{HttpPort}"),
         };
-        Directory.CreateDirectory(ConfigFolder);
+        Directory.CreateDirectory(ConfigDir);
         WriteConfig("00-base.json", Base());
         if (isOnSocket)
         {
@@ -45,13 +45,13 @@ internal sealed class AgentProcess : IAsyncDisposable
         }
     }
 
-    public string Folder { get; }
+    public string DirectoryPath { get; }
 
-    public string ConfigFolder => Path.Combine(Folder, "config.d");
+    public string ConfigDir => Path.Combine(DirectoryPath, "config.d");
 
-    public string DataFolder => Path.Combine(Folder, "data");
+    public string DataDir => Path.Combine(DirectoryPath, "data");
 
-    private string HttpSocket => Path.Combine(Folder, "http.sock");
+    private string HttpSocket => Path.Combine(DirectoryPath, "http.sock");
 
     public int HttpPort { get; }
 
@@ -68,13 +68,13 @@ internal sealed class AgentProcess : IAsyncDisposable
     public HttpClient Http => _http;
 
     public void WriteConfig(string name, JsonNode content) =>
-        File.WriteAllText(Path.Combine(ConfigFolder, name), content.ToJsonString());
+        File.WriteAllText(Path.Combine(ConfigDir, name), content.ToJsonString());
 
     /// <summary>Starts it and does not wait.</summary>
     public void Start(params string[] wrapper)
     {
-        IEnumerable<string> command = [.. wrapper, Repository.Binary, "agent", "-config-dir", ConfigFolder];
-        _program = Program.Start(command.First(), command.Skip(1), Folder);
+        IEnumerable<string> command = [.. wrapper, Repository.Binary, "agent", "-config-dir", ConfigDir];
+        _program = Program.Start(command.First(), command.Skip(1), DirectoryPath);
     }
 
     /// <summary>Starts it and waits until it knows a leader and answers.</summary>
@@ -114,7 +114,7 @@ internal sealed class AgentProcess : IAsyncDisposable
         }
 
         _http.Dispose();
-        Directory.Delete(Folder, recursive: true);
+        Directory.Delete(DirectoryPath, recursive: true);
     }
 
     private static SocketsHttpHandler OnSocket(string path) =>
@@ -143,7 +143,7 @@ internal sealed class AgentProcess : IAsyncDisposable
             ["bootstrap_expect"] = 1,
             ["node_name"] = "alpha",
             ["datacenter"] = "dc1",
-            ["data_dir"] = DataFolder,
+            ["data_dir"] = DataDir,
             ["bind_addr"] = "127.0.0.1",
             ["client_addr"] = "127.0.0.1",
             ["disable_update_check"] = true,

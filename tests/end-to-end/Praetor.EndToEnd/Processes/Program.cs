@@ -30,13 +30,13 @@ internal sealed class Program : IAsyncDisposable
     /// <summary>Starts a program.</summary>
     /// <param name="file">Where it is, or its name.</param>
     /// <param name="arguments">Its arguments.</param>
-    /// <param name="folder">Where it works; null for here.</param>
+    /// <param name="directory">Where it works; null for here.</param>
     /// <param name="environment">Variables beside ours.</param>
     /// <param name="onLine">Told each line it writes, and null at their end. Its input then stays open.</param>
     public static Program Start(
         string file,
         IEnumerable<string> arguments,
-        string? folder = null,
+        string? directory = null,
         IReadOnlyDictionary<string, string>? environment = null,
         Action<string?>? onLine = null
     )
@@ -46,7 +46,7 @@ internal sealed class Program : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             RedirectStandardInput = true,
-            WorkingDirectory = folder ?? "",
+            WorkingDirectory = directory ?? "",
         };
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
         {

@@ -38,7 +38,7 @@ public sealed partial class PrometheusTests : IAsyncLifetime
     {
         foreach (var agent in new[] { _server, _client })
         {
-            var file = Path.Combine(agent.Folder, "metrics.txt");
+            var file = Path.Combine(agent.DirectoryPath, "metrics.txt");
             await File.WriteAllTextAsync(file, await ReadAsync(agent));
             await using var check = Program.Start("sh", ["-c", $"promtool check metrics < '{file}'"]);
             await check.ExitedAsync(TimeSpan.FromSeconds(30));

@@ -57,7 +57,7 @@ public sealed class CertificateCommandTests : IDisposable
         await _files.RunAsync("ca", "create");
         var before = await File.ReadAllTextAsync(_files.PathOf("consul-agent-ca-key"));
 
-        await using var second = Program.Start(Repository.Binary, ["tls", "ca", "create"], _files.Folder);
+        await using var second = Program.Start(Repository.Binary, ["tls", "ca", "create"], _files.DirectoryPath);
         await second.ExitedAsync(TimeSpan.FromSeconds(60));
 
         Assert.Equal((1, "consul-agent-ca.pem already exists.\n"), (second.ExitCode, second.Errors));

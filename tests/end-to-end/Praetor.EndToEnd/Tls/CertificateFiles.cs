@@ -7,7 +7,7 @@ namespace Praetor.EndToEnd.Tls;
 /// <summary>A folder with an authority and certificates, made by the commands under test.</summary>
 internal sealed class CertificateFiles : IDisposable
 {
-    public string Folder { get; } = Directory.CreateTempSubdirectory("praetor-tls-").FullName;
+    public string DirectoryPath { get; } = Directory.CreateTempSubdirectory("praetor-tls-").FullName;
 
     /// <summary>A folder with an authority.</summary>
     public static async Task<CertificateFiles> CreateAsync()
@@ -20,12 +20,12 @@ internal sealed class CertificateFiles : IDisposable
     public string CA => PathOf("consul-agent-ca");
 
     /// <summary>The path of a PEM file.</summary>
-    public string PathOf(string name) => Path.Combine(Folder, $"{name}.pem");
+    public string PathOf(string name) => Path.Combine(DirectoryPath, $"{name}.pem");
 
     /// <summary>Runs a command of the group <c>tls</c>; fails the test if it failed.</summary>
     public async Task RunAsync(params string[] arguments)
     {
-        await using var command = Program.Start(Repository.Binary, ["tls", .. arguments], Folder);
+        await using var command = Program.Start(Repository.Binary, ["tls", .. arguments], DirectoryPath);
         await command.ExitedAsync(TimeSpan.FromSeconds(60));
         Assert.True(command.ExitCode == 0, $"tls {string.Join(' ', arguments)}: {command.Errors}{command.Output}");
     }
@@ -50,5 +50,5 @@ internal sealed class CertificateFiles : IDisposable
         File.Copy(PathOf($"{other}-key"), PathOf($"{name}-key"), overwrite: true);
     }
 
-    public void Dispose() => Directory.Delete(Folder, recursive: true);
+    public void Dispose() => Directory.Delete(DirectoryPath, recursive: true);
 }

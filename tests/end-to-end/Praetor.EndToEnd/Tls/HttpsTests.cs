@@ -79,7 +79,7 @@ public sealed class HttpsTests
         var port = Port();
         await using var agent = Agent(files, port, verifiesIncoming: true);
         await agent.StartAsync();
-        var caCertificates = Directory.CreateDirectory(Path.Combine(agent.Folder, "authorities")).FullName;
+        var caCertificates = Directory.CreateDirectory(Path.Combine(agent.DirectoryPath, "authorities")).FullName;
         File.Copy(files.CA, Path.Combine(caCertificates, "ca.pem"));
 
         string[] requested =

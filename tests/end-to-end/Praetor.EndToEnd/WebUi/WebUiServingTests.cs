@@ -48,16 +48,16 @@ public sealed partial class WebUiServingTests
         {
             ["ui_config"] = new JsonObject
             {
-                ["dir"] = it.Folder + "/",
-                ["metrics_provider_files"] = new JsonArray(Path.Combine(it.Folder, "p.js")),
+                ["dir"] = it.DirectoryPath + "/",
+                ["metrics_provider_files"] = new JsonArray(Path.Combine(it.DirectoryPath, "p.js")),
             },
         });
         await File.WriteAllTextAsync(
-            Path.Combine(agent.Folder, "index.html"),
+            Path.Combine(agent.DirectoryPath, "index.html"),
             "{{.LocalDatacenter}} {{range .ExtraScripts}}{{.}}{{end}}",
             Cancelled
         );
-        await File.WriteAllTextAsync(Path.Combine(agent.Folder, "p.js"), "provider()", Cancelled);
+        await File.WriteAllTextAsync(Path.Combine(agent.DirectoryPath, "p.js"), "provider()", Cancelled);
         await agent.StartAsync();
         agent.Http.DefaultRequestHeaders.Add("Accept", "text/html");
 

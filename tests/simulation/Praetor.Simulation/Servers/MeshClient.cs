@@ -16,7 +16,7 @@ internal sealed class MeshClient(ServerWorld world)
     public static readonly IReadOnlyList<string> Datacenters = ["dc1", "dc2"];
 
     public static ConfigEntry Gateway =>
-        ConfigEntry.Of(
+        ConfigEntry.Create(
             ConfigEntryKinds.ApiGateway,
             new ApiGateway
             {
@@ -35,7 +35,7 @@ internal sealed class MeshClient(ServerWorld world)
 
     /// <summary>The route "r" of <see cref="Gateway"/>.</summary>
     public static ConfigEntry RouteTo(string service) =>
-        ConfigEntry.Of(
+        ConfigEntry.Create(
             ConfigEntryKinds.TcpRoute,
             new TcpRoute
             {
@@ -87,9 +87,9 @@ internal sealed class MeshClient(ServerWorld world)
         return Reaches(chain[0], chain[1..]);
 
         bool Reaches(string first, string[] others) =>
-            world.Issuer.FaultOfChain(first, root.RootCert, now) is null
+            world.Issuer.ValidateChain(first, root.RootCert, now) is null
             || others.Any(it =>
-                world.Issuer.FaultOfChain(first, it, now) is null && Reaches(it, [.. others.Except([it])])
+                world.Issuer.ValidateChain(first, it, now) is null && Reaches(it, [.. others.Except([it])])
             );
     }
 

@@ -172,7 +172,7 @@ public sealed class MeshScenario
     {
         var before = _published.GetValueOrDefault(datacenter);
         var leaf = before is null ? null : await _mesh.SignAsync(datacenter, before.TrustDomain);
-        if (leaf is not null && _world.Issuer.DetailsOf(leaf.CertPEM) is var details)
+        if (leaf is not null && _world.Issuer.GetDetails(leaf.CertPEM) is var details)
         {
             Require(
                 _leaves.Add((details.AuthorityKeyId, details.Terms.Serial)),
@@ -193,7 +193,7 @@ public sealed class MeshScenario
         if (datacenter == "dc1")
         {
             var crossSigned = (active.IntermediateCerts ?? []).Where(it =>
-                _world.Issuer.DetailsOf(it).KeyId == _world.Issuer.DetailsOf(active.RootCert).KeyId
+                _world.Issuer.GetDetails(it).KeyId == _world.Issuer.GetDetails(active.RootCert).KeyId
             );
             Require(
                 roots.Count == 1 || crossSigned.Any(it => roots.Any(old => !old.Active && _mesh.IsValid(it, old))),

@@ -42,7 +42,7 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
     public Task ChangeAsync(Random random, bool allowsWildcard)
     {
         var (node, id, name) = ($"n{random.Next(4)}", $"i{random.Next(5)}", Names[random.Next(Names.Length)]);
-        var resolver = ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, new ServiceResolver { Name = name });
+        var resolver = ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, new ServiceResolver { Name = name });
         return random.Next(16) switch
         {
             0 or 1 => ExportAsync([
@@ -157,7 +157,7 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
         return _mesh.TryAsync(
             datacenter,
             ConfigEntryMethods.Apply,
-            new(ConfigEntry.Of(ConfigEntryKinds.ExportedServices, entry))
+            new(ConfigEntry.Create(ConfigEntryKinds.ExportedServices, entry))
         );
     }
 

@@ -39,7 +39,7 @@ internal sealed class SimulatedCalls(ServerWorld world, IPEndPoint caller, Func<
         var result = replacement switch
         {
             RpcError error => error,
-            TReply reply => RpcResult.Of(reply),
+            TReply reply => RpcResult.Success(reply),
             _ => await called.CallAsync(method, request, cancellationToken),
         };
         await Task.Delay(world.Pools.Network.Delay, world.Time, cancellationToken);

@@ -24,9 +24,9 @@ internal sealed class SimulatedDialer(MemoryTransport port, ServerWorld world)
         {
             return new ConnectionStream(await port.DialAsync(IPEndPoint.Parse(address), cancellationToken), world);
         }
-        catch (TransportException refused)
+        catch (TransportException failure)
         {
-            throw new ConnectionRefusedException(refused.Message, refused);
+            throw new ConnectionRefusedException(failure.Message, failure);
         }
     }
 

@@ -10,7 +10,7 @@ namespace Praetor.Simulation.Servers;
 /// </summary>
 internal sealed class StateComparer(ServerWorld world)
 {
-    private const string SnapshotsFolder = "raft/snapshots";
+    private const string SnapshotsDirectory = "raft/snapshots";
 
     private readonly Dictionary<(string Datacenter, ulong Index), (string Hash, string Server)> _states = [];
 
@@ -96,9 +96,9 @@ internal sealed class StateComparer(ServerWorld world)
     private static byte[] FileOf(ServerSlot slot, ulong index, string file)
     {
         var snapshot = slot
-            .Disk.List(SnapshotsFolder)
+            .Disk.List(SnapshotsDirectory)
             .First(name => name.Contains($"-{index}-", StringComparison.Ordinal));
-        using var opened = slot.Disk.OpenRead($"{SnapshotsFolder}/{snapshot}/{file}");
+        using var opened = slot.Disk.OpenRead($"{SnapshotsDirectory}/{snapshot}/{file}");
         var bytes = new byte[opened.Length];
         opened.ReadAt(0, bytes);
         return bytes;

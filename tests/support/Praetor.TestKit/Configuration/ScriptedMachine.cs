@@ -49,14 +49,14 @@ public sealed class ScriptedMachine : IConfigFiles, IHostNetwork
     {
         reason = "no such file or directory";
         return _files.ContainsKey(path) ? ConfigPathKind.File
-            : _files.Keys.Any(file => file.StartsWith(path + "/", StringComparison.Ordinal)) ? ConfigPathKind.Folder
+            : _files.Keys.Any(file => file.StartsWith(path + "/", StringComparison.Ordinal)) ? ConfigPathKind.DirectoryPath
             : ConfigPathKind.Unreadable;
     }
 
-    public IReadOnlyList<string>? List(string folder, out string reason)
+    public IReadOnlyList<string>? List(string directory, out string reason)
     {
         reason = "";
-        return [.. _files.Keys.Where(file => file.StartsWith(folder + "/", StringComparison.Ordinal)).Reverse()];
+        return [.. _files.Keys.Where(file => file.StartsWith(directory + "/", StringComparison.Ordinal)).Reverse()];
     }
 
     public string? Read(string path, out string reason)

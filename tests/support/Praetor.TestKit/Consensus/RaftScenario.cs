@@ -22,7 +22,7 @@ internal sealed class RaftScenario
     private readonly bool _changesMembership;
     private bool _restoresOften;
     private int _proposed;
-    private int _lossesRefused;
+    private int _lossesRejected;
     private bool _areFaultsOver;
 
     private RaftScenario(SimCluster cluster)
@@ -55,7 +55,7 @@ internal sealed class RaftScenario
     {
         var cluster = new SimCluster(seed, founders: 1);
         var scenario = new RaftScenario(cluster);
-        return Report(seed, cluster, scenario.RunDisk) with { LossesRefused = scenario._lossesRefused };
+        return Report(seed, cluster, scenario.RunDisk) with { LossesRejected = scenario._lossesRejected };
     }
 
     private static SimulationReport Report(int seed, SimCluster cluster, Action run)
@@ -122,9 +122,9 @@ internal sealed class RaftScenario
                 server.Crash();
             }
 
-            if (_random.Next(3) == 0 && server.CheckLossIsRefused())
+            if (_random.Next(3) == 0 && server.CheckLossIsRejected())
             {
-                _lossesRefused++;
+                _lossesRejected++;
             }
         }
 
@@ -433,7 +433,7 @@ internal sealed class RaftScenario
 public sealed record SimulationReport(int Steps, int Acknowledged, int Elections, int Reads)
 {
     /// <summary>How often a server refused to start without a part of its log that was taken away.</summary>
-    public int LossesRefused { get; init; }
+    public int LossesRejected { get; init; }
 
     /// <summary>How often a server gave up a restored state that the group never committed.</summary>
     public int RestoresUndone { get; init; }

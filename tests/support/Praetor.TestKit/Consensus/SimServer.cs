@@ -15,7 +15,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
 {
     // Small, so that segments roll, snapshots fall due and followers outlive their leaders' logs within a short run.
     private const int SegmentBytes = 700;
-    private const string Folder = "raft";
+    private const string DirectoryPath = "raft";
 
     // The newest segment, however many the log has.
     private const int OpenFilesMax = 1;
@@ -62,7 +62,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         Life++;
         var options = new RaftDiskOptions
         {
-            Folder = Folder,
+            DirectoryPath = DirectoryPath,
             SegmentBytes = SegmentBytes,
             SnapshotsRetained = 2,
             Salt = (uint)cluster.Random.Next(1, int.MaxValue),
@@ -131,11 +131,11 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     /// and no snapshot covers, the start must be refused. Then the segment is put back.
     /// </summary>
     /// <returns>Whether there was something to refuse.</returns>
-    public bool CheckLossIsRefused()
+    public bool CheckLossIsRejected()
     {
         const string Away = "segment-taken-away";
-        var newest = disk.List($"{Folder}/log") is [.., var name] ? name : null;
-        var durable = new DurableIndexFile(disk, Folder).Read() ?? default;
+        var newest = disk.List($"{DirectoryPath}/log") is [.., var name] ? name : null;
+        var durable = new DurableIndexFile(disk, DirectoryPath).Read() ?? default;
         if (
             newest is null
             || LogSegment.FirstIndexOf(newest) is not { } first
@@ -146,16 +146,16 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             return false;
         }
 
-        disk.Rename($"{Folder}/log/{newest}", Away);
+        disk.Rename($"{DirectoryPath}/log/{newest}", Away);
         try
         {
             Start();
             throw new SafetyException($"{id} starts without entry {first}, and entries up to {durable} were durable");
         }
-        catch (StorageException refused) when (refused.IsCorrupt)
+        catch (StorageException failure) when (failure.IsCorrupt)
         {
-            disk.Rename(Away, $"{Folder}/log/{newest}");
-            disk.SyncDirectory($"{Folder}/log");
+            disk.Rename(Away, $"{DirectoryPath}/log/{newest}");
+            disk.SyncDirectory($"{DirectoryPath}/log");
             return true;
         }
     }

@@ -38,20 +38,20 @@ public static class DecoderFuzz
             : (Effort.IsFull ? 200_000 : 2_000);
 
     /// <summary>Runs a decoder that refuses with an exception.</summary>
-    /// <typeparam name="TRefusal">The one exception that refuses a message.</typeparam>
+    /// <typeparam name="TRejection">The one exception that refuses a message.</typeparam>
     /// <param name="corpus">Good messages.</param>
     /// <param name="decode">Decodes one message.</param>
     /// <param name="bytesAllowed">
     /// Memory that a message may take whatever its size, such as a buffer of fixed size.
     /// </param>
     /// <param name="test">The test's name, which the compiler fills in.</param>
-    public static void Run<TRefusal>(
+    public static void Run<TRejection>(
         IReadOnlyList<byte[]> corpus,
         Action<byte[]> decode,
         long bytesAllowed = 64 * 1024,
         [CallerMemberName] string test = ""
     )
-        where TRefusal : Exception =>
+        where TRejection : Exception =>
         Run(
             corpus,
             bytes =>
@@ -61,7 +61,7 @@ public static class DecoderFuzz
                     decode(bytes);
                     return true;
                 }
-                catch (TRefusal)
+                catch (TRejection)
                 {
                     return false;
                 }
@@ -119,19 +119,19 @@ public static class DecoderFuzz
         );
 
     /// <summary>Runs a decoder that reads a stream, and refuses with an exception.</summary>
-    /// <typeparam name="TRefusal">The one exception that refuses a message.</typeparam>
+    /// <typeparam name="TRejection">The one exception that refuses a message.</typeparam>
     /// <param name="corpus">Good messages.</param>
     /// <param name="decode">Decodes one message from a stream that is never waited for, such as one in memory.</param>
     /// <param name="bytesAllowed">Memory that a message may take whatever its size.</param>
     /// <param name="test">The test's name, which the compiler fills in.</param>
-    public static void RunStreams<TRefusal>(
+    public static void RunStreams<TRejection>(
         IReadOnlyList<byte[]> corpus,
         Func<byte[], Task> decode,
         long bytesAllowed = 64 * 1024,
         [CallerMemberName] string test = ""
     )
-        where TRefusal : Exception =>
-        Run<TRefusal>(
+        where TRejection : Exception =>
+        Run<TRejection>(
             corpus,
             bytes =>
             {
@@ -141,9 +141,9 @@ public static class DecoderFuzz
                     throw new InvalidOperationException("The decoder waits for more than the message.");
                 }
 
-                if (reading.Exception?.InnerException is { } refusal)
+                if (reading.Exception?.InnerException is { } rejection)
                 {
-                    ExceptionDispatchInfo.Throw(refusal);
+                    ExceptionDispatchInfo.Throw(rejection);
                 }
             },
             bytesAllowed,

@@ -51,7 +51,7 @@ internal sealed class GossipFuzz
         [.. Capture.Pools.Select((pool, number) => new GossipFuzz(pool, seed + number))];
 
     /// <summary>How many were refused by a codec.</summary>
-    public int Refused { get; private set; }
+    public int Rejected { get; private set; }
 
     /// <summary>How many the core took in.</summary>
     public int Stepped { get; private set; }
@@ -90,7 +90,7 @@ internal sealed class GossipFuzz
         }
         catch (GossipFormatException)
         {
-            Refused++;
+            Rejected++;
         }
 
         _member.Notices.Clear();

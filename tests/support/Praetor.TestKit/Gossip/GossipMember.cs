@@ -116,7 +116,7 @@ internal sealed class GossipMember
 
         _network.Steps++;
         Input = input;
-        var refusal = Core.Step(input, _network.Now, _effects);
+        var rejection = Core.Step(input, _network.Now, _effects);
         _network.Perform(this, _effects.Swim);
         _responses.AddRange(_effects.Swim.Responses);
         Notices.AddRange(_effects.Swim.Notices);
@@ -146,7 +146,7 @@ internal sealed class GossipMember
         _effects.Clear();
         Schedule();
         Array.ForEach(kept, it => Step(it));
-        return refusal;
+        return rejection;
     }
 
     /// <summary>What it answers on a stream that another opened; null for nothing.</summary>

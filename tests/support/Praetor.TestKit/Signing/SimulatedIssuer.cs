@@ -28,7 +28,7 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
     public SigningRequest RequestOf(string request) => ValueOf<SigningRequest>(request);
 
     /// <inheritdoc/>
-    public CertificateDetails DetailsOf(string certificate) => ValueOf<CertificateDetails>(certificate);
+    public CertificateDetails GetDetails(string certificate) => ValueOf<CertificateDetails>(certificate);
 
     /// <inheritdoc/>
     public string Sign(CertificatePlan plan, Signer signer) =>
@@ -47,12 +47,12 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
 
     /// <inheritdoc/>
     public string CrossSign(string root, CertificateTerms terms, Signer signer) =>
-        Sign(new CertificatePlan(CertificateRole.Root, DetailsOf(root).Key, DetailsOf(root).Names, terms), signer);
+        Sign(new CertificatePlan(CertificateRole.Root, GetDetails(root).Key, GetDetails(root).Names, terms), signer);
 
     /// <inheritdoc/>
-    public string? FaultOfChain(string certificate, string root, DateTimeOffset now) =>
-        DetailsOf(certificate).AuthorityKeyId != DetailsOf(root).KeyId ? "x509: certificate signed by unknown authority"
-        : DetailsOf(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
+    public string? ValidateChain(string certificate, string root, DateTimeOffset now) =>
+        GetDetails(certificate).AuthorityKeyId != GetDetails(root).KeyId ? "x509: certificate signed by unknown authority"
+        : GetDetails(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
         : null;
 
     private static string TextOf<T>(T value) => JsonSerializer.Serialize(value) + "\n";

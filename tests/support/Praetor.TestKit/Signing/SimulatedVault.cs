@@ -32,7 +32,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
     public List<string> Logins { get; } = [];
 
     /// <summary>How many requests had a token that was no longer valid.</summary>
-    public int Refusals { get; private set; }
+    public int Rejections { get; private set; }
 
     /// <summary>Whether leaves get the names of their requests, as under the role that Consul writes.</summary>
     public bool CopiesNames { get; set; }
@@ -54,7 +54,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
         var token = call.Headers.FirstOrDefault(static it => it.Name == "X-Vault-Token").Value ?? "";
         if (token != RootToken && _tokens.GetValueOrDefault(token).End < time.GetUtcNow())
         {
-            Refusals++;
+            Rejections++;
             return Json(new { errors = (string[])[$"permission denied to {token}"] }) with { Status = 403 };
         }
 
@@ -142,7 +142,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
                 return Done(true);
             case "root/sign-self-issued":
                 var root = $"{body["certificate"]}";
-                return Data(new { certificate = issuer.CrossSign(root, issuer.DetailsOf(root).Terms, mount.Default!) });
+                return Data(new { certificate = issuer.CrossSign(root, issuer.GetDetails(root).Terms, mount.Default!) });
             case "root/sign-intermediate":
                 return Signed(mount, CertificateRole.Intermediate, body);
             case "sign/leaf-cert":

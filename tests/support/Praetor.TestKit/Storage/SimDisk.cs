@@ -13,7 +13,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     // Null stands for a folder.
     private SortedDictionary<string, SimFile?> _names = new(StringComparer.Ordinal);
     private SortedDictionary<string, SimFile?> _durableNames = new(StringComparer.Ordinal);
-    private readonly List<(string Folder, Action<SortedDictionary<string, SimFile?>> Change)> _unsynced = [];
+    private readonly List<(string DirectoryPath, Action<SortedDictionary<string, SimFile?>> Change)> _unsynced = [];
     private readonly SortedSet<string> _locks = new(StringComparer.Ordinal);
     private readonly List<string> _openPaths = [];
     private readonly TimeProvider? _time = time;
@@ -98,10 +98,10 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     {
         for (var end = path.IndexOf('/', StringComparison.Ordinal); ; end = path.IndexOf('/', end + 1))
         {
-            var folder = end < 0 ? path : path[..end];
-            if (!_names.ContainsKey(folder))
+            var directory = end < 0 ? path : path[..end];
+            if (!_names.ContainsKey(directory))
             {
-                Change(folder, names => names[folder] = null);
+                Change(directory, names => names[directory] = null);
             }
 
             if (end < 0)
@@ -127,8 +127,8 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
 
     public IDiskFile OpenAppend(string path)
     {
-        var folder = FolderOf(path);
-        if (folder.Length > 0 && !_names.ContainsKey(folder))
+        var directory = GetDirectory(path);
+        if (directory.Length > 0 && !_names.ContainsKey(directory))
         {
             throw new StorageException($"opening {path}: its directory does not exist") { IsMissing = true };
         }
@@ -196,7 +196,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
         }
 
         // As a journal does: what came before the last change of this folder is kept with it.
-        var count = _unsynced.FindLastIndex(change => change.Folder == path) + 1;
+        var count = _unsynced.FindLastIndex(change => change.DirectoryPath == path) + 1;
         foreach (var (_, change) in _unsynced.Take(count))
         {
             change(_durableNames);
@@ -210,7 +210,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
             ? new HeldLock(this, path, _life)
             : throw new StorageException($"locking {path}: the file is already locked");
 
-    private static string FolderOf(string path) => path.LastIndexOf('/') is >= 0 and var slash ? path[..slash] : "";
+    private static string GetDirectory(string path) => path.LastIndexOf('/') is >= 0 and var slash ? path[..slash] : "";
 
     private static List<string> Under(SortedDictionary<string, SimFile?> names, string path) =>
         [.. names.Keys.Where(key => key == path || key.StartsWith(path + "/", StringComparison.Ordinal))];
@@ -220,7 +220,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
         Perform(() =>
         {
             change(_names);
-            _unsynced.Add((FolderOf(path), change));
+            _unsynced.Add((GetDirectory(path), change));
         });
     }
 

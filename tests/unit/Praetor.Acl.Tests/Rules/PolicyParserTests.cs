@@ -51,7 +51,7 @@ public sealed class PolicyParserTests
         text = text.Replace('\'', '"');
         Assert.EndsWith(
             $": {key}: set more than once, with different values",
-            PolicyParser.FaultOfNew(text),
+            PolicyParser.ValidateNew(text),
             StringComparison.Ordinal
         );
         Assert.True(PolicyParser.TryParse(text, out _, out _));
@@ -66,12 +66,12 @@ public sealed class PolicyParserTests
     [InlineData("key 'a' { policy = 'deny' policy = 'deny' }")]
     [InlineData("{'mesh':'read','mesh':'read'}")]
     public void Key_may_repeat_with_an_equal_value(string text) =>
-        Assert.Null(PolicyParser.FaultOfNew(text.Replace('\'', '"')));
+        Assert.Null(PolicyParser.ValidateNew(text.Replace('\'', '"')));
 
     [Theory]
     [InlineData("key 'a' { policy = 'deny' } key 'a' { policy = 'write' }")]
     [InlineData("{'key':{'a':{'policy':'deny'},'a':{'policy':'read'}},'key':{}}")]
-    public void Blocks_may_repeat(string text) => Assert.Null(PolicyParser.FaultOfNew(text.Replace('\'', '"')));
+    public void Blocks_may_repeat(string text) => Assert.Null(PolicyParser.ValidateNew(text.Replace('\'', '"')));
 
     [Fact]
     public void Every_template_has_valid_rules() =>
@@ -89,6 +89,6 @@ public sealed class PolicyParserTests
                 """acl = "read" service_prefix "a" { policy = "write" intentions = "deny" }""",
                 """{"key": [{"a": {"policy": "list"}}], "mesh": null}""",
             ],
-            static text => PolicyParser.FaultOfNew(text) is null
+            static text => PolicyParser.ValidateNew(text) is null
         );
 }

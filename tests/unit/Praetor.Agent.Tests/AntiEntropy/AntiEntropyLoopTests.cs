@@ -60,7 +60,7 @@ public sealed class AntiEntropyLoopTests
     [Fact]
     public void A_rejected_service_is_a_problem_until_the_catalog_accepts_it()
     {
-        _simulation.Catalog.Refused.Add("web");
+        _simulation.Catalog.Rejected.Add("web");
         _simulation.Local.Change(static view =>
             view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })
         );
@@ -70,7 +70,7 @@ public sealed class AntiEntropyLoopTests
                 await _simulation.WaitAsync(TimeSpan.FromSeconds(1));
                 Assert.Equal("web", Assert.Single(OwnProblems.RejectedIn(_simulation.Local.View)).Service);
 
-                _simulation.Catalog.Refused.Clear();
+                _simulation.Catalog.Rejected.Clear();
                 await _simulation.WaitAsync(TimeSpan.FromMinutes(3));
                 Assert.Empty(OwnProblems.RejectedIn(_simulation.Local.View));
             },
@@ -290,7 +290,7 @@ public sealed class AntiEntropyLoopTests
     [Fact]
     public void Service_that_the_catalog_refuses_does_not_block_other_services()
     {
-        _simulation.Catalog.Refused.Add("a");
+        _simulation.Catalog.Rejected.Add("a");
         _simulation.Local.Change(static view =>
             view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("a") })
                 .With(new ServiceEntry { Service = AntiEntropySimulation.Service("b") })
@@ -312,8 +312,8 @@ public sealed class AntiEntropyLoopTests
     [Fact]
     public void A_service_that_the_catalog_cannot_store_is_tried_again_later_and_delays_no_other()
     {
-        _simulation.Catalog.Refused.Add("a");
-        _simulation.Catalog.RefusesWith = RpcErrorCode.Invalid;
+        _simulation.Catalog.Rejected.Add("a");
+        _simulation.Catalog.RejectsWith = RpcErrorCode.Invalid;
         _simulation.Run(
             async () =>
             {
@@ -448,13 +448,13 @@ public sealed class AntiEntropyLoopTests
     [Theory]
     [InlineData(RpcErrorCode.Invalid)]
     [InlineData(RpcErrorCode.PermissionDenied)]
-    public void A_second_machine_of_the_same_name_changes_nothing_until_it_gets_the_name(RpcErrorCode refusal)
+    public void A_second_machine_of_the_same_name_changes_nothing_until_it_gets_the_name(RpcErrorCode rejection)
     {
         var catalog = _simulation.Catalog;
         catalog.Node = new Node { ID = "00000000-0000-4000-8000-000000000002", Name = "n" };
         catalog.Services["web"] = AntiEntropySimulation.Service("web");
         catalog.Checks["disk"] = AntiEntropySimulation.Check("disk", "");
-        (catalog.IsNameReserved, catalog.RefusesWith) = (true, refusal);
+        (catalog.IsNameReserved, catalog.RejectsWith) = (true, rejection);
         _simulation.Local.Change(static view =>
             view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("own") })
         );

@@ -30,7 +30,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     public bool IsStarting { get; set; }
 
     /// <summary>The names of the services whose registration is refused.</summary>
-    public SortedSet<string> Refused { get; } = new(StringComparer.Ordinal);
+    public SortedSet<string> Rejected { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The tokens whose writes are denied.</summary>
     public SortedSet<string> DeletedTokens { get; } = new(StringComparer.Ordinal);
@@ -39,7 +39,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     public bool IsNameReserved { get; set; }
 
     /// <summary>What refusals are.</summary>
-    public RpcErrorCode RefusesWith { get; set; } = RpcErrorCode.PermissionDenied;
+    public RpcErrorCode RejectsWith { get; set; } = RpcErrorCode.PermissionDenied;
 
     /// <summary>All that was asked, by method.</summary>
     public List<object> Requests { get; } = [];
@@ -82,7 +82,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
         var reply = Answer(method, request!);
         // The answer may be lost although the thing is done.
         return random.NextDouble() < FailureShare ? Failure()
-            : reply is RpcError refusal ? refusal
+            : reply is RpcError rejection ? rejection
             : (TReply)reply;
     }
 
@@ -125,14 +125,14 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
 
     private object Register(RegisterRequest request)
     {
-        if (request.Service is { } refused && Refused.Contains(refused.Service))
+        if (request.Service is { } rejected && Rejected.Contains(rejected.Service))
         {
-            return new RpcError(RefusesWith, WellKnownErrors.PermissionDenied);
+            return new RpcError(RejectsWith, WellKnownErrors.PermissionDenied);
         }
 
         if (IsNameReserved && !request.SkipNodeUpdate && Node?.ID != request.ID)
         {
-            return new RpcError(RefusesWith, "Node name n is reserved");
+            return new RpcError(RejectsWith, "Node name n is reserved");
         }
 
         if (Node is null || !request.SkipNodeUpdate)

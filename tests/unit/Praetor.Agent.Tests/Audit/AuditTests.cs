@@ -21,7 +21,7 @@ public sealed class AuditTests : IDisposable
     {
         Type = AuditEvent.Http,
         Id = "1",
-        Caller = Task.FromResult(RpcResult.Of(Caller)),
+        Caller = Task.FromResult(RpcResult.Success(Caller)),
         Operation = "GET",
         Endpoint = "/v1/kv/a\nb",
         RemoteAddress = "10.0.0.1",

@@ -38,11 +38,11 @@ public sealed class EnrollmentTests : IServerLink
     private ulong _rootsIndex = 1;
     private string _shown = "";
     private bool _isAway;
-    private bool _refusesShown;
+    private bool _rejectsShown;
 
     public EnrollmentTests() => _signingKey = _issuer.NewKey("ec", 256);
 
-    private CertificateDetails Shown => _issuer.DetailsOf(_shown);
+    private CertificateDetails Shown => _issuer.GetDetails(_shown);
 
     [Fact]
     public void Start_waits_for_a_server_and_keeps_nothing_with_auto_encrypt() =>
@@ -81,7 +81,7 @@ public sealed class EnrollmentTests : IServerLink
         Run(async () =>
         {
             await StartAsync(Encrypts);
-            _refusesShown = true;
+            _rejectsShown = true;
             await PassAsync(minutes: 20);
             Assert.Equal(["AutoEncrypt.Sign", "AutoEncrypt.Sign"], _signed);
         });
@@ -165,7 +165,7 @@ public sealed class EnrollmentTests : IServerLink
     {
         await Task.Delay(TimeSpan.FromMilliseconds(1), _world, cancellationToken);
         var isFirst = AutoConfigMethods.Has(method);
-        if (_isAway || (!isFirst && (_refusesShown || Shown.Terms.NotAfter < _world.GetUtcNow())))
+        if (_isAway || (!isFirst && (_rejectsShown || Shown.Terms.NotAfter < _world.GetUtcNow())))
         {
             return new RpcError(RpcErrorCode.ServerUnreachable, "connection refused");
         }
@@ -193,7 +193,7 @@ public sealed class EnrollmentTests : IServerLink
                     NodeName = it.Node,
                     ACL = new() { Tokens = new() { Agent = _knownToken } },
                 },
-                Certificate = AutoConfigForms.Of(Sign(method, it.CSR)),
+                Certificate = AutoConfigForms.From(Sign(method, it.CSR)),
             },
             _ => roots,
         };

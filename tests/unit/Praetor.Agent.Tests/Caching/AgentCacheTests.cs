@@ -294,7 +294,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
             return await call.Answered.Task.WaitAsync(cancellationToken) switch
             {
                 RpcError error => error,
-                var reply => RpcResult.Of((TReply)reply),
+                var reply => RpcResult.Success((TReply)reply),
             };
         }
 

@@ -115,7 +115,7 @@ public sealed class CoordinateSyncTests : IServerLink
     )
     {
         _sent.Add((_world.Now, Assert.IsType<CoordinateUpdateRequest>(request)));
-        return ValueTask.FromResult(_fault is { } fault ? fault : RpcResult.Of((TReply)(object)new EmptyReply()));
+        return ValueTask.FromResult(_fault is { } fault ? fault : RpcResult.Success((TReply)(object)new EmptyReply()));
     }
 
     private Task PassAsync(int minutes) => Task.Delay(TimeSpan.FromMinutes(minutes), _world);

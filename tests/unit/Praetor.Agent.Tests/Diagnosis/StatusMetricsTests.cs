@@ -24,7 +24,7 @@ public sealed class StatusMetricsTests
 
         Assert.Equal(
             ["""{datacenter="dc1",kind="new",severity="warning",service_name="api",source="web"} 2"""],
-            SeriesOf("findings", StatusMetrics.Of(status, CatalogSummary.Empty, []))
+            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, []))
         );
     }
 
@@ -42,7 +42,7 @@ public sealed class StatusMetricsTests
             ],
         };
 
-        var text = StatusMetrics.Of(status, CatalogSummary.Empty, []);
+        var text = StatusMetrics.Format(status, CatalogSummary.Empty, []);
 
         Assert.Equal(["""{datacenter="dc1"} 0"""], SeriesOf("has_leader", text));
         Assert.Equal(["""{datacenter="dc1",kind="disk"} 1"""], SeriesOf("findings", text));
@@ -61,7 +61,7 @@ public sealed class StatusMetricsTests
                 $$"""{datacenter="dc1",service_name="{{longest}}"} 2""",
                 "{datacenter=\"dc1\",service_name=\"\ufffd\"} 2",
             ],
-            SeriesOf("findings", StatusMetrics.Of(status, CatalogSummary.Empty, []))
+            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, []))
         );
     }
 
@@ -87,7 +87,7 @@ public sealed class StatusMetricsTests
             ],
         };
 
-        var text = StatusMetrics.Of(Healthy, catalog, []);
+        var text = StatusMetrics.Format(Healthy, catalog, []);
 
         Assert.Equal(
             [
@@ -115,7 +115,7 @@ public sealed class StatusMetricsTests
             DeniedRate = 1,
         };
 
-        var text = StatusMetrics.Of(Healthy, CatalogSummary.Empty, [.. idle, failing]);
+        var text = StatusMetrics.Format(Healthy, CatalogSummary.Empty, [.. idle, failing]);
 
         Assert.Contains($"{Labels} 9", SeriesOf("mesh_calls_per_second", text));
         Assert.Contains($"{Labels} 2.5", SeriesOf("mesh_failed_calls_per_second", text));

@@ -252,7 +252,7 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
     )
     {
         _asked.Add(Assert.IsType<EventFireRequest>(request));
-        return ValueTask.FromResult(RpcResult.Of((TReply)(object)new EventFireResponse()));
+        return ValueTask.FromResult(RpcResult.Success((TReply)(object)new EventFireResponse()));
     }
 
     public void Dispose() => _log.Dispose();

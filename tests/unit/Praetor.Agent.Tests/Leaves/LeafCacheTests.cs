@@ -29,8 +29,8 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     private string[] _rootIds = ["first"];
     private ulong _rootsIndex = 1;
     private ulong _signed;
-    private int _refused;
-    private RpcError? _refusal;
+    private int _rejected;
+    private RpcError? _rejection;
 
     public LeafCacheTests()
     {
@@ -128,13 +128,13 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         {
             var waiting = IndexAsync(await IndexAsync());
             (_signingKey, _rootIds) = (_issuer.NewKey("ec", 256), ["restored"]);
-            _refusal = new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);
+            _rejection = new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);
             await Task.Delay(TimeSpan.FromSeconds(60), _world);
-            _refusal = null;
+            _rejection = null;
 
             Assert.Equal(2UL, await waiting);
             Assert.InRange(_world.Now.TotalSeconds, 60, 65);
-            Assert.InRange(_refused, 15, 30);
+            Assert.InRange(_rejected, 15, 30);
         });
 
     [Fact]
@@ -158,7 +158,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
                 Addresses = [IPAddress.Loopback],
             };
             var leaf = (await _cache.ReadAsync(query, default)).Result.Value;
-            var names = _issuer.DetailsOf(leaf.CertPEM).Names;
+            var names = _issuer.GetDetails(leaf.CertPEM).Names;
             Assert.Equal(["*.ingress.consul", "shop.example", "127.0.0.1"], names.Dns.Concat(names.Addresses));
             Assert.Equal(2UL, await IndexAsync());
             Assert.Same(
@@ -181,13 +181,13 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         Run(async () =>
         {
             await IndexAsync();
-            _refusal = RpcError.NoLeader;
+            _rejection = RpcError.NoLeader;
             await Task.Delay(TimeSpan.FromMinutes(95), _world);
-            Assert.Equal((1UL, 1UL, 1), (await IndexAsync(), await IndexAsync(), _refused));
+            Assert.Equal((1UL, 1UL, 1), (await IndexAsync(), await IndexAsync(), _rejected));
 
             await Task.Delay(TimeSpan.FromMinutes(6), _world);
             Assert.Equal(
-                _refusal,
+                _rejection,
                 (await _cache.ReadAsync(new LeafQuery { Service = "web", Token = "" }, default)).Result.Error
             );
         });
@@ -205,13 +205,13 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         Run(async () =>
         {
             await IndexAsync();
-            _refusal = new RpcError(code, "sealed");
+            _rejection = new RpcError(code, "sealed");
             await Task.Delay(TimeSpan.FromMinutes(95), _world);
             await IndexAsync();
             await Task.Delay(TimeSpan.FromSeconds(seconds), _world);
             Assert.Equal(isProblem, _cache.Failures.FindProblem() is { Reason: "sealed", Expires.IsZero: false });
 
-            _refusal = null;
+            _rejection = null;
             await IndexAsync(known: 1);
             Assert.Null(_cache.Failures.FindProblem());
         });
@@ -223,7 +223,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     public void Bad_request_of_a_client_is_no_problem_of_the_CA(RpcErrorCode code, bool isProblem) =>
         Run(async () =>
         {
-            _refusal = new RpcError(code, "rejected");
+            _rejection = new RpcError(code, "rejected");
             await _cache.ReadAsync(new LeafQuery { Service = "web", Token = "" }, default);
             Assert.Equal(isProblem, _cache.Failures.FindProblem() is not null);
         });
@@ -279,8 +279,8 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         await Task.Delay(TimeSpan.FromMilliseconds(1), _world, cancellationToken);
         if (request is CASignRequest sign)
         {
-            _refused += _refusal is null ? 0 : 1;
-            return _refusal ?? RpcResult.Of((TReply)(object)Sign(_issuer.RequestOf(sign.CSR)));
+            _rejected += _rejection is null ? 0 : 1;
+            return _rejection ?? RpcResult.Success((TReply)(object)Sign(_issuer.RequestOf(sign.CSR)));
         }
 
         var root = new CARoot

@@ -12,10 +12,10 @@ public sealed class AdmissionTests
     [Fact]
     public void Agents_of_another_datacenter_are_not_joined()
     {
-        Assert.Null(Lan.FaultOf([Members.Of("a", Members.Agent("id-a"))]));
+        Assert.Null(Lan.Validate([Members.Of("a", Members.Agent("id-a"))]));
         Assert.Equal(
             "Member 'b' part of wrong datacenter 'dc2'",
-            Lan.FaultOf([Members.Of("a", Members.Agent("id-a")), Members.Of("b", Members.Agent("id-b", "dc2"))])
+            Lan.Validate([Members.Of("a", Members.Agent("id-a")), Members.Of("b", Members.Agent("id-b", "dc2"))])
         );
         Assert.False(Lan.Admits(Members.Of("b", Members.Agent("id-b", ""))));
     }
@@ -29,16 +29,16 @@ public sealed class AdmissionTests
     {
         Assert.Equal(
             "Member 'a' has conflicting node ID 'ID-SELF' with this agent's ID",
-            Lan.FaultOf([Members.Of("a", Members.Agent("ID-SELF"))])
+            Lan.Validate([Members.Of("a", Members.Agent("ID-SELF"))])
         );
-        Assert.Null(Lan.FaultOf([Members.Of("self", Members.Agent("id-self"))]));
+        Assert.Null(Lan.Validate([Members.Of("self", Members.Agent("id-self"))]));
     }
 
     [Fact]
     public void Two_members_with_the_same_ID_are_refused() =>
         Assert.Equal(
             "Member 'b' has conflicting node ID 'id' with member 'a'",
-            Lan.FaultOf([Members.Of("a", Members.Agent("id")), Members.Of("b", Members.Agent("id"))])
+            Lan.Validate([Members.Of("a", Members.Agent("id")), Members.Of("b", Members.Agent("id"))])
         );
 
     [Theory]
@@ -51,7 +51,7 @@ public sealed class AdmissionTests
         MemberStatus status
     ) =>
         Assert.Null(
-            Lan.FaultOf([
+            Lan.Validate([
                 Members.Of("a", Members.Agent("id", build: build), status),
                 Members.Of("b", Members.Agent("id", build: build), status),
                 Members.Of("c", Members.Agent("id-self", build: build), status),
@@ -79,6 +79,6 @@ public sealed class AdmissionTests
 
         var member = Members.Of("m.dc2", tags);
         Assert.Equal(isOne, WanAdmission.Admits(member));
-        Assert.Equal(isOne ? null : "Member 'm.dc2' is not a server", WanAdmission.FaultOf([member]));
+        Assert.Equal(isOne ? null : "Member 'm.dc2' is not a server", WanAdmission.Validate([member]));
     }
 }

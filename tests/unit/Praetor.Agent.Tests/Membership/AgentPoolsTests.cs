@@ -70,10 +70,10 @@ public sealed class AgentPoolsTests
             var (one, other) = (world.Start(1), world.Start(2));
             var pools = new AgentPools(one.Pool, Wan: null);
 
-            var refused = await pools.JoinAsync("10.0.0.9:7946", isWan: false, CancellationToken.None);
+            var rejected = await pools.JoinAsync("10.0.0.9:7946", isWan: false, CancellationToken.None);
             Assert.StartsWith(
                 "1 error occurred:\n\t* Failed to join 10.0.0.9:7946: ",
-                refused,
+                rejected,
                 StringComparison.Ordinal
             );
             Assert.NotNull(await pools.JoinAsync($"{other.Address}", isWan: true, CancellationToken.None));

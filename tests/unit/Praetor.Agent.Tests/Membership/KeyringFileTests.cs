@@ -101,11 +101,11 @@ public sealed class KeyringFileTests
             file.Append(Encoding.UTF8.GetBytes(text));
         }
 
-        var refusal = await Assert.ThrowsAsync<StorageException>(async () =>
+        var rejection = await Assert.ThrowsAsync<StorageException>(async () =>
             await KeyringFile.LoadAsync(_disk, Path, First)
         );
-        Assert.Contains(Path, refusal.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("c2hvcnQ", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains(Path, rejection.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("c2hvcnQ", rejection.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class ServerPresenceTests
         Live(
             async (presence, world) =>
             {
-                Assert.Null(presence.FaultOfAbsence(SixHours));
+                Assert.Null(presence.ValidateAbsence(SixHours));
                 using var stopped = new CancellationTokenSource();
                 var running = presence.RunAsync(stopped.Token);
                 // It counts from the last hour in which the server ran, and not from its start.
@@ -27,12 +27,12 @@ public sealed class ServerPresenceTests
                 await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
 
                 await Task.Delay(TimeSpan.FromHours(5), world);
-                Assert.Null(presence.FaultOfAbsence(SixHours));
+                Assert.Null(presence.ValidateAbsence(SixHours));
                 await Task.Delay(TimeSpan.FromHours(1), world);
                 Assert.StartsWith(
                     "refusing to rejoin cluster because server has been offline for more than the configured "
                         + "server_rejoin_age_max (6h0m0s) - consider wiping your data dir",
-                    presence.FaultOfAbsence(SixHours),
+                    presence.ValidateAbsence(SixHours),
                     StringComparison.Ordinal
                 );
             }
@@ -52,7 +52,7 @@ public sealed class ServerPresenceTests
 
                 Assert.StartsWith(
                     "error reading server metadata: memory/server_metadata.json",
-                    presence.FaultOfAbsence(SixHours),
+                    presence.ValidateAbsence(SixHours),
                     StringComparison.Ordinal
                 );
                 return Task.CompletedTask;

@@ -58,7 +58,7 @@ public sealed class BatchTests
                 services.Where((_, i) => responses[i].IsCompletedSuccessfully),
                 it => Assert.NotNull(view.Service(it.Name))
             );
-            Assert.All(view.Services.Keys, id => Assert.Single(view.ChecksOf(id)));
+            Assert.All(view.Services.Keys, id => Assert.Single(view.GetChecks(id)));
         }
     }
 
@@ -87,10 +87,10 @@ public sealed class BatchTests
         {
             await Register(registrar, Service("a"))[0];
             // Fails while the file of the check "bad" has its name, which is the SHA-256 of its ID.
-            _disk.BeforeDirectorySync = folder =>
+            _disk.BeforeDirectorySync = directory =>
             {
                 if (
-                    folder == "services"
+                    directory == "services"
                     && _disk.List("checks").Any(static it => it.StartsWith("2f05d4b6", StringComparison.Ordinal))
                 )
                 {

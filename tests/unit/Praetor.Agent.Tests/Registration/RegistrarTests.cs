@@ -193,7 +193,7 @@ public sealed class RegistrarTests
             );
             Assert.Equal(
                 ["Connect Sidecar Listening", "Connect Sidecar Aliasing web"],
-                _world.Local.View.ChecksOf("web-sidecar-proxy").Select(entry => entry.Check.Name)
+                _world.Local.View.GetChecks("web-sidecar-proxy").Select(entry => entry.Check.Name)
             );
 
             await registrar.DeregisterServiceAsync("web", CancellationToken.None);

@@ -32,7 +32,7 @@ public sealed class FeatureCheckTests : IServerLink
         {
             Http = new() { Header = [new() { Name = "x-role", IgnoreCase = ignoreCase }] },
         };
-        var entry = ConfigEntry.Of(
+        var entry = ConfigEntry.Create(
             ConfigEntryKinds.ServiceIntentions,
             new ServiceIntentions { Sources = [new() { Permissions = [rule] }] }
         );

@@ -52,7 +52,7 @@ public sealed class RemoteServerLinkTests
         {
             var server = pools.Start(1, options => options with { Member = options.Member with { Tags = Tags() } });
             using var log = new LogRecorder();
-            var servers = new RefusingServers(new RpcError(RpcErrorCode.Interrupted, "refused"));
+            var servers = new RejectingServers(new RpcError(RpcErrorCode.Interrupted, "refused"));
             using var link = new RemoteServerLink(
                 server.Pool,
                 servers,
@@ -84,7 +84,7 @@ public sealed class RemoteServerLinkTests
         {
             var server = pools.Start(1, options => options with { Member = options.Member with { Tags = Tags() } });
             using var log = new LogRecorder();
-            var servers = new RefusingServers(
+            var servers = new RejectingServers(
                 new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited)
             );
             using var link = new RemoteServerLink(
@@ -126,7 +126,7 @@ public sealed class RemoteServerLinkTests
         {
             using var link = new RemoteServerLink(
                 pools.Start(1).Pool,
-                new RefusingServers(new RpcError(RpcErrorCode.Interrupted, "refused")),
+                new RejectingServers(new RpcError(RpcErrorCode.Interrupted, "refused")),
                 TimeSpan.FromSeconds(7),
                 new Random(1),
                 pools.World,
@@ -154,7 +154,7 @@ public sealed class RemoteServerLinkTests
                 options => options with { Member = options.Member with { Tags = Tags() } }
             );
             // An error of the request is no reason to call another server.
-            var servers = new RefusingServers(RpcError.Invalid("refused"));
+            var servers = new RejectingServers(RpcError.Invalid("refused"));
             using var link = new RemoteServerLink(
                 members[0].Pool,
                 servers,
@@ -243,7 +243,7 @@ public sealed class RemoteServerLinkTests
         RpcError error
     )
     {
-        var servers = new RefusingServers(error);
+        var servers = new RejectingServers(error);
         new PoolWorld(seed: 7).Run(async pools =>
         {
             var server = pools.Start(1, options => options with { Member = options.Member with { Tags = Tags() } });
@@ -272,10 +272,10 @@ public sealed class RemoteServerLinkTests
             RpcMethod<TRequest, TReply> method,
             TRequest request,
             CancellationToken cancellationToken
-        ) => ValueTask.FromResult(RpcResult.Of((TReply)reply));
+        ) => ValueTask.FromResult(RpcResult.Success((TReply)reply));
     }
 
-    private sealed class RefusingServers(RpcError error) : IRemoteServers
+    private sealed class RejectingServers(RpcError error) : IRemoteServers
     {
         public int Calls { get; private set; }
 

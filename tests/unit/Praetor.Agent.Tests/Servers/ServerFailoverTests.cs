@@ -198,7 +198,7 @@ public sealed class ServerFailoverTests
 
             if (method.Name == StatusMethods.Leader.Name)
             {
-                return RpcResult.Of((TReply)(object)(Leaderless.Contains(server) ? "" : "10.0.0.9:8300"));
+                return RpcResult.Success((TReply)(object)(Leaderless.Contains(server) ? "" : "10.0.0.9:8300"));
             }
 
             if (Leaderless.Contains(server))
@@ -214,7 +214,7 @@ public sealed class ServerFailoverTests
                 return new RpcError(RpcErrorCode.Interrupted, "EOF");
             }
 
-            return RpcResult.Of((TReply)(request is KeyRequest ? new IndexedDirEntries() : (object)true));
+            return RpcResult.Success((TReply)(request is KeyRequest ? new IndexedDirEntries() : (object)true));
         }
     }
 }

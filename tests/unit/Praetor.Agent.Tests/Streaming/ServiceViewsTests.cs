@@ -223,8 +223,8 @@ public sealed class ServiceViewsTests : IAsyncDisposable
     public async Task Server_without_subscriptions_is_asked_by_RPC()
     {
         var waiting = Ask(1);
-        var refused = await _servers.SubscribedAsync();
-        refused.Send(Ended(CallCode.Unimplemented));
+        var rejected = await _servers.SubscribedAsync();
+        rejected.Send(Ended(CallCode.Unimplemented));
         var reply = await waiting.WaitAsync(Limit);
 
         Assert.Equal((99UL, 0, true), (reply.Index, reply.Backend, reply.KnownLeader));

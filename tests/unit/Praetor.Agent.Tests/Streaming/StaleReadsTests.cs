@@ -24,7 +24,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     private readonly SimWorld _world = new(1);
     private CheckServiceNode[] _instances = [new()];
     private ServiceVersion _version = new() { Index = 5, Instances = 1 };
-    private RpcError? _refusal;
+    private RpcError? _rejection;
     private int _confirmations;
     private int _subscriptions;
 
@@ -64,7 +64,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         Run(async link =>
         {
             await ReadOftenAsync(link, Web);
-            (_version, _refusal) = (
+            (_version, _rejection) = (
                 new() { Index = index, Instances = instances },
                 error is null ? null : RpcError.FromReply(error)
             );
@@ -85,7 +85,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             async link =>
             {
                 await ReadOftenAsync(link, Web);
-                _refusal = new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
+                _rejection = new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
 
                 Assert.Equal(responds, (await ReadOftenAsync(link, Web)).Backend == StreamedHealth.Streaming);
             },
@@ -105,7 +105,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         Run(async link =>
         {
             await ReadOftenAsync(link, Web);
-            _refusal = new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
+            _rejection = new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
 
             // The server was 3 s behind its leader, and the reads take 4.5 s.
             var reply = await ReadOftenAsync(link, Web);
@@ -128,7 +128,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     public void Server_of_Consul_is_asked_once_and_gets_no_subscription() =>
         Run(async link =>
         {
-            _refusal = RpcError.FromReply("rpc: can't find service Praetor.ServiceVersions");
+            _rejection = RpcError.FromReply("rpc: can't find service Praetor.ServiceVersions");
             Assert.Equal((0, 1, 0), ((await ReadOftenAsync(link, Web)).Backend, _confirmations, _subscriptions));
         });
 
@@ -165,7 +165,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         _confirmations += request is ServiceVersionsRequest ? 1 : 0;
         object reply = request switch
         {
-            ServiceVersionsRequest when _refusal is not null => _refusal,
+            ServiceVersionsRequest when _rejection is not null => _rejection,
             ServiceVersionsRequest => new ServiceVersions
             {
                 Services = [_version with { Name = "web" }],
@@ -175,7 +175,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             ServiceSpecificRequest => new IndexedCheckServiceNodes { Nodes = _instances },
             _ => new EmptyReply(),
         };
-        return ValueTask.FromResult(reply is RpcError error ? error : RpcResult.Of((TReply)reply));
+        return ValueTask.FromResult(reply is RpcError error ? error : RpcResult.Success((TReply)reply));
     }
 
     async IAsyncEnumerable<SubscriptionEvent> IRemoteSubscriptions.SubscribeAsync(

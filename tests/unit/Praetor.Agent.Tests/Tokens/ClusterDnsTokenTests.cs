@@ -42,7 +42,7 @@ public sealed class ClusterDnsTokenTests : IServerLink
         TRequest request,
         CancellationToken cancellationToken
     ) =>
-        new(_secret is null ? RpcError.NoLeader : RpcResult.Of((TReply)(object)new DnsTokenReply { Secret = _secret }));
+        new(_secret is null ? RpcError.NoLeader : RpcResult.Success((TReply)(object)new DnsTokenReply { Secret = _secret }));
 
     private async Task<string> DnsTokenAfterStartAsync(AgentTokens tokens)
     {

@@ -35,9 +35,9 @@ public sealed class ChainRejectionTests : IDisposable
     {
         using var other = TestCA.Root("CN=other");
 
-        Assert.Null(FaultOf([_root.Issue(Host).Certificate]));
-        Assert.Equal(UnknownCA, FaultOf([other.Issue(Host).Certificate]));
-        Assert.Equal(UnknownCA, FaultOf([_forger.Issue(Host).Certificate]));
+        Assert.Null(Validate([_root.Issue(Host).Certificate]));
+        Assert.Equal(UnknownCA, Validate([other.Issue(Host).Certificate]));
+        Assert.Equal(UnknownCA, Validate([_forger.Issue(Host).Certificate]));
     }
 
     [Fact]
@@ -45,9 +45,9 @@ public sealed class ChainRejectionTests : IDisposable
     {
         var forged = _forger.Issue(Host).Certificate;
 
-        Assert.Null(FaultOf([_root.Issue(Host).Certificate, _forger.Pem]));
-        Assert.Equal(UnknownCA, FaultOf([forged, _forger.Pem]));
-        Assert.Equal(UnknownCA, FaultOf([forged, _root.Pem]));
+        Assert.Null(Validate([_root.Issue(Host).Certificate, _forger.Pem]));
+        Assert.Equal(UnknownCA, Validate([forged, _forger.Pem]));
+        Assert.Equal(UnknownCA, Validate([forged, _root.Pem]));
     }
 
     [Fact]
@@ -56,9 +56,9 @@ public sealed class ChainRejectionTests : IDisposable
         using var genuine = _root.Intermediate();
         using var forged = _forger.Intermediate();
 
-        Assert.Null(FaultOf([genuine.Issue(Host).Certificate, genuine.Pem]));
-        Assert.Equal(UnknownCA, FaultOf([forged.Issue(Host).Certificate, genuine.Pem]));
-        Assert.Equal(UnknownCA, FaultOf([forged.Issue(Host).Certificate, forged.Pem]));
+        Assert.Null(Validate([genuine.Issue(Host).Certificate, genuine.Pem]));
+        Assert.Equal(UnknownCA, Validate([forged.Issue(Host).Certificate, genuine.Pem]));
+        Assert.Equal(UnknownCA, Validate([forged.Issue(Host).Certificate, forged.Pem]));
     }
 
     /// <summary>
@@ -79,7 +79,7 @@ public sealed class ChainRejectionTests : IDisposable
 
         var issuer = _root.Issue("web.consul", [.. extensions]);
 
-        Assert.Equal(fault, FaultOf([LeafSignedBy(issuer), issuer.Certificate]));
+        Assert.Equal(fault, Validate([LeafSignedBy(issuer), issuer.Certificate]));
     }
 
     [Theory]
@@ -94,7 +94,7 @@ public sealed class ChainRejectionTests : IDisposable
     [InlineData("*.consul", false)]
     [InlineData("spiffe://server.dc1.consul", false)]
     public void Leaf_certificate_must_name_the_host(string name, bool isAccepted) =>
-        Assert.Equal(isAccepted, FaultOf([_root.Issue(name).Certificate]) is null);
+        Assert.Equal(isAccepted, Validate([_root.Issue(name).Certificate]) is null);
 
     [Theory]
     [InlineData(-1, 1, null)]
@@ -105,17 +105,17 @@ public sealed class ChainRejectionTests : IDisposable
         _root.Validity = (Now.AddDays(fromDays), Now.AddDays(toDays));
         using var issuer = _root.Intermediate();
 
-        Assert.Equal(fault, FaultOf([_root.Issue(Host).Certificate])?[..Expired.Length]);
-        Assert.Equal(fault, FaultOf([issuer.Issue(Host).Certificate, issuer.Pem])?[..Expired.Length]);
+        Assert.Equal(fault, Validate([_root.Issue(Host).Certificate])?[..Expired.Length]);
+        Assert.Equal(fault, Validate([issuer.Issue(Host).Certificate, issuer.Pem])?[..Expired.Length]);
     }
 
     [Fact]
     public void Certificate_for_clients_is_rejected_for_a_server()
     {
-        Assert.Null(FaultOf([LeafFor(CertificatePurpose.Server)]));
+        Assert.Null(Validate([LeafFor(CertificatePurpose.Server)]));
         Assert.Equal(
             "x509: certificate specifies an incompatible key usage",
-            FaultOf([LeafFor(CertificatePurpose.Client)])
+            Validate([LeafFor(CertificatePurpose.Client)])
         );
 
         string LeafFor(Oid purpose) =>
@@ -123,13 +123,13 @@ public sealed class ChainRejectionTests : IDisposable
     }
 
     /// <param name="chain">The certificates that a server sends, in PEM. The leaf certificate is the first.</param>
-    private string? FaultOf(string[] chain)
+    private string? Validate(string[] chain)
     {
         var sent = new X509Certificate2Collection();
         sent.ImportFromPem(string.Join('\n', chain));
         var trust = CertificateTrust.FromPem(_root.Pem);
         Assert.NotNull(trust);
-        return trust.FaultOf(sent[0], sent.Skip(1), CertificatePurpose.Server, Host, Now);
+        return trust.Validate(sent[0], sent.Skip(1), CertificatePurpose.Server, Host, Now);
     }
 
     /// <summary>

@@ -25,6 +25,6 @@ public sealed class ChainSearchTests
         using var own = X509Certificate2.CreateFromPem(issuer.Issue("a.consul").Certificate);
         var trust = CertificateTrust.FromPem(root.Pem)!;
 
-        Assert.Equal(fault, trust.FaultOf(own, sent, CertificatePurpose.Server, null, DateTimeOffset.UtcNow));
+        Assert.Equal(fault, trust.Validate(own, sent, CertificatePurpose.Server, null, DateTimeOffset.UtcNow));
     }
 }

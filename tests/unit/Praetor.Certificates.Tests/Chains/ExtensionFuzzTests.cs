@@ -31,7 +31,7 @@ public sealed class ExtensionFuzzTests
         var constraints = NameConstraints.Decode(Constraints());
         DecoderFuzz.Run<CryptographicException>(
             [writer.Encode()],
-            bytes => constraints.FaultOf(GeneralName.Decode(bytes))
+            bytes => constraints.Validate(GeneralName.Decode(bytes))
         );
     }
 
@@ -40,7 +40,7 @@ public sealed class ExtensionFuzzTests
     public void Broken_name_constraints_are_refused_as_such() =>
         DecoderFuzz.Run<CryptographicException>(
             [Constraints()],
-            static bytes => NameConstraints.Decode(bytes).FaultOf(Names)
+            static bytes => NameConstraints.Decode(bytes).Validate(Names)
         );
 
     private static byte[] Constraints()

@@ -18,6 +18,6 @@ public sealed class NameConstraintsTests
         // The DER form of one excluded subtree with a DNS name: RFC 5280, section 4.2.1.10.
         var constraints = NameConstraints.Decode([0x30, 20, 0xa1, 18, 0x30, 16, 0x82, 14, .. "db.example.com"u8]);
 
-        Assert.Equal(isAllowed, constraints.FaultOf([new(NameKind.Dns, Encoding.ASCII.GetBytes(name))]) is null);
+        Assert.Equal(isAllowed, constraints.Validate([new(NameKind.Dns, Encoding.ASCII.GetBytes(name))]) is null);
     }
 }

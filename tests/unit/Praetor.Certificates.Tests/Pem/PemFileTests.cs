@@ -11,7 +11,7 @@ namespace Praetor.Certificates.Tests.Pem;
 public sealed class PemFileTests : IDisposable
 {
     private readonly TestCA _root = TestCA.Root();
-    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-pem-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("praetor-pem-").FullName;
 
     [Theory]
     [InlineData("PRIVATE KEY")]
@@ -62,25 +62,25 @@ public sealed class PemFileTests : IDisposable
             skipped.Add
         );
 
-        Assert.Null(trust.FaultOf(leaf, [], CertificatePurpose.Server, "a", DateTimeOffset.UtcNow));
+        Assert.Null(trust.Validate(leaf, [], CertificatePurpose.Server, "a", DateTimeOffset.UtcNow));
         Assert.StartsWith("ca.pem: certificate 1: ", Assert.Single(skipped), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Path_of_authorities_is_a_file_or_a_tree_whose_links_to_folders_are_not_followed()
     {
-        var below = Path.Combine(Directory.CreateDirectory(Path.Combine(_folder, "..2026")).FullName, "ca.pem");
+        var below = Path.Combine(Directory.CreateDirectory(Path.Combine(_directory, "..2026")).FullName, "ca.pem");
         File.WriteAllText(below, _root.Pem);
-        Directory.CreateSymbolicLink(Path.Combine(_folder, "..data"), _folder);
-        var link = File.CreateSymbolicLink(Path.Combine(_folder, "ca.pem"), below).FullName;
+        Directory.CreateSymbolicLink(Path.Combine(_directory, "..data"), _directory);
+        var link = File.CreateSymbolicLink(Path.Combine(_directory, "ca.pem"), below).FullName;
 
-        Assert.Equal([below, link], CAFiles.Under(_folder));
+        Assert.Equal([below, link], CAFiles.Under(_directory));
         Assert.Equal([below], CAFiles.Under(below));
     }
 
     public void Dispose()
     {
         _root.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        Directory.Delete(_directory, recursive: true);
     }
 }

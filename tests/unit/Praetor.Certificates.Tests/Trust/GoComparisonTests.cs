@@ -24,7 +24,7 @@ public sealed class GoComparisonTests
     {
         var chains = await GoChain.GenerateAsync(seed: 1, count: 2_000 * Scale);
 
-        AssertSame(chains, [.. chains.AsParallel().AsOrdered().Select(FaultOf)]);
+        AssertSame(chains, [.. chains.AsParallel().AsOrdered().Select(Validate)]);
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public sealed class GoComparisonTests
             changed[^2] ^= 1;
             sent[0] = X509CertificateLoader.LoadCertificate(changed);
 
-            Assert.NotNull(FaultOf(chain with { Certificates = sent.ExportCertificatePems() }));
+            Assert.NotNull(Validate(chain with { Certificates = sent.ExportCertificatePems() }));
         }
 
         // ECDSA with SHA-256, RSA with SHA-256, RSA-PSS and Ed25519.
@@ -59,7 +59,7 @@ public sealed class GoComparisonTests
     {
         var chains = await GoChain.GenerateAsync(seed: 2, count: 200 * Scale);
         var (usable, faults) = (new List<GoChain>(), new List<string?>());
-        var refusedByOpenSsl = 0;
+        var rejectedByOpenSsl = 0;
         foreach (var chain in chains)
         {
             if (await FaultsOfHandshakesAsync(chain) is [var first, var second])
@@ -71,7 +71,7 @@ public sealed class GoComparisonTests
                     && first?.EndsWith("EVP lib", StringComparison.Ordinal) == true
                 )
                 {
-                    refusedByOpenSsl++;
+                    rejectedByOpenSsl++;
                     continue;
                 }
 
@@ -81,7 +81,7 @@ public sealed class GoComparisonTests
         }
 
         Assert.InRange(usable.Count / 2, chains.Count / 2, chains.Count);
-        Assert.InRange(refusedByOpenSsl, 0, chains.Count / 50);
+        Assert.InRange(rejectedByOpenSsl, 0, chains.Count / 50);
         AssertSame(usable, faults);
     }
 
@@ -96,13 +96,13 @@ public sealed class GoComparisonTests
         Assert.InRange(faults.Count(static fault => fault is null), faults.Count / 5, faults.Count * 4 / 5);
     }
 
-    private static string? FaultOf(GoChain chain)
+    private static string? Validate(GoChain chain)
     {
         var sent = new X509Certificate2Collection();
         sent.ImportFromPem(chain.Certificates);
         var purpose = chain.IsServer ? CertificatePurpose.Server : CertificatePurpose.Client;
         return CertificateTrust.FromPem(chain.CACertificates) is { } trust
-            ? trust.FaultOf(sent[0], sent.Skip(1), purpose, chain.Host == "" ? null : chain.Host, DateTimeOffset.UtcNow)
+            ? trust.Validate(sent[0], sent.Skip(1), purpose, chain.Host == "" ? null : chain.Host, DateTimeOffset.UtcNow)
             : "no authority";
     }
 
@@ -123,8 +123,8 @@ public sealed class GoComparisonTests
         };
         return
         [
-            await FaultOfHandshakeAsync(server, client, chain.Host),
-            await FaultOfHandshakeAsync(server, client, chain.Host),
+            await GetHandshakeFaultAsync(server, client, chain.Host),
+            await GetHandshakeFaultAsync(server, client, chain.Host),
         ];
     }
 
@@ -142,7 +142,7 @@ public sealed class GoComparisonTests
         }
     }
 
-    private static async Task<string?> FaultOfHandshakeAsync(TlsServer server, TlsClient client, string host)
+    private static async Task<string?> GetHandshakeFaultAsync(TlsServer server, TlsClient client, string host)
     {
         var (serverEnd, clientEnd) = DuplexStream.Connect();
         var (accepting, connecting) = (new SslStream(serverEnd), new SslStream(clientEnd));

@@ -33,8 +33,8 @@ public sealed class AgentAddressTests
     [Fact]
     public void An_unknown_scheme_is_refused()
     {
-        var refused = Assert.Throws<ApiException>(() => AgentAddress.Parse("ftp://agent", useTls: false));
+        var rejected = Assert.Throws<ApiException>(() => AgentAddress.Parse("ftp://agent", useTls: false));
 
-        Assert.Equal("Unknown protocol scheme: ftp", refused.Message);
+        Assert.Equal("Unknown protocol scheme: ftp", rejected.Message);
     }
 }

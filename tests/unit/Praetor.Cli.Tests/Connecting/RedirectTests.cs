@@ -29,7 +29,7 @@ public sealed class RedirectTests : IDisposable
         using var client = new ApiClient(new ClientSettings { Address = _listener.LocalEndpoint.ToString()! });
         var responding = RespondAsync(cancellationToken);
 
-        var refused = await Assert.ThrowsAsync<ApiException>(() =>
+        var rejected = await Assert.ThrowsAsync<ApiException>(() =>
             client.Kv.DeleteTreeAsync("x/..", cancellationToken)
         );
 
@@ -39,7 +39,7 @@ public sealed class RedirectTests : IDisposable
         Assert.Equal(["DELETE /v1/kv/x/..?recurse= HTTP/1.1"], _requests);
         Assert.Equal(
             "Unexpected response code: 301 (redirected to /v1/kv/b; redirects of writes are not followed, and nothing was changed)",
-            refused.Message
+            rejected.Message
         );
     }
 

@@ -42,13 +42,13 @@ public sealed class TlsTests : IDisposable
     [Fact]
     public async Task An_agent_of_an_unknown_authority_is_refused()
     {
-        var refused = await Assert.ThrowsAsync<ApiException>(() =>
+        var rejected = await Assert.ThrowsAsync<ApiException>(() =>
             RequestAsync(new ClientTlsSettings { ServerName = "server.dc1.consul" })
         );
 
         Assert.EndsWith(
             "tls: failed to verify certificate: x509: certificate signed by unknown authority",
-            refused.Message,
+            rejected.Message,
             StringComparison.Ordinal
         );
     }
@@ -75,9 +75,9 @@ public sealed class TlsTests : IDisposable
         using var connection = await _listener.AcceptSocketAsync();
         await connection.SendAsync("HTTP/1.1 400 Bad Request\r\n\r\n"u8.ToArray());
 
-        var refused = await Assert.ThrowsAsync<ApiException>(() => requesting);
+        var rejected = await Assert.ThrowsAsync<ApiException>(() => requesting);
 
-        Assert.EndsWith("http: server gave HTTP response to HTTPS client", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("http: server gave HTTP response to HTTPS client", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -89,9 +89,9 @@ public sealed class TlsTests : IDisposable
             Tls = new ClientTlsSettings { CAFile = "/nowhere/ca.pem" },
         };
 
-        var refused = Assert.Throws<ApiException>(() => new ApiClient(settings).Dispose());
+        var rejected = Assert.Throws<ApiException>(() => new ApiClient(settings).Dispose());
 
-        Assert.Equal("Error loading CA File: open /nowhere/ca.pem: no such file or directory", refused.Message);
+        Assert.Equal("Error loading CA File: open /nowhere/ca.pem: no such file or directory", rejected.Message);
     }
 
     private async Task<string> RequestAsync(ClientTlsSettings tls)

@@ -45,13 +45,13 @@ public sealed class UnixSocketTests : IDisposable
     {
         using var client = new ApiClient(new ClientSettings { Address = $"unix://{_path}" });
 
-        var refused = await Assert.ThrowsAsync<ApiException>(() =>
+        var rejected = await Assert.ThrowsAsync<ApiException>(() =>
             client.Status.LeaderAsync(TestContext.Current.CancellationToken)
         );
 
         Assert.EndsWith(
             $"dial unix {_path}: connect: no such file or directory",
-            refused.Message,
+            rejected.Message,
             StringComparison.Ordinal
         );
     }

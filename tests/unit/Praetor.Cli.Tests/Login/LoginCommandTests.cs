@@ -31,20 +31,20 @@ public sealed class LoginCommandTests
         bool isDestroyed
     )
     {
-        var folder = Directory.CreateTempSubdirectory();
-        await File.WriteAllTextAsync($"{folder}/jwt", "jwt", TestContext.Current.CancellationToken);
-        using var creation = Process.Start(createSink, [$"{folder}/sink"]);
+        var directory = Directory.CreateTempSubdirectory();
+        await File.WriteAllTextAsync($"{directory}/jwt", "jwt", TestContext.Current.CancellationToken);
+        using var creation = Process.Start(createSink, [$"{directory}/sink"]);
         await creation.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         var run = await CliRun.OfAsync(
-            ["login", "-method=m", "-token=old", $"-bearer-token-file={folder}/jwt", $"-token-sink-file={folder}/sink"],
+            ["login", "-method=m", "-token=old", $"-bearer-token-file={directory}/jwt", $"-token-sink-file={directory}/sink"],
             [
                 new("POST /v1/acl/login", HttpStatusCode.OK, """{"SecretID":"new"}"""),
                 new("POST /v1/acl/logout", HttpStatusCode.OK, "true"),
             ],
             syncFails: syncFails
         );
-        folder.Delete(recursive: true);
+        directory.Delete(recursive: true);
 
         Assert.Empty(run.Agent.Surprises);
         Assert.Equal(isDestroyed ? (1, "new") : (0, "old"), (run.Exit, run.Agent.LastHeaders["X-Consul-Token"]));

@@ -9,7 +9,7 @@ public sealed class ColumnsTests
     [Fact]
     public void Columns_are_as_wide_as_their_widest_cell_and_two_blanks_apart()
     {
-        var table = Columns.Of([
+        var table = Columns.Format([
             ["Node", "ID", "DC"],
             ["alpha", "a0000000", "dc1"],
             ["b", "", "dc1"],
@@ -23,7 +23,7 @@ public sealed class ColumnsTests
     {
         Assert.Equal(
             "\U0001F600   x\nab  y\n",
-            Columns.Of([
+            Columns.Format([
                 ["\U0001F600", "x"],
                 ["ab", "y"],
             ])
@@ -37,7 +37,7 @@ public sealed class ColumnsTests
         var table = Gen.Select(cell, cell, cell).Select((a, b, c) => (string[])[a, b, c]).Array[1, 8];
         table.Sample(rows =>
         {
-            var lines = Columns.Of(rows).TrimEnd('\n').Split('\n');
+            var lines = Columns.Format(rows).TrimEnd('\n').Split('\n');
             var starts = Starts(rows);
             return lines.Length == rows.Length
                 && lines

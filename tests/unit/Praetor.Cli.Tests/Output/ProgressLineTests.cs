@@ -7,7 +7,7 @@ namespace Praetor.Cli.Tests.Output;
 
 public sealed class ProgressLineTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-cli-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-cli-");
 
     [Theory]
     [InlineData("kv import -", true, 500, "Importing: 0 of 1 keys [                    ] 0 % (0.5s)\e[K\r\e[KError")]
@@ -26,7 +26,7 @@ public sealed class ProgressLineTests : IDisposable
         using var agent = new SlowAgent();
         // Nothing waits before the request, so the command has set its timer when this call returns.
         var run = CliRun.OfAsync(
-            [.. line.Split(' ').Select(word => word == "FILE" ? Path.Combine(_folder.FullName, "a.snap") : word)],
+            [.. line.Split(' ').Select(word => word == "FILE" ? Path.Combine(_directory.FullName, "a.snap") : word)],
             input: """[{"key":"a"}]""",
             network: agent,
             clock: clock,
@@ -34,18 +34,18 @@ public sealed class ProgressLineTests : IDisposable
         );
 
         clock.Advance(TimeSpan.FromMilliseconds(milliseconds));
-        agent.Refuse();
+        agent.Reject();
 
         Assert.StartsWith(shown, (await run).Error, StringComparison.Ordinal);
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 
     private sealed class SlowAgent : HttpMessageHandler
     {
         private readonly TaskCompletionSource<HttpResponseMessage> _response = new();
 
-        public void Refuse() => _response.SetResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
+        public void Reject() => _response.SetResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
 
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,

@@ -45,10 +45,10 @@ public sealed class AgentCommandTests
     [Fact]
     public async Task Leaving_takes_no_arguments()
     {
-        var refused = await CliRun.OfAsync(["leave", "now"]);
+        var rejected = await CliRun.OfAsync(["leave", "now"]);
         var left = await CliRun.OfAsync(["leave"], [new Exchange("PUT /v1/agent/leave", HttpStatusCode.OK, "")]);
 
-        Assert.Equal((1, "<usage>"), (refused.Exit, refused.Error));
+        Assert.Equal((1, "<usage>"), (rejected.Exit, rejected.Error));
         Assert.Equal((0, "Graceful leave complete\n"), (left.Exit, left.Output));
     }
 

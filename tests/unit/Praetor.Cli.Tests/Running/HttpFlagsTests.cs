@@ -103,14 +103,14 @@ public sealed class HttpFlagsTests
         // Port 1 of this machine: nothing listens there, and nothing leaves the machine.
         using var client = new RestClient.ApiClient(new RestClient.ClientSettings { Address = "127.0.0.1:1" });
 
-        var refused = await Assert.ThrowsAsync<RestClient.ApiException>(() =>
+        var rejected = await Assert.ThrowsAsync<RestClient.ApiException>(() =>
             client.Agent.MembersAsync("_all", ofWan: false, "", TestContext.Current.CancellationToken)
         );
 
         Assert.Equal(
             "Get \"http://127.0.0.1:1/v1/agent/members?segment=_all\": "
                 + "dial tcp 127.0.0.1:1: connect: connection refused",
-            refused.Message
+            rejected.Message
         );
     }
 }

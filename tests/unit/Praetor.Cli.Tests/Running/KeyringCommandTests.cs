@@ -81,7 +81,7 @@ public sealed class KeyringCommandTests
             ["keyring", flag, Key],
             [new Exchange($"{method} /v1/operator/keyring", HttpStatusCode.OK, "")]
         );
-        var refused = await CliRun.OfAsync(
+        var rejected = await CliRun.OfAsync(
             ["keyring", flag, Key],
             [new Exchange($"{method} /v1/operator/keyring", HttpStatusCode.InternalServerError, "no")]
         );
@@ -89,7 +89,7 @@ public sealed class KeyringCommandTests
         Assert.Equal((0, said, ""), (done.Exit, done.Output, done.Error));
         Assert.Equal(
             (1, said, "error: Unexpected response code: 500 (no)\n"),
-            (refused.Exit, refused.Output, refused.Error)
+            (rejected.Exit, rejected.Output, rejected.Error)
         );
     }
 

@@ -7,9 +7,9 @@ namespace Praetor.Cli.Tests.Services;
 /// <summary>Services that files define reach the agent as its HTTP API wants them.</summary>
 public sealed class ServiceFileTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("praetor-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
     public async Task HCL_blocks_become_objects_and_names_lose_their_underscores()
@@ -60,7 +60,7 @@ public sealed class ServiceFileTests : IDisposable
         Write("3.txt", "no configuration");
 
         var run = await CliRun.OfAsync(
-            ["services", "deregister", _folder],
+            ["services", "deregister", _directory],
             [
                 new Exchange("PUT /v1/agent/service/deregister/h1", HttpStatusCode.OK, ""),
                 new Exchange("PUT /v1/agent/service/deregister/two", HttpStatusCode.OK, ""),
@@ -98,7 +98,7 @@ public sealed class ServiceFileTests : IDisposable
 
     private string Write(string name, string text)
     {
-        var path = Path.Combine(_folder, name);
+        var path = Path.Combine(_directory, name);
         File.WriteAllText(path, text);
         return path;
     }

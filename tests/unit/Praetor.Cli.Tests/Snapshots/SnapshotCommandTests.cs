@@ -10,7 +10,7 @@ public sealed class SnapshotCommandTests : IDisposable
 {
     private static readonly string Archive = Path.Combine(AppContext.BaseDirectory, "Recordings", "full.snap");
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-cli-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-cli-");
 
     [Fact]
     public async Task Inspect_names_records_as_Consul_does()
@@ -113,7 +113,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Decode_shows_nothing_of_a_damaged_archive()
     {
-        var path = Path.Combine(_folder.FullName, "a.snap");
+        var path = Path.Combine(_directory.FullName, "a.snap");
         await File.WriteAllBytesAsync(path, (await File.ReadAllBytesAsync(Archive))[..^50]);
 
         var run = await CliRun.OfAsync(["snapshot", "decode", path]);
@@ -125,7 +125,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Save_keeps_a_file_only_when_it_is_whole()
     {
-        var path = Path.Combine(_folder.FullName, "a.snap");
+        var path = Path.Combine(_directory.FullName, "a.snap");
         var bytes = await File.ReadAllBytesAsync(Archive);
         var run = await CliRun.OfAsync(
             ["snapshot", "save", "-stale", path],
@@ -144,7 +144,7 @@ public sealed class SnapshotCommandTests : IDisposable
         );
         Assert.Equal(1, broken.Exit);
         Assert.StartsWith("Error verifying snapshot file: ", broken.Error, StringComparison.Ordinal);
-        Assert.Equal(["a.snap"], _folder.EnumerateFileSystemInfos().Select(static it => it.Name));
+        Assert.Equal(["a.snap"], _directory.EnumerateFileSystemInfos().Select(static it => it.Name));
         Assert.Equal(bytes, await File.ReadAllBytesAsync(path));
     }
 
@@ -152,11 +152,11 @@ public sealed class SnapshotCommandTests : IDisposable
     public async Task Save_leaves_nothing_behind_when_the_agent_refuses()
     {
         var run = await CliRun.OfAsync(
-            ["snapshot", "save", Path.Combine(_folder.FullName, "a.snap")],
+            ["snapshot", "save", Path.Combine(_directory.FullName, "a.snap")],
             [new Exchange("GET /v1/snapshot", HttpStatusCode.InternalServerError, "No cluster leader")]
         );
         Assert.Equal("Error saving snapshot: Unexpected response code: 500 (No cluster leader)\n", run.Error);
-        Assert.Empty(_folder.EnumerateFileSystemInfos());
+        Assert.Empty(_directory.EnumerateFileSystemInfos());
     }
 
     [Theory]
@@ -174,7 +174,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Restore_sends_the_file()
     {
-        var path = Path.Combine(_folder.FullName, "text");
+        var path = Path.Combine(_directory.FullName, "text");
         await File.WriteAllTextAsync(path, "archive");
         var run = await CliRun.OfAsync(
             ["snapshot", "restore", path],
@@ -187,5 +187,5 @@ public sealed class SnapshotCommandTests : IDisposable
         Assert.Equal($"Error opening snapshot file: open {path}x: no such file or directory\n", missing.Error);
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 }

@@ -20,7 +20,7 @@ public sealed class ConsulFollowerTests
         var bench = new CoreBench(term: 3, entryTerms: [1, .. Enumerable.Repeat(3UL, 99)]).Lead();
         for (var previous = 100UL; previous > 50; previous--)
         {
-            bench.Refuse("b", previous, lastLog: 300);
+            bench.Reject("b", previous, lastLog: 300);
             Assert.Equal(new LogIndex(previous), bench.Follower("b").Next);
         }
     }
@@ -32,7 +32,7 @@ public sealed class ConsulFollowerTests
     [Fact]
     public void Leader_probes_at_the_last_entry_of_a_follower_that_refuses_the_end_of_its_snapshot()
     {
-        var bench = SendingSnapshot().Step(Delivered).Refuse("b", previous: 10, lastLog: 11);
+        var bench = SendingSnapshot().Step(Delivered).Reject("b", previous: 10, lastLog: 11);
 
         Assert.Equal(new LogIndex(11), bench.Only<RaftMessage.AppendEntries>("b").Previous);
         Assert.Equal(ProgressMode.Pipeline, bench.Match("b", 12).Follower("b").Mode);
@@ -47,7 +47,7 @@ public sealed class ConsulFollowerTests
         var bench = SendingSnapshot().Step(Delivered);
         foreach (var previous in (ulong[])[10, 12, 11, 10])
         {
-            bench.Refuse("b", previous, lastLog: 300);
+            bench.Reject("b", previous, lastLog: 300);
         }
 
         Assert.Equal(ProgressMode.Snapshot, bench.Follower("b").Mode);

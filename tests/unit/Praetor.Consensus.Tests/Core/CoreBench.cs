@@ -61,7 +61,7 @@ internal sealed class CoreBench
     public List<(RaftRequest Request, RequestEnd End, LogIndex Index)> Ended { get; } = [];
 
     /// <summary>What the last step refused, and why.</summary>
-    public IReadOnlyList<(ServerId From, string Reason)> Refusals => _effects.Refusals;
+    public IReadOnlyList<(ServerId From, string Reason)> Rejections => _effects.Rejections;
 
     /// <summary>All that the last step asked for.</summary>
     public RaftEffects Effects => _effects;
@@ -141,7 +141,7 @@ internal sealed class CoreBench
         );
 
     /// <summary>A follower refuses what came after an index.</summary>
-    public CoreBench Refuse(string from, ulong previous, ulong lastLog) =>
+    public CoreBench Reject(string from, ulong previous, ulong lastLog) =>
         Receive(
             new RaftMessage.AppendReply(new ServerId(from), Me, Core.Term)
             {

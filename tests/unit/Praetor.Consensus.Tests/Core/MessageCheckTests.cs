@@ -17,7 +17,7 @@ public sealed class MessageCheckTests
     {
         var bench = new CoreBench().Lead().Receive(Entries("stranger", term, 0, 0, 0));
         Assert.False(bench.Only<RaftMessage.AppendReply>("stranger").IsSuccess);
-        Assert.Equal("stranger", Assert.Single(bench.Refusals).From.Value);
+        Assert.Equal("stranger", Assert.Single(bench.Rejections).From.Value);
         bench.Receive(new RaftMessage.Heartbeat(new ServerId("stranger"), Me, new Term(term)) { Round = 0 });
         Assert.False(bench.Only<RaftMessage.HeartbeatReply>("stranger").IsSuccess);
         bench.Step(Snapshot("stranger", term));
@@ -34,9 +34,9 @@ public sealed class MessageCheckTests
         foreach (var other in (string[])["c", "stranger", "a"])
         {
             bench.Receive(Entries(other, 1, 1, 1, 1, 1));
-            Assert.Single(bench.Refusals);
+            Assert.Single(bench.Rejections);
             bench.Step(Snapshot(other, 1));
-            Assert.Single(bench.Refusals);
+            Assert.Single(bench.Rejections);
             Assert.Equal("b", bench.Core.Role.Leader?.Value);
         }
 
@@ -69,7 +69,7 @@ public sealed class MessageCheckTests
     public void Follower_that_claims_more_than_the_log_has_is_ignored()
     {
         var bench = new CoreBench().Lead().Match("b", 1000);
-        Assert.Single(bench.Refusals);
+        Assert.Single(bench.Rejections);
         Assert.Equal(new LogIndex(0), bench.Core.Commit);
     }
 

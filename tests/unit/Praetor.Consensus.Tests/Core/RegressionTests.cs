@@ -150,7 +150,7 @@ public sealed class RegressionTests
         var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2);
         bench.Propose("x").Persist().Match("c", 3).Match("b", 3);
         bench.Propose("y").Persist();
-        bench.Refuse("b", previous: 3, lastLog: 0);
+        bench.Reject("b", previous: 3, lastLog: 0);
         var follower = bench.Follower("b");
         Assert.Equal((default, new LogIndex(1)), (follower.Match, follower.Next));
     }

@@ -28,7 +28,7 @@ public sealed class ReplayFloorTests
         _bench.Core.ReplayLimit = new(Applied: new LogIndex(4), Floor: new LogIndex(4));
         TakeSnapshot(3);
 
-        _bench.Refuse("d", previous: 5, lastLog: 3);
+        _bench.Reject("d", previous: 5, lastLog: 3);
 
         Assert.Empty(SentEntries);
         Assert.Empty(_bench.Effects.SnapshotSends);
@@ -44,7 +44,7 @@ public sealed class ReplayFloorTests
     public void Non_voter_gets_no_entry_until_a_new_leader_knows_the_floor()
     {
         _bench.Core.ReplayLimit = new(Applied: new LogIndex(1), Floor: default);
-        _bench.Refuse("d", previous: 5, lastLog: 3);
+        _bench.Reject("d", previous: 5, lastLog: 3);
         Assert.Empty(SentEntries);
 
         _bench.Core.ReplayLimit = new(Applied: new LogIndex(4), Floor: new LogIndex(3));

@@ -273,7 +273,7 @@ public sealed class ReplicationPaperTests
         Assert.False(bench.Only<RaftMessage.AppendReply>().IsSuccess);
         Assert.Contains(
             "contradicts what is committed",
-            Assert.Single(bench.Refusals).Reason,
+            Assert.Single(bench.Rejections).Reason,
             StringComparison.Ordinal
         );
         Assert.Equal(new Term(1), bench.Core.Log.LastTerm);
@@ -295,7 +295,7 @@ public sealed class ReplicationPaperTests
         );
         bench.Receive(Entries("c", 3, previous: 4, previousTerm: 1, commit: 4, 3, 3));
         Assert.False(bench.Only<RaftMessage.AppendReply>().IsSuccess);
-        Assert.Contains("its entry 5 contradicts", Assert.Single(bench.Refusals).Reason, StringComparison.Ordinal);
+        Assert.Contains("its entry 5 contradicts", Assert.Single(bench.Rejections).Reason, StringComparison.Ordinal);
         Assert.Equal(new LogIndex(5), bench.Core.Log.Last);
     }
 

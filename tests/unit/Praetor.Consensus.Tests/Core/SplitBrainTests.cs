@@ -18,7 +18,7 @@ public sealed class SplitBrainTests
     {
         _bench.Receive(Entries("c", term: 2, previous: 1, previousTerm: 1, commit: 2, 2));
         Assert.Equal(2UL, ContradictedIndex);
-        Assert.Contains("two histories", Assert.Single(_bench.Refusals).Reason, StringComparison.Ordinal);
+        Assert.Contains("two histories", Assert.Single(_bench.Rejections).Reason, StringComparison.Ordinal);
 
         // The histories have entry 1 in common, so this probe succeeds.
         _bench.Receive(Entries("c", term: 2, previous: 1, previousTerm: 1, commit: 1));

@@ -76,10 +76,10 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         _disk.Delete($"raft/log/{segments[^1]}");
         var last = ulong.Parse(segments[^1].AsSpan(0, 20), System.Globalization.CultureInfo.InvariantCulture) - 1;
 
-        var refusal = Refused();
-        Assert.Contains($"entries {last + 1} to 202 are missing", refusal, StringComparison.Ordinal);
-        Assert.Contains($"create the file {_disk.Description}/{Acceptance}", refusal, StringComparison.Ordinal);
-        Assert.Equal(refusal, Refused());
+        var rejection = Rejected();
+        Assert.Contains($"entries {last + 1} to 202 are missing", rejection, StringComparison.Ordinal);
+        Assert.Contains($"create the file {_disk.Description}/{Acceptance}", rejection, StringComparison.Ordinal);
+        Assert.Equal(rejection, Rejected());
 
         Accept();
         var machine = Live(["after"]);
@@ -98,11 +98,11 @@ public sealed class RaftNodeRecoveryTests : IDisposable
             _disk.Delete($"raft/log/{name}");
         }
 
-        Assert.Contains("entries 1 to 12 are missing", Refused(), StringComparison.Ordinal);
+        Assert.Contains("entries 1 to 12 are missing", Rejected(), StringComparison.Ordinal);
 
         // The configuration is lost too, so there may be other servers, which this one would contradict.
         Accept();
-        Assert.Contains("This server no longer knows whether", Refused(), StringComparison.Ordinal);
+        Assert.Contains("This server no longer knows whether", Rejected(), StringComparison.Ordinal);
         WritePeersFile();
         Assert.Equal(["after"], Live(["after"]).Commands);
         Live([]);
@@ -127,10 +127,10 @@ public sealed class RaftNodeRecoveryTests : IDisposable
             _disk.Delete("raft/durable");
         }
 
-        var refusal = Refused();
-        Assert.Contains(what, refusal, StringComparison.Ordinal);
-        Assert.Contains($"the header of {_disk.Description}/{segment} is damaged", refusal, StringComparison.Ordinal);
-        Assert.DoesNotContain("no segment", refusal, StringComparison.Ordinal);
+        var rejection = Rejected();
+        Assert.Contains(what, rejection, StringComparison.Ordinal);
+        Assert.Contains($"the header of {_disk.Description}/{segment} is damaged", rejection, StringComparison.Ordinal);
+        Assert.DoesNotContain("no segment", rejection, StringComparison.Ordinal);
     }
 
     /// <summary>Bug: the errors were those of .NET's JSON reader, without the entry and the key.</summary>
@@ -158,12 +158,12 @@ public sealed class RaftNodeRecoveryTests : IDisposable
             async () =>
             {
                 await using var node = NewNode(new ListMachine());
-                var refusal = await Assert.ThrowsAsync<StorageException>(() =>
+                var rejection = await Assert.ThrowsAsync<StorageException>(() =>
                     node.StartAsync(CancellationToken.None).AsTask()
                 );
                 Assert.StartsWith(
                     $"recovery failed to parse {_disk.Description}/raft/peers.json: {fault}",
-                    refusal.Message,
+                    rejection.Message,
                     StringComparison.Ordinal
                 );
             },
@@ -177,7 +177,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live(Commands(1, 10));
         _disk.Delete("raft/durable");
         _disk.DeleteDirectory("raft/log");
-        Assert.Contains("the log is missing", Refused(), StringComparison.Ordinal);
+        Assert.Contains("the log is missing", Rejected(), StringComparison.Ordinal);
     }
 
     /// <summary>614 entries were in the snapshot, and the 286 behind it were gone without a line in the log.</summary>
@@ -188,7 +188,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live(["after"]);
         _disk.Delete("raft/durable");
         _disk.DeleteDirectory("raft/log");
-        Assert.Contains("the log is missing", Refused(), StringComparison.Ordinal);
+        Assert.Contains("the log is missing", Rejected(), StringComparison.Ordinal);
         Accept();
         Assert.Equal([.. Commands(1, 10), "b"], Live(["b"]).Commands);
         Live([]);
@@ -204,10 +204,10 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live(Commands(1, 200), joining: new RaftServer(new ServerId("two"), "127.0.0.2:8300", Suffrage.NonVoter));
         _disk.Delete($"raft/log/{_disk.List("raft/log")[^1]}");
         Accept();
-        var refusal = Refused();
-        Assert.Matches("start the other servers first. Then delete the directory .* and the file node-id", refusal);
-        Assert.Contains("peers.json", refusal, StringComparison.Ordinal);
-        Assert.Equal(refusal, Refused());
+        var rejection = Rejected();
+        Assert.Matches("start the other servers first. Then delete the directory .* and the file node-id", rejection);
+        Assert.Contains("peers.json", rejection, StringComparison.Ordinal);
+        Assert.Equal(rejection, Rejected());
 
         WritePeersFile();
         var left = Live([]).Commands.ToList();
@@ -222,7 +222,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live(["a"], joining: new RaftServer(new ServerId("two"), "127.0.0.2:8300", Suffrage.NonVoter));
         _disk.Delete("raft/term");
         Accept();
-        Assert.Contains("start the other servers first", Refused(), StringComparison.Ordinal);
+        Assert.Contains("start the other servers first", Rejected(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -249,7 +249,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     {
         Live(["a"]);
         _disk.Delete("raft/term");
-        Assert.Contains("the file term", Refused(), StringComparison.Ordinal);
+        Assert.Contains("the file term", Rejected(), StringComparison.Ordinal);
         Accept();
         Assert.Equal(["a", "b"], Live(["b"]).Commands);
         Live([]);
@@ -261,7 +261,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     {
         Live(Commands(1, 10));
         _disk.Corrupt(FirstSegment(), (int)(LengthOf(FirstSegment()) / 2));
-        Assert.Contains("is corrupt at offset", Refused(), StringComparison.Ordinal);
+        Assert.Contains("is corrupt at offset", Rejected(), StringComparison.Ordinal);
         Accept();
         var commands = Live([]).Commands.ToList();
         Assert.InRange(commands.Count, 1, 9);
@@ -331,9 +331,9 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         _disk.Delete(FirstSegment());
         Live([]);
         _disk.Corrupt($"raft/snapshots/{newest}/state.bin", 3);
-        var refusal = Refused();
-        Assert.Contains("entries 1 to ", refusal, StringComparison.Ordinal);
-        Assert.Contains($"{newest}/state.bin", refusal, StringComparison.Ordinal);
+        var rejection = Rejected();
+        Assert.Contains("entries 1 to ", rejection, StringComparison.Ordinal);
+        Assert.Contains($"{newest}/state.bin", rejection, StringComparison.Ordinal);
     }
 
     private static List<string> Commands(int from, int count) =>
@@ -383,9 +383,9 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         return machine;
     }
 
-    private string Refused()
+    private string Rejected()
     {
-        var refusal = "";
+        var rejection = "";
         _world.Run(
             async () =>
             {
@@ -394,11 +394,11 @@ public sealed class RaftNodeRecoveryTests : IDisposable
                     node.StartAsync(CancellationToken.None).AsTask()
                 );
                 Assert.True(failure.IsCorrupt);
-                refusal = failure.Message;
+                rejection = failure.Message;
             },
             TimeSpan.FromHours(1)
         );
-        return refusal;
+        return rejection;
     }
 
     private void Accept() => _disk.OpenAppend(Acceptance).Dispose();

@@ -393,7 +393,7 @@ public sealed class RaftNodeTests
                     _disk,
                     new RaftDiskOptions
                     {
-                        Folder = "raft",
+                        DirectoryPath = "raft",
                         SegmentBytes = 1000,
                         SnapshotsRetained = 1,
                         Salt = 1,

@@ -27,7 +27,7 @@ public sealed class LogRecoveryTests
         var disk = new MemoryDisk();
         var options = new RaftDiskOptions
         {
-            Folder = Folder,
+            DirectoryPath = DirectoryPath,
             SegmentBytes = 1 << 20,
             SnapshotsRetained = 2,
             Salt = 0x5a17,
@@ -54,7 +54,7 @@ public sealed class LogRecoveryTests
         var disk = new SimDisk(new Random(1)) { KeepsReservedSpace = true };
         var options = new RaftDiskOptions
         {
-            Folder = Folder,
+            DirectoryPath = DirectoryPath,
             SegmentBytes = 1 << 20,
             SnapshotsRetained = 2,
             Salt = 0x5a17,
@@ -218,7 +218,7 @@ public sealed class LogRecoveryTests
             file.Append(record.WrittenSpan);
         }
 
-        await HardStateFile.WriteAsync(disk, Folder, new HardState(new Term(1), null));
+        await HardStateFile.WriteAsync(disk, DirectoryPath, new HardState(new Term(1), null));
         using var open = await OpenAsync(disk, 1 << 20);
         await open.AppendAsync(Entry(2));
         using var again = await ReopenAsync(disk, open);
@@ -309,15 +309,15 @@ public sealed class LogRecoveryTests
     public async Task Damaged_term_file_is_rejected_or_read_unchanged()
     {
         var disk = new MemoryDisk();
-        disk.CreateDirectory(Folder);
+        disk.CreateDirectory(DirectoryPath);
         var state = new HardState(new Term(3), new ServerId("s2"));
-        await HardStateFile.WriteAsync(disk, Folder, state);
+        await HardStateFile.WriteAsync(disk, DirectoryPath, state);
         FuzzFile(
             disk,
             "term",
             () =>
             {
-                var read = HardStateFile.Read(disk, Folder);
+                var read = HardStateFile.Read(disk, DirectoryPath);
                 Assert.True(read is null || read == state);
                 return read is not null;
             }
@@ -329,8 +329,8 @@ public sealed class LogRecoveryTests
     public async Task Damaged_durable_index_is_rejected_or_read_unchanged()
     {
         var disk = new MemoryDisk();
-        disk.CreateDirectory(Folder);
-        var mark = new DurableIndexFile(disk, Folder);
+        disk.CreateDirectory(DirectoryPath);
+        var mark = new DurableIndexFile(disk, DirectoryPath);
         mark.Reached(new LogIndex(7));
         await mark.SaveAsync();
         FuzzFile(
@@ -338,7 +338,7 @@ public sealed class LogRecoveryTests
             "durable",
             () =>
             {
-                var read = new DurableIndexFile(disk, Folder).Read();
+                var read = new DurableIndexFile(disk, DirectoryPath).Read();
                 Assert.True(read is null || read == new LogIndex(7));
                 return read is not null;
             }
@@ -347,7 +347,7 @@ public sealed class LogRecoveryTests
 
     private static void FuzzFile(MemoryDisk disk, string name, Func<bool> read, [CallerMemberName] string test = "")
     {
-        using var file = disk.OpenAppend($"{Folder}/{name}");
+        using var file = disk.OpenAppend($"{DirectoryPath}/{name}");
         var good = new byte[file.Length];
         file.ReadAt(0, good);
         DecoderFuzz.Run(

@@ -8,7 +8,7 @@ namespace Praetor.Consensus.Tests.Log;
 /// <summary>Short ways to write and reopen a log.</summary>
 internal static class LogTesting
 {
-    public const string Folder = "raft";
+    public const string DirectoryPath = "raft";
 
     public static LogEntry Entry(ulong index, ulong term = 1, string data = "data", string extensions = "") =>
         new()
@@ -25,7 +25,7 @@ internal static class LogTesting
     {
         var options = new RaftDiskOptions
         {
-            Folder = Folder,
+            DirectoryPath = DirectoryPath,
             SegmentBytes = segmentBytes,
             SnapshotsRetained = 2,
             Salt = 0x5a17,

@@ -15,7 +15,7 @@ public sealed class ScenarioTests
     [InlineData("deposed-leader-loses-its-tail")]
     public void Scenario_script_produces_its_recorded_trace(string name)
     {
-        var path = Path.Combine(Folder(), name + ".txt");
+        var path = Path.Combine(DirectoryPath(), name + ".txt");
         var written = File.ReadAllText(path);
         var trace = ScenarioScript.Run(written.Split('\n'));
         if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_SCENARIOS") == "1")
@@ -26,5 +26,5 @@ public sealed class ScenarioTests
         Assert.Equal(written, trace);
     }
 
-    private static string Folder([CallerFilePath] string path = "") => Path.GetDirectoryName(path)!;
+    private static string DirectoryPath([CallerFilePath] string path = "") => Path.GetDirectoryName(path)!;
 }

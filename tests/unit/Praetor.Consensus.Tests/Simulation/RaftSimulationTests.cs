@@ -33,7 +33,7 @@ public sealed class RaftSimulationTests
     {
         var reports = Enumerable.Range(1, 200).AsParallel().Select(RaftScenario.Disk).ToList();
         Assert.True(reports.Sum(report => report.Acknowledged) > 5_000);
-        Assert.True(reports.Sum(report => report.LossesRefused) > 50);
+        Assert.True(reports.Sum(report => report.LossesRejected) > 50);
     }
 
     /// <summary>

@@ -48,16 +48,16 @@ public sealed class SnapshotArchiveTests
     public async Task Tar_and_sha256sum_agree_with_what_is_written()
     {
         var (meta, state) = await ReadAsync(Real);
-        var folder = Directory.CreateTempSubdirectory("praetor-snapshot-");
+        var directory = Directory.CreateTempSubdirectory("praetor-snapshot-");
         try
         {
-            await File.WriteAllBytesAsync(Path.Combine(folder.FullName, "a.snap"), await WriteAsync(meta, state));
-            await RunAsync(folder.FullName, "tar", "-xzf a.snap");
-            await RunAsync(folder.FullName, "sha256sum", "--check --strict SHA256SUMS");
+            await File.WriteAllBytesAsync(Path.Combine(directory.FullName, "a.snap"), await WriteAsync(meta, state));
+            await RunAsync(directory.FullName, "tar", "-xzf a.snap");
+            await RunAsync(directory.FullName, "sha256sum", "--check --strict SHA256SUMS");
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 
@@ -69,18 +69,18 @@ public sealed class SnapshotArchiveTests
         var members = await MembersAsync(Real);
         var content = members.Single(member => member.Name == name).Content;
         content[^3] ^= 1; // In meta.json the last digit of the size.
-        await RefusedAsync(await PackAsync(members), because);
+        await RejectedAsync(await PackAsync(members), because);
     }
 
     [Fact]
     public async Task Archive_with_an_extra_file_is_refused()
     {
         var members = await MembersAsync(Real);
-        await RefusedAsync(
+        await RejectedAsync(
             await PackAsync([.. members, new Member("x", [1], default)]),
             "unexpected file \"x\" in snapshot"
         );
-        await RefusedAsync(await PackAsync([.. members, members[0]]), "unexpected file \"meta.json\" in snapshot");
+        await RejectedAsync(await PackAsync([.. members, members[0]]), "unexpected file \"meta.json\" in snapshot");
     }
 
     [Theory]
@@ -91,7 +91,7 @@ public sealed class SnapshotArchiveTests
     {
         var members = await MembersAsync(Real);
         members.RemoveAt(missing);
-        await RefusedAsync(await PackAsync(members), because);
+        await RejectedAsync(await PackAsync(members), because);
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public sealed class SnapshotArchiveTests
     {
         var members = await MembersAsync(Real);
         members[2] = members[2] with { Content = [.. members[2].Content, .. "00  other\n"u8] };
-        await RefusedAsync(await PackAsync(members), "list missing hash for \"other\"");
+        await RejectedAsync(await PackAsync(members), "list missing hash for \"other\"");
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class SnapshotArchiveTests
         }
 
         unpacked.Write("more"u8);
-        await RefusedAsync(Gzip(unpacked.ToArray()), "unexpected data after the end of the archive");
+        await RejectedAsync(Gzip(unpacked.ToArray()), "unexpected data after the end of the archive");
     }
 
     /// <summary>
@@ -137,17 +137,17 @@ public sealed class SnapshotArchiveTests
     [InlineData(9)]
     [InlineData(10_000)]
     public async Task An_archive_without_its_last_bytes_is_refused(int missing) =>
-        await RefusedAsync(Real[..^missing], "unexpected EOF");
+        await RejectedAsync(Real[..^missing], "unexpected EOF");
 
     [Fact]
     public async Task A_wrong_checksum_of_gzip_is_refused() =>
-        await RefusedAsync([.. Real[..^8], (byte)(Real[^8] ^ 1), .. Real[^7..]], "failed to decompress snapshot");
+        await RejectedAsync([.. Real[..^8], (byte)(Real[^8] ^ 1), .. Real[^7..]], "failed to decompress snapshot");
 
     [Fact]
     public async Task Bytes_that_are_not_an_archive_are_refused()
     {
-        await RefusedAsync("not a snapshot at all"u8.ToArray(), "failed to decompress snapshot");
-        await RefusedAsync([], "failed");
+        await RejectedAsync("not a snapshot at all"u8.ToArray(), "failed to decompress snapshot");
+        await RejectedAsync([], "failed");
     }
 
     [Fact]
@@ -208,7 +208,7 @@ public sealed class SnapshotArchiveTests
             test
         );
 
-    private static async Task RefusedAsync(byte[] archive, string because)
+    private static async Task RejectedAsync(byte[] archive, string because)
     {
         var failure = await Assert.ThrowsAsync<SnapshotArchiveException>(() => ReadAsync(archive));
         Assert.Contains(because, failure.Message, StringComparison.Ordinal);
@@ -280,10 +280,10 @@ public sealed class SnapshotArchiveTests
         return output.ToArray();
     }
 
-    private static async Task RunAsync(string folder, string program, string arguments)
+    private static async Task RunAsync(string directory, string program, string arguments)
     {
         using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { WorkingDirectory = folder, RedirectStandardOutput = true }
+            new ProcessStartInfo(program, arguments) { WorkingDirectory = directory, RedirectStandardOutput = true }
         )!;
         await process.WaitForExitAsync();
         Assert.Equal(0, process.ExitCode);

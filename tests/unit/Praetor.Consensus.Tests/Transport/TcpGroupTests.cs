@@ -107,8 +107,8 @@ public sealed class TcpGroupTests
         await fourth.StartAsync();
         var reader = fourth.Server with { Suffrage = Suffrage.NonVoter };
         Assert.Equal(GroupStatus.Done, await leader.Node.PutServerAsync(reader, CancellationToken.None));
-        Assert.Equal(GroupStatus.Refused, await leader.Node.PutServerAsync(reader, CancellationToken.None));
-        Assert.Equal(GroupStatus.Refused, await leader.Node.TransferLeadershipAsync(reader.Id, CancellationToken.None));
+        Assert.Equal(GroupStatus.Rejected, await leader.Node.PutServerAsync(reader, CancellationToken.None));
+        Assert.Equal(GroupStatus.Rejected, await leader.Node.TransferLeadershipAsync(reader.Id, CancellationToken.None));
         await UntilAsync(() => fourth.Node.Applied >= leader.Node.Applied, () => $"{fourth.Node.View}");
         Assert.Equal(10, fourth.Machine.Commands.Count());
 

@@ -157,12 +157,12 @@ internal sealed class TcpMember : IAsyncDisposable
                 socket.Dispose();
                 throw;
             }
-            catch (SocketException refused)
+            catch (SocketException failure)
             {
                 socket.Dispose();
-                throw refused.SocketErrorCode == SocketError.ConnectionRefused
-                    ? new ConnectionRefusedException(refused.Message, refused)
-                    : new IOException(refused.Message, refused);
+                throw failure.SocketErrorCode == SocketError.ConnectionRefused
+                    ? new ConnectionRefusedException(failure.Message, failure)
+                    : new IOException(failure.Message, failure);
             }
         }
     }

@@ -48,8 +48,8 @@ public sealed class CapturedAnswerTests
         catalog.Add(imported, new NodeService { Service = "edge", Port = 7 }, HealthStatus.Passing);
         var capture = Capture.Of(id);
 
-        var answer = new Client(catalog, Client.Settings, now).AskRaw(capture.Question);
+        var response = new Client(catalog, Client.Settings, now).AskRaw(capture.Question);
 
-        Assert.Equal(Convert.ToHexStringLower(capture.Answer), Convert.ToHexStringLower(answer));
+        Assert.Equal(Convert.ToHexStringLower(capture.Answer), Convert.ToHexStringLower(response));
     }
 }

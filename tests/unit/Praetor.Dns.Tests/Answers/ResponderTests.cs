@@ -20,13 +20,13 @@ public sealed class ResponderTests
     {
         _catalog.AddNode("foo", "10.1.0.1", ("empty", ""), ("key", "value"), ("rfc1035-x", "plain text"));
 
-        var answer = Ask("FOO.node.consul", RecordType.A);
+        var response = Ask("FOO.node.consul", RecordType.A);
 
-        Assert.Equal("qr aa rd", answer.Flags);
-        Assert.Equal(["FOO.node.consul. 0 A 10.1.0.1"], answer.Answers);
+        Assert.Equal("qr aa rd", response.Flags);
+        Assert.Equal(["FOO.node.consul. 0 A 10.1.0.1"], response.Answers);
         Assert.Equal(
             ["FOO.node.consul. 0 TXT empty=", "FOO.node.consul. 0 TXT key=value", "FOO.node.consul. 0 TXT plain text"],
-            answer.Extras
+            response.Extras
         );
     }
 
@@ -134,11 +134,11 @@ public sealed class ResponderTests
         _catalog.AddNode("foo", "10.1.0.1");
         _catalog.AddNode("six", "2001:db8::1");
 
-        foreach (var answer in new[] { Ask("foo.node.consul", RecordType.Srv), Ask("six.node.consul", RecordType.A) })
+        foreach (var response in new[] { Ask("foo.node.consul", RecordType.Srv), Ask("six.node.consul", RecordType.A) })
         {
-            Assert.Equal(0, answer.Code);
-            Assert.Empty(answer.Answers);
-            Assert.Empty(answer.Authority);
+            Assert.Equal(0, response.Code);
+            Assert.Empty(response.Answers);
+            Assert.Empty(response.Authority);
         }
 
         Assert.Equal(["six.node.consul. 0 AAAA 2001:db8::1"], Ask("six.node.consul", RecordType.Any).Answers);
@@ -192,10 +192,10 @@ public sealed class ResponderTests
             }
         );
 
-        var answer = Ask("site.service.consul", RecordType.Srv);
+        var response = Ask("site.service.consul", RecordType.Srv);
 
-        Assert.Equal(["site.service.consul. 0 SRV 1 1 81 web.service.consul."], answer.Answers);
-        Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], answer.Extras);
+        Assert.Equal(["site.service.consul. 0 SRV 1 1 81 web.service.consul."], response.Answers);
+        Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], response.Extras);
     }
 
     [Fact]
@@ -209,10 +209,10 @@ public sealed class ResponderTests
         };
         _catalog.Add(_catalog.AddNode("b", "10.1.0.2"), service);
 
-        var answer = Ask("Self.service.consul", RecordType.Srv);
+        var response = Ask("Self.service.consul", RecordType.Srv);
 
-        Assert.Equal(["Self.service.consul. 0 SRV 1 1 81 b.node.dc1.consul."], answer.Answers);
-        Assert.Equal(["b.node.dc1.consul. 0 A 10.1.0.2"], answer.Extras);
+        Assert.Equal(["Self.service.consul. 0 SRV 1 1 81 b.node.dc1.consul."], response.Answers);
+        Assert.Equal(["b.node.dc1.consul. 0 A 10.1.0.2"], response.Extras);
         Assert.Equal(["Self.service.consul. 0 A 10.1.0.2"], Ask("Self.service.consul", RecordType.A).Answers);
     }
 
@@ -267,11 +267,11 @@ public sealed class ResponderTests
     {
         _catalog.Add("foo", "10.1.0.1", "web", 80);
 
-        var answer = Ask(name, RecordType.A);
+        var response = Ask(name, RecordType.A);
 
-        Assert.Equal((3, "qr aa rd"), (answer.Code, answer.Flags));
-        Assert.Empty(answer.Answers);
-        Assert.Equal([Soa], answer.Authority);
+        Assert.Equal((3, "qr aa rd"), (response.Code, response.Flags));
+        Assert.Empty(response.Answers);
+        Assert.Equal([Soa], response.Authority);
     }
 
     [Fact]
@@ -359,7 +359,7 @@ public sealed class ResponderTests
             }
         );
 
-        var answer = Ask("web.service.consul", RecordType.Srv);
+        var response = Ask("web.service.consul", RecordType.Srv);
 
         Assert.Equal(
             [
@@ -367,7 +367,7 @@ public sealed class ResponderTests
                 "web.service.consul. 0 SRV 1 1 82 svc.example.net.",
                 "web.service.consul. 0 SRV 1 2 80 a.node.dc1.consul.",
             ],
-            answer.Answers.Order()
+            response.Answers.Order()
         );
         Assert.Equal(
             [
@@ -375,7 +375,7 @@ public sealed class ResponderTests
                 "a.node.dc1.consul. 0 A 10.1.0.1",
                 "a.node.dc1.consul. 0 TXT k=v",
             ],
-            answer.Extras.Order()
+            response.Extras.Order()
         );
     }
 
@@ -549,10 +549,10 @@ public sealed class ResponderTests
     [Fact]
     public void Names_outside_our_zones_are_refused_without_recursors()
     {
-        var answer = Ask("example.com", RecordType.A, edns: 4096);
+        var response = Ask("example.com", RecordType.A, edns: 4096);
 
-        Assert.Equal((5, "qr rd"), (answer.Code, answer.Flags));
-        Assert.Empty(answer.Extras);
+        Assert.Equal((5, "qr rd"), (response.Code, response.Flags));
+        Assert.Empty(response.Extras);
     }
 
     [Fact]
@@ -562,8 +562,8 @@ public sealed class ResponderTests
 
         var notQuery = Client.Query("foo.node.consul", RecordType.A);
         notQuery[2] |= 2 << 3;
-        var answer = new Client(_catalog, Client.Settings).AskRaw(notQuery);
-        Assert.Equal([0, 7, 0x91, 0x04, 0, 0, 0, 0, 0, 0, 0, 0], answer);
+        var response = new Client(_catalog, Client.Settings).AskRaw(notQuery);
+        Assert.Equal([0, 7, 0x91, 0x04, 0, 0, 0, 0, 0, 0, 0, 0], response);
     }
 
     [Fact]
@@ -596,9 +596,9 @@ public sealed class ResponderTests
         _catalog.Add("a", "10.1.0.1", "web", 80);
         var query = Client.Query("web.service.consul", RecordType.A, 4096, option: [0, 8, 0, 7, 0, 1, 24, 9, 10, 1, 2]);
 
-        var answer = Decoded.Read(new Client(_catalog, Client.Settings).AskRaw(query));
+        var response = Decoded.Read(new Client(_catalog, Client.Settings).AskRaw(query));
 
-        Assert.Equal(["OPT 4096 00080007000118000a0102"], answer.Extras);
+        Assert.Equal(["OPT 4096 00080007000118000a0102"], response.Extras);
     }
 
     /// <summary>Goal: the server learns who asks, and the client where else the answer is good.</summary>
@@ -613,10 +613,10 @@ public sealed class ResponderTests
         byte[] option = subnet.Length == 0 ? [] : [0, 8, .. Convert.FromHexString(subnet)];
         var query = Client.Query("near.query.consul", RecordType.A, 4096, option: option);
 
-        var answer = Decoded.Read(new Client(_catalog, Client.Settings).AskRaw(query));
+        var response = Decoded.Read(new Client(_catalog, Client.Settings).AskRaw(query));
 
-        Assert.Equal(["near.query.consul. 0 A 10.1.0.1"], answer.Answers);
-        Assert.Equal([$"OPT 4096{returned}"], answer.Extras);
+        Assert.Equal(["near.query.consul. 0 A 10.1.0.1"], response.Answers);
+        Assert.Equal([$"OPT 4096{returned}"], response.Extras);
         var request = Assert.IsType<PreparedQueryExecuteRequest>(Assert.Single(_catalog.Requests));
         Assert.Equal((client, ""), (request.Source.IP, request.Source.Node));
     }
@@ -655,9 +655,9 @@ public sealed class ResponderTests
 
         foreach (var name in new[] { "none.query.consul", "unknown.query.consul" })
         {
-            var answer = Ask(name, RecordType.A);
-            Assert.Equal(3, answer.Code);
-            Assert.Equal([Soa], answer.Authority);
+            var response = Ask(name, RecordType.A);
+            Assert.Equal(3, response.Code);
+            Assert.Equal([Soa], response.Authority);
         }
     }
 
@@ -687,9 +687,9 @@ public sealed class ResponderTests
         var query = Client.Query("foo.node.consul", RecordType.A);
         (query[2], query[3]) = ((byte)(asked >> 8), (byte)asked);
 
-        var answer = new Client(_catalog, Client.Settings).AskRaw(query);
+        var response = new Client(_catalog, Client.Settings).AskRaw(query);
 
-        Assert.Equal(answered, (answer[2] << 8) | answer[3]);
+        Assert.Equal(answered, (response[2] << 8) | response[3]);
     }
 
     [Fact]
@@ -729,9 +729,9 @@ public sealed class ResponderTests
             new Random(1)
         );
         var query = Client.Query("web.service.consul", RecordType.Srv, 4096);
-        var answer = new byte[65535];
+        var response = new byte[65535];
         var client = new IPEndPoint(IPAddress.Loopback, 4000).Serialize();
-        void Ask() => responder.Begin(query, Transport.Udp, client, answer, CancellationToken.None);
+        void Ask() => responder.Begin(query, Transport.Udp, client, response, CancellationToken.None);
         Ask();
 
         var before = GC.GetAllocatedBytesForCurrentThread();

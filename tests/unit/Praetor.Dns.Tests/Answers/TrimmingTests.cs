@@ -54,7 +54,7 @@ public sealed class TrimmingTests
                 it =>
                 {
                     var part = Decoded.Read(it.AskRaw(Transport.Udp));
-                    var targets = part.Answers.Select(answer => answer.Split(' ')[^1]).ToList();
+                    var targets = part.Answers.Select(response => response.Split(' ')[^1]).ToList();
                     var owners = Records(part).Select(extra => extra.Split(' ')[0]);
                     Assert.Equal(targets.SelectMany(target => Enumerable.Repeat(target, it.Metas + 1)), owners);
                 },
@@ -103,9 +103,9 @@ public sealed class TrimmingTests
         var it = new Case(20, 5, 0, edns, RecordType.A, 5, false, false);
         var settings = it.Settings with { ARecordLimit = 2 };
 
-        var answer = Decoded.Read(it.AskRaw(Transport.Udp, settings));
+        var response = Decoded.Read(it.AskRaw(Transport.Udp, settings));
 
-        Assert.Equal(count, answer.Answers.Count);
+        Assert.Equal(count, response.Answers.Count);
         Assert.Equal(count, Decoded.Read(it.AskRaw(Transport.Tcp, settings)).Answers.Count);
     }
 
@@ -151,14 +151,14 @@ public sealed class TrimmingTests
             [.. Enumerable.Range(0, 40).Select(i => ($"key{i}", "a value of some length"))]
         );
 
-        var answer = new Client(catalog, Client.Settings with { EnableTruncate = true }).Ask(
+        var response = new Client(catalog, Client.Settings with { EnableTruncate = true }).Ask(
             "foo.node.consul",
             RecordType.A
         );
 
-        Assert.Equal("qr aa tc rd", answer.Flags);
-        Assert.Equal(["foo.node.consul. 0 A 10.1.0.1"], answer.Answers);
-        Assert.Empty(answer.Extras);
+        Assert.Equal("qr aa tc rd", response.Flags);
+        Assert.Equal(["foo.node.consul. 0 A 10.1.0.1"], response.Answers);
+        Assert.Empty(response.Extras);
     }
 
     [Fact]
@@ -197,10 +197,10 @@ public sealed class TrimmingTests
             catalog.Add($"n{i}", $"10.1.0.{i}", "web", i, HealthStatus.Passing);
         }
 
-        var answer = new Client(catalog, Client.Settings).Ask("web.service.consul", RecordType.A, edns: 800);
+        var response = new Client(catalog, Client.Settings).Ask("web.service.consul", RecordType.A, edns: 800);
 
-        Assert.InRange(answer.Answers.Count, 10, 99);
-        Assert.Contains(answer.Extras, extra => extra.StartsWith("OPT", StringComparison.Ordinal));
+        Assert.InRange(response.Answers.Count, 10, 99);
+        Assert.Contains(response.Extras, extra => extra.StartsWith("OPT", StringComparison.Ordinal));
     }
 
     /// <summary>The extras that are records of something: EDNS is none.</summary>

@@ -47,7 +47,7 @@ internal sealed class Client(FakeCatalog catalog, DnsSettings settings, long now
     public byte[] AskRaw(ReadOnlySpan<byte> packet, Transport transport = Transport.Udp)
     {
         var beginning = _responder.Begin(packet, transport, Sender, _answer, CancellationToken.None);
-        Assert.True(beginning.IsAnswered, "the catalog answers at once");
+        Assert.True(beginning.HasResponse, "the catalog answers at once");
         return _answer[..beginning.Length];
     }
 

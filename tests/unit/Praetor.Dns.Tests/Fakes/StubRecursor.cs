@@ -13,10 +13,10 @@ internal sealed class StubRecursor : IAsyncDisposable
     private readonly Func<byte[], IEnumerable<byte[]>> _answer;
     private readonly Task _running;
 
-    /// <param name="answer">The messages that it sends for a question; none if it stays silent.</param>
-    public StubRecursor(Func<byte[], IEnumerable<byte[]>> answer)
+    /// <param name="response">The messages that it sends for a question; none if it stays silent.</param>
+    public StubRecursor(Func<byte[], IEnumerable<byte[]>> response)
     {
-        _answer = answer;
+        _answer = response;
         var sockets = DnsSockets.Open(new IPEndPoint(IPAddress.Loopback, 0), threads: 1);
         (_tcp, _udp, Address) = (sockets.Tcp, sockets.Udp[0], sockets.Address);
         _running = Task.WhenAll(AnswerOverUdpAsync(), AnswerOverTcpAsync());

@@ -45,10 +45,10 @@ public sealed class DnsServerTests : IAsyncDisposable
         {
             await client.SendAsync(Client.Query("web.service.consul", RecordType.A, id: id));
 
-            var answer = await ReceiveAsync(client);
+            var response = await ReceiveAsync(client);
 
-            Assert.Equal(id, answer.Id);
-            Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], answer.Answers);
+            Assert.Equal(id, response.Id);
+            Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], response.Answers);
         }
     }
 
@@ -169,8 +169,8 @@ public sealed class DnsServerTests : IAsyncDisposable
         Assert.Equal(2, (await ReceiveAsync(other)).Id);
 
         delay.SetResult();
-        var answer = await ReceiveAsync(waiting);
-        Assert.Equal((1, 1), (answer.Id, answer.Answers.Count));
+        var response = await ReceiveAsync(waiting);
+        Assert.Equal((1, 1), (response.Id, response.Answers.Count));
     }
 
     [Fact]

@@ -38,8 +38,8 @@ public sealed class DnsFuzzTests
     public void Decoder_survives_broken_answers()
     {
         var captures = Capture.All.ToList();
-        var compressed = new RecursorAnswer(Client.Settings);
-        var plain = new RecursorAnswer(Client.Settings with { DisableCompression = true });
+        var compressed = new RecursorResponse(Client.Settings);
+        var plain = new RecursorResponse(Client.Settings with { DisableCompression = true });
         var buffer = new byte[1 << 20];
         DecoderFuzz.Run(
             [.. captures.Select(static it => it.Answer)],

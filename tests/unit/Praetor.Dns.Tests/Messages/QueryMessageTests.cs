@@ -86,10 +86,10 @@ public sealed class QueryMessageTests
             .Sample(
                 (packet, transport) =>
                 {
-                    var answer = client.AskRaw(packet, transport);
-                    if (answer.Length > 0)
+                    var response = client.AskRaw(packet, transport);
+                    if (response.Length > 0)
                     {
-                        var decoded = Decoded.Read(answer);
+                        var decoded = Decoded.Read(response);
                         Assert.Equal((ushort)((packet[0] << 8) | packet[1]), decoded.Id);
                         Assert.StartsWith("qr", decoded.Flags, StringComparison.Ordinal);
                     }

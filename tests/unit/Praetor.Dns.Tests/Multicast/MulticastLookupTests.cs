@@ -30,7 +30,7 @@ public sealed class MulticastLookupTests
         var asked = await responder.ReceiveFromAsync(question, new IPEndPoint(IPAddress.Any, 0), cancellationToken);
         var query = question.AsMemory(0, asked.ReceivedBytes);
         foreach (
-            var answer in new[]
+            var response in new[]
             {
                 Answer(query, 1),
                 Answer(query, 2),
@@ -40,7 +40,7 @@ public sealed class MulticastLookupTests
             }
         )
         {
-            await responder.SendToAsync(answer, asked.RemoteEndPoint, cancellationToken);
+            await responder.SendToAsync(response, asked.RemoteEndPoint, cancellationToken);
         }
 
         Assert.Equal(["10.0.0.1:8301", "10.0.0.2:8301"], (await finding).Select(static it => it.ToString()));

@@ -31,16 +31,16 @@ public sealed class RecursorTests
         await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
         var question = Client.Query(name, RecordType.A, id: 77);
 
-        var answer = await AskAsync(question, Enum.Parse<Transport>(transport), recursor.Address);
+        var response = await AskAsync(question, Enum.Parse<Transport>(transport), recursor.Address);
 
-        Assert.Equal(Reply.ToHosts(question), answer);
+        Assert.Equal(Reply.ToHosts(question), response);
         Assert.Equal(question[2..], Assert.Single(recursor.Questions)[2..]);
     }
 
     [Fact]
     public async Task The_next_recursor_is_asked_where_one_refuses_fails_or_is_silent()
     {
-        await using var refusing = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
+        await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
         await using var silent = new StubRecursor(_ =>
         {
             _clock.Advance(RecursorTimeout);
@@ -50,23 +50,23 @@ public sealed class RecursorTests
         var closed = new IPEndPoint(IPAddress.Loopback, 1);
         var question = Client.Query("www.example.org", RecordType.A);
 
-        var answer = await AskAsync(question, Transport.Udp, refusing.Address, silent.Address, closed, knowing.Address);
+        var response = await AskAsync(question, Transport.Udp, rejecting.Address, silent.Address, closed, knowing.Address);
 
-        Assert.Equal(Reply.Empty(question, ResponseCode.NameError), answer);
-        Assert.Equal((1, 1), (refusing.Questions.Count, silent.Questions.Count));
+        Assert.Equal(Reply.Empty(question, ResponseCode.NameError), response);
+        Assert.Equal((1, 1), (rejecting.Questions.Count, silent.Questions.Count));
     }
 
     [Fact]
     public async Task Question_gets_SERVFAIL_when_every_recursor_refuses()
     {
-        await using var refusing = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
+        await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
 
         foreach (var name in new[] { "www.example.org", "9.9.9.9.in-addr.arpa" })
         {
-            var answer = Decoded.Read(
-                await AskAsync(Client.Query(name, RecordType.A), Transport.Udp, refusing.Address)
+            var response = Decoded.Read(
+                await AskAsync(Client.Query(name, RecordType.A), Transport.Udp, rejecting.Address)
             );
-            Assert.Equal((2, "qr rd ra"), (answer.Code, answer.Flags));
+            Assert.Equal((2, "qr rd ra"), (response.Code, response.Flags));
         }
     }
 
@@ -117,9 +117,9 @@ public sealed class RecursorTests
         await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
         _catalog.AddNode("ext", "www.example.org");
 
-        var answer = await AskAsync(Client.Query("ext.node.consul", RecordType.Any), Transport.Tcp, recursor.Address);
+        var response = await AskAsync(Client.Query("ext.node.consul", RecordType.Any), Transport.Tcp, recursor.Address);
 
-        Assert.Equal(Reply.Types, ReplyMessage.AnswerSection(answer).Skip(1).Select(static it => it.Type));
+        Assert.Equal(Reply.Types, ReplyMessage.AnswerSection(response).Skip(1).Select(static it => it.Type));
     }
 
     [Fact]
@@ -129,7 +129,7 @@ public sealed class RecursorTests
         {
             var buffer = new byte[4096];
             var settings = Client.Settings with { DisableCompression = disableCompression };
-            return buffer[..new RecursorAnswer(settings).Write(reply, sizeMax, buffer)];
+            return buffer[..new RecursorResponse(settings).Write(reply, sizeMax, buffer)];
         }
 
         var compressed = Reply.ToHosts(Client.Query("www.example.org", RecordType.A));
@@ -181,14 +181,14 @@ public sealed class RecursorTests
             TimeProvider.System,
             new Random(1)
         );
-        var answer = new byte[65535];
-        var beginning = responder.Begin(question, transport, Sender, answer, CancellationToken.None);
-        if (beginning.IsAnswered)
+        var response = new byte[65535];
+        var beginning = responder.Begin(question, transport, Sender, response, CancellationToken.None);
+        if (beginning.HasResponse)
         {
-            return answer[..beginning.Length];
+            return response[..beginning.Length];
         }
 
         var found = await beginning.Finding;
-        return answer[..responder.Finish(question, transport, found, answer)];
+        return response[..responder.Finish(question, transport, found, response)];
     }
 }

@@ -133,7 +133,7 @@ public sealed class GoFlagSetTests
     [InlineData("-meta=x", "invalid value \"x\" for flag -meta: Missing \"=\" value in argument: x")]
     public void Refusals_are_in_the_words_of_Go(string argument, string error)
     {
-        Assert.Equal(FlagOutcome.Refused, _set.Parse([argument]));
+        Assert.Equal(FlagOutcome.Rejected, _set.Parse([argument]));
         Assert.Equal(error, _set.Error);
     }
 

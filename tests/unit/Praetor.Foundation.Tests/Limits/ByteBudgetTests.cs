@@ -78,5 +78,5 @@ public sealed class ByteBudgetTests
         Assert.Equal(["newer"], disconnected);
     }
 
-    private BudgetClaim ClaimOf(string token) => _queue.ClientOf(ClientId.OfToken(token)).NewClaim(bytesFree: 0);
+    private BudgetClaim ClaimOf(string token) => _queue.GetClient(ClientId.OfToken(token)).NewClaim(bytesFree: 0);
 }

@@ -232,8 +232,8 @@ public sealed class FairQueueTests
             close: null
         );
 
-    private QueueClient Token(string accessor) => _queue.ClientOf(ClientId.OfToken(accessor));
+    private QueueClient Token(string accessor) => _queue.GetClient(ClientId.OfToken(accessor));
 
     private QueueClient Anonymous(int address) =>
-        _queue.ClientOf(ClientId.OfAddress(new IPAddress(address), ClientLevel.Anonymous));
+        _queue.GetClient(ClientId.OfAddress(new IPAddress(address), ClientLevel.Anonymous));
 }

@@ -14,7 +14,7 @@ public sealed class KeptEncodingsTests
 
         foreach (var record in records)
         {
-            kept.Of(record, static _ => new byte[100], static it => it.Length);
+            kept.GetOrAdd(record, static _ => new byte[100], static it => it.Length);
         }
 
         Assert.Equal(["c", "d"], records.Where(it => kept.Find(it) is not null));

@@ -28,7 +28,7 @@ public sealed class MemoryAccountTests
     [Fact]
     public void Anonymous_clients_leave_room_for_the_queries_of_a_busy_token()
     {
-        Fill(_queue.ClientOf(ClientId.OfAddress(null, ClientLevel.Anonymous)), RequestKind.Brief);
+        Fill(_queue.GetClient(ClientId.OfAddress(null, ClientLevel.Anonymous)), RequestKind.Brief);
 
         Assert.InRange(Fill(Token("busy"), RequestKind.BlockingQuery), 1000, 10_000);
     }
@@ -81,7 +81,7 @@ public sealed class MemoryAccountTests
     {
         for (var number = 0; number < 100; number++)
         {
-            Fill(_queue.ClientOf(ClientId.OfAddress(new IPAddress(number))), RequestKind.Exempt);
+            Fill(_queue.GetClient(ClientId.OfAddress(new IPAddress(number))), RequestKind.Exempt);
             Fill(Token($"{number}"), RequestKind.Read);
             Fill(Token($"{number}"), RequestKind.LockQuery);
         }
@@ -133,5 +133,5 @@ public sealed class MemoryAccountTests
         return count;
     }
 
-    private QueueClient Token(string accessor) => _queue.ClientOf(accessor, address: null);
+    private QueueClient Token(string accessor) => _queue.GetClient(accessor, address: null);
 }

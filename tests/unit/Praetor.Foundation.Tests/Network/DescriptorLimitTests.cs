@@ -11,12 +11,12 @@ public sealed class DescriptorLimitTests
     [Theory]
     [InlineData(1024, 768)]
     [InlineData(100_000, 99_488)]
-    public void Connections_leave_descriptors_for_files(int openFilesMax, int firstRefused)
+    public void Connections_leave_descriptors_for_files(int openFilesMax, int firstRejected)
     {
         using var log = new LogRecorder();
         var limit = new DescriptorLimit(openFilesMax, new ManualClock(), new Logger<DescriptorLimit>(log));
-        Assert.True(limit.Allows(firstRefused - 1));
-        Assert.False(limit.Allows(firstRefused));
+        Assert.True(limit.Allows(firstRejected - 1));
+        Assert.False(limit.Allows(firstRejected));
     }
 
     [Fact]

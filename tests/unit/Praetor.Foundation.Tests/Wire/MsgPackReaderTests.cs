@@ -69,18 +69,18 @@ public sealed class MsgPackReaderTests
     [InlineData("cfffffffffffffffff", "msgpack: an integer that needs 64 bits and a sign at byte 0")]
     [InlineData("a161", "msgpack: code 0xa1 instead of an integer at byte 0")]
     public void Invalid_integer_is_refused_with_its_offset(string hex, string message) =>
-        Refuses(hex, message, (ref MsgPackReader reader) => reader.ReadInt64());
+        Rejects(hex, message, (ref MsgPackReader reader) => reader.ReadInt64());
 
     [Theory]
     [InlineData("ff", "msgpack: a negative integer at byte 0")]
     public void Negative_value_is_refused_as_an_unsigned_integer(string hex, string message) =>
-        Refuses(hex, message, (ref MsgPackReader reader) => reader.ReadUInt64());
+        Rejects(hex, message, (ref MsgPackReader reader) => reader.ReadUInt64());
 
     [Theory]
     [InlineData("ce80000000")]
     [InlineData("d3ffffffff7fffffff")]
     public void Value_over_32_bits_is_refused_as_an_Int32(string hex) =>
-        Refuses(hex, "msgpack: an integer over 32 bits at byte 0", (ref MsgPackReader reader) => reader.ReadInt32());
+        Rejects(hex, "msgpack: an integer over 32 bits at byte 0", (ref MsgPackReader reader) => reader.ReadInt32());
 
     [Theory]
     [InlineData("dbffffffff61", "msgpack: a length of 4294967295 with 1 bytes left at byte 0")]
@@ -88,18 +88,18 @@ public sealed class MsgPackReaderTests
     [InlineData("da00", "msgpack: the end at byte 1")]
     [InlineData("01", "msgpack: code 0x01 instead of text or bytes at byte 0")]
     public void Length_beyond_the_input_is_refused(string hex, string message) =>
-        Refuses(hex, message, (ref MsgPackReader reader) => reader.ReadString());
+        Rejects(hex, message, (ref MsgPackReader reader) => reader.ReadString());
 
     [Theory]
     [InlineData("dfffffffff0102")]
     [InlineData("de00020102")]
     public void Map_count_beyond_the_input_is_refused(string hex)
     {
-        var refusal = Assert.Throws<WireFormatException>(() =>
+        var rejection = Assert.Throws<WireFormatException>(() =>
             Reading(hex, (ref MsgPackReader reader) => reader.EnterMap())
         );
-        Assert.Contains("a count of", refusal.Message, StringComparison.Ordinal);
-        Assert.Equal(0, refusal.Offset);
+        Assert.Contains("a count of", rejection.Message, StringComparison.Ordinal);
+        Assert.Equal(0, rejection.Offset);
     }
 
     [Fact]
@@ -167,7 +167,7 @@ public sealed class MsgPackReaderTests
         return kind;
     }
 
-    private static void Refuses(string hex, string message, Read read) =>
+    private static void Rejects(string hex, string message, Read read) =>
         Assert.Equal(message, Assert.Throws<WireFormatException>(() => Reading(hex, read)).Message);
 
     private static object? Reading(string hex, Read read)

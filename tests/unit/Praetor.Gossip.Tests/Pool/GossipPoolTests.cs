@@ -59,7 +59,7 @@ public sealed class GossipPoolTests
                     && members[0].StatusOf(members[2]) == MemberStatus.Failed
             );
             var view = members[0].Pool.View;
-            Assert.Equal((1, 1), (view.CountOf(MemberStatus.Left), view.CountOf(MemberStatus.Failed)));
+            Assert.Equal((1, 1), (view.CountMembers(MemberStatus.Left), view.CountMembers(MemberStatus.Failed)));
             Assert.Equal(["node-2"], Changes(members[0], MemberChange.Left, MemberChange.Failed)[..1]);
         });
 
@@ -82,7 +82,7 @@ public sealed class GossipPoolTests
             var members = await world.StartPoolAsync(4);
             await members[2].StopAsync();
             await members[3].StopAsync();
-            await world.UntilAsync("two have failed", () => members[0].Pool.View.CountOf(MemberStatus.Failed) == 2);
+            await world.UntilAsync("two have failed", () => members[0].Pool.View.CountMembers(MemberStatus.Failed) == 2);
             await members[0].Pool.ForceLeaveAsync("node-3", prune: false, CancellationToken.None);
             await members[0].Pool.ForceLeaveAsync("node-4", prune: true, CancellationToken.None);
             Assert.Equal(MemberStatus.Left, members[0].StatusOf(members[2]));
@@ -316,7 +316,7 @@ public sealed class GossipPoolTests
             await first.StopAsync();
             using var file = SnapshotFile.Open(disk, "local.snapshot", rejoinsAfterLeave: false);
             Assert.Equal(["node-1", "node-2"], file.State.Members.Keys);
-            Assert.Equal(11ul, file.State.TimeOf(SnapshotClock.Events));
+            Assert.Equal(11ul, file.State.ToTime(SnapshotClock.Events));
         });
 
     [Fact]

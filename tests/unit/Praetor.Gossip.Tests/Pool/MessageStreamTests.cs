@@ -125,13 +125,13 @@ public sealed class MessageStreamTests
             isResponse: false
         );
 
-        var refusal = await Record.ExceptionAsync(() =>
+        var rejection = await Record.ExceptionAsync(() =>
             new MessageStream(codec, budget, IPAddress.Parse(from), new AsyncSlots(1))
                 .ReadAsync(new Pieces(bytes, bytes.Length), isResponse: false, Same, CancellationToken.None)
                 .AsTask()
         );
 
-        Assert.Equal(isRead ? null : "too many bytes on streams at once", refusal?.Message);
+        Assert.Equal(isRead ? null : "too many bytes on streams at once", rejection?.Message);
     }
 
     [Fact]

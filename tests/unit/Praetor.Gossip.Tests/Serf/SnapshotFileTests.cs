@@ -21,9 +21,9 @@ public sealed class SnapshotFileTests
 
         Assert.Equal(["n1", "n2", "n4", "n5"], file.State.Members.Keys);
         Assert.Equal("127.0.0.2:7946", file.State.Members["n2"].ToString());
-        Assert.Equal(12ul, file.State.TimeOf(SnapshotClock.Members));
-        Assert.Equal(2ul, file.State.TimeOf(SnapshotClock.Events));
-        Assert.Equal(6ul, file.State.TimeOf(SnapshotClock.Queries));
+        Assert.Equal(12ul, file.State.ToTime(SnapshotClock.Members));
+        Assert.Equal(2ul, file.State.ToTime(SnapshotClock.Events));
+        Assert.Equal(6ul, file.State.ToTime(SnapshotClock.Queries));
     }
 
     [Theory]
@@ -37,7 +37,7 @@ public sealed class SnapshotFileTests
         using var file = SnapshotFile.Open(disk, FileName, rejoins);
 
         Assert.Equal(members, file.State.Members.Count);
-        Assert.Equal(7ul, file.State.TimeOf(SnapshotClock.Members));
+        Assert.Equal(7ul, file.State.ToTime(SnapshotClock.Members));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class SnapshotFileTests
 
         using var again = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
         Assert.Equal(["n2", "n3"], again.State.Members.Keys);
-        Assert.Equal(5ul, again.State.TimeOf(SnapshotClock.Members));
+        Assert.Equal(5ul, again.State.ToTime(SnapshotClock.Members));
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class SnapshotFileTests
         using var onDisk = disk.OpenRead(FileName);
         Assert.InRange(onDisk.Length, 1, 128 * 1024 + 100);
         Assert.Equal(10, again.State.Members.Count);
-        Assert.Equal(20_000ul, again.State.TimeOf(SnapshotClock.Events));
+        Assert.Equal(20_000ul, again.State.ToTime(SnapshotClock.Events));
     }
 
     [Fact]

@@ -69,7 +69,7 @@ public sealed class StateExchangeTests
     [Fact]
     public void A_pool_that_is_refused_is_not_merged()
     {
-        var bench = new SwimBench { MergeRefusal = "another datacenter" };
+        var bench = new SwimBench { MergeRejection = "another datacenter" };
         bench.Step(new SwimInput.Join(1, At(2)));
         bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[0].Stream, State(Node(2))));
 

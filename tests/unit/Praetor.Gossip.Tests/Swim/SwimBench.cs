@@ -50,7 +50,7 @@ internal sealed class SwimBench : ISwimDelegate
 
     public bool IsAdmitting { get; set; } = true;
 
-    public string? MergeRefusal { get; set; }
+    public string? MergeRejection { get; set; }
 
     public static GossipAddress At(int node) => new(new IPAddress([10, 0, 0, (byte)node]), 7946);
 
@@ -143,7 +143,7 @@ internal sealed class SwimBench : ISwimDelegate
 
     bool ISwimDelegate.Admits(SwimMember member) => IsAdmitting;
 
-    string? ISwimDelegate.FaultOfMerge(IReadOnlyList<SwimMember> members) => MergeRefusal;
+    string? ISwimDelegate.ValidateMerge(IReadOnlyList<SwimMember> members) => MergeRejection;
 
     byte[] ISwimDelegate.LocalState(bool isJoin) => [9];
 

@@ -89,9 +89,9 @@ public sealed class LayerTests
     {
         var packet = Codec(Labelled(theirs)).Seal([Message], withChecksum: false);
 
-        var refusal = Assert.Throws<GossipFormatException>(() => Codec(Labelled(ours)).Open(packet));
+        var rejection = Assert.Throws<GossipFormatException>(() => Codec(Labelled(ours)).Open(packet));
 
-        Assert.Equal(GossipFault.Label, refusal.Fault);
+        Assert.Equal(GossipFault.Label, rejection.Fault);
     }
 
     [Fact]

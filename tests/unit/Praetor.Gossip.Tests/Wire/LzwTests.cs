@@ -45,9 +45,9 @@ public sealed class LzwTests
     {
         var compressed = Fold(new byte[1_000_000]);
 
-        var refusal = Assert.Throws<GossipFormatException>(() => LzwDecoder.Decode(compressed, 65_535));
+        var rejection = Assert.Throws<GossipFormatException>(() => LzwDecoder.Decode(compressed, 65_535));
 
-        Assert.Equal(GossipFault.TooLarge, refusal.Fault);
+        Assert.Equal(GossipFault.TooLarge, rejection.Fault);
     }
 
     [Theory]
@@ -57,10 +57,10 @@ public sealed class LzwTests
     [InlineData("00ff0f", "before it is defined")]
     public void Malformed_streams_are_refused(string hex, string because)
     {
-        var refusal = Assert.Throws<GossipFormatException>(() => LzwDecoder.Decode(Convert.FromHexString(hex), 100));
+        var rejection = Assert.Throws<GossipFormatException>(() => LzwDecoder.Decode(Convert.FromHexString(hex), 100));
 
-        Assert.Equal(GossipFault.Malformed, refusal.Fault);
-        Assert.Contains(because, refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(GossipFault.Malformed, rejection.Fault);
+        Assert.Contains(because, rejection.Message, StringComparison.Ordinal);
     }
 
     private static byte[] Fold(byte[] bytes)

@@ -154,7 +154,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
             new() { ID = "b", Token = "secret" },
             _stop.Token
         );
-        var refused = await _client.CallAsync(
+        var rejected = await _client.CallAsync(
             _address,
             OperatorMethods.TransferLeader,
             new() { ID = "b" },
@@ -162,7 +162,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         );
 
         Assert.Null(done.Error);
-        Assert.Equal(RpcError.PermissionDenied, refused.Error);
+        Assert.Equal(RpcError.PermissionDenied, rejected.Error);
     }
 
     /// <summary>With the headers as Consul's agents write them.</summary>
@@ -250,7 +250,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
                     AllowStale: true,
                     MaxQueryTime.Nanoseconds: 600_000_000_000
                 } query
-                ? (RpcResult<TReply>)(object)RpcResult.Of(new IndexedTrustBundles { Index = query.MinQueryIndex + 1 })
+                ? (RpcResult<TReply>)(object)RpcResult.Success(new IndexedTrustBundles { Index = query.MinQueryIndex + 1 })
             : RpcError.PermissionDenied
         );
 

@@ -25,15 +25,15 @@ public sealed class DynamicMessageTests
     [Fact]
     public void Configuration_that_no_server_can_have_stored_is_refused()
     {
-        Exception? refusal = null;
+        Exception? rejection = null;
         var thread = new Thread(
-            () => refusal = Record.Exception(() => DynamicMessage.ToMap(DynamicMessage.ToBytes(Nested(1100)))),
+            () => rejection = Record.Exception(() => DynamicMessage.ToMap(DynamicMessage.ToBytes(Nested(1100)))),
             maxStackSize: 4 * 1024 * 1024
         );
         thread.Start();
         thread.Join();
 
-        Assert.IsType<InvalidProtocolBufferException>(refusal);
+        Assert.IsType<InvalidProtocolBufferException>(rejection);
     }
 
     private static Dictionary<string, object?> Nested(int depth) =>

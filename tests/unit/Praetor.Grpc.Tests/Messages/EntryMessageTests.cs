@@ -28,7 +28,7 @@ public sealed class EntryMessageTests
             static row =>
             {
                 var (written, index) = (row.GetProperty("written"), row.GetProperty("index").GetUInt64());
-                var kind = ConfigEntryKinds.Of($"{written.GetProperty("Kind")}");
+                var kind = ConfigEntryKinds.Get($"{written.GetProperty("Kind")}");
                 var text = (ObjectNode)JsonTree.ReadFirst(Encoding.UTF8.GetBytes(written.GetRawText()));
                 Assert.True(
                     ConfigEntryText.TryRead(
@@ -67,7 +67,7 @@ public sealed class EntryMessageTests
 
         Assert.Equal(
             "11{3{1{73} 2{1{2{72} 4{}}}}} 1=8 2{67} 3{} 4{}",
-            Describe(EntryMessage.Of(ConfigEntry.Of(bound.Kind, bound)).ToByteArray())
+            Describe(EntryMessage.Of(ConfigEntry.Create(bound.Kind, bound)).ToByteArray())
         );
     }
 

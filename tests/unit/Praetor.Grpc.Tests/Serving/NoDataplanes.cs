@@ -10,7 +10,7 @@ namespace Praetor.Grpc.Tests.Serving;
 /// </summary>
 internal sealed class NoDataplanes : IDataplaneCalls
 {
-    public ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken) =>
+    public ValueTask<RpcError?> AuthorizeFeaturesAsync(string token, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
     public IAsyncEnumerable<RpcResult<IndexedCARoots>> WatchRootsAsync(

@@ -18,14 +18,14 @@ public sealed class ReplyWriterTests : IAsyncDisposable
         Assert.True(other.TryResize(1 << 20));
 
         using var streamed = _server.Client.Streamed(Large, cancellationToken: _server.Limit);
-        var refusals = new[]
+        var rejections = new[]
         {
             await Assert.ThrowsAsync<RpcException>(() => streamed.ResponseStream.MoveNext()),
             await Assert.ThrowsAsync<RpcException>(async () => await _server.Client.OnceAsync(Large)),
         };
         var small = await _server.Client.OnceAsync(EchoServer.PayloadOf(1000));
 
-        Assert.All(refusals, static it => Assert.Equal(StatusCode.ResourceExhausted, it.StatusCode));
+        Assert.All(rejections, static it => Assert.Equal(StatusCode.ResourceExhausted, it.StatusCode));
         Assert.Equal(1000, small.Content.Length);
 
         other.Dispose();

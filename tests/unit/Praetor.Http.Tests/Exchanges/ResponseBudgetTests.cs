@@ -20,13 +20,13 @@ public sealed class ResponseBudgetTests
     [Theory]
     [InlineData("GET", typeof(BadHttpRequestException))]
     [InlineData("PUT", typeof(ConnectionResetException))]
-    public async Task Large_answer_counts_for_the_budget_until_its_request_ends(string method, Type refusal)
+    public async Task Large_answer_counts_for_the_budget_until_its_request_ends(string method, Type rejection)
     {
         using var first = Begin(method);
         using var second = Begin(method);
         await RespondAsync(first, 100_000);
 
-        await Assert.ThrowsAsync(refusal, () => RespondAsync(second, 100_000));
+        await Assert.ThrowsAsync(rejection, () => RespondAsync(second, 100_000));
         await RespondAsync(second, 1000);
         first.End();
 
@@ -38,9 +38,9 @@ public sealed class ResponseBudgetTests
     {
         using var exchange = Begin("GET");
 
-        var refusal = await Assert.ThrowsAsync<BadHttpRequestException>(() => RespondAsync(exchange, 200_000));
+        var rejection = await Assert.ThrowsAsync<BadHttpRequestException>(() => RespondAsync(exchange, 200_000));
 
-        Assert.Equal((500, WellKnownErrors.ReplyTooLong), (refusal.StatusCode, refusal.Message));
+        Assert.Equal((500, WellKnownErrors.ReplyTooLong), (rejection.StatusCode, rejection.Message));
     }
 
     /// <summary>Bug: the 250 requests of one connection could hold 500 MiB of headers.</summary>
@@ -51,7 +51,7 @@ public sealed class ResponseBudgetTests
         features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
         using var exchange = new ApiExchange();
         exchange.Begin(features);
-        Assert.True(exchange.TryLease(_queue.ClientOf("", address: null), RequestKind.Read));
+        Assert.True(exchange.TryLease(_queue.GetClient("", address: null), RequestKind.Read));
         exchange.RequestHeaders["x"] = new string('x', 1 << 20);
 
         Assert.Throws<BadHttpRequestException>(exchange.HoldHead);
@@ -65,17 +65,17 @@ public sealed class ResponseBudgetTests
         using var second = Begin("GET");
         var reply = new IndexedDirEntries();
         ReplyCopies.Add(reply, 300_000);
-        first.Keep(KvMethods.List, RpcResult.Of(reply));
+        first.Keep(KvMethods.List, RpcResult.Success(reply));
 
         // Bug: a reply that 64 requests shared counted 64 times.
-        second.Keep(KvMethods.List, RpcResult.Of(reply));
+        second.Keep(KvMethods.List, RpcResult.Success(reply));
         reply = new IndexedDirEntries();
         ReplyCopies.Add(reply, 300_000);
 
-        var refusal = Assert.Throws<BadHttpRequestException>(() => second.Keep(KvMethods.List, RpcResult.Of(reply)));
+        var rejection = Assert.Throws<BadHttpRequestException>(() => second.Keep(KvMethods.List, RpcResult.Success(reply)));
         first.End();
 
-        Assert.Equal((429, 0L), (refusal.StatusCode, _queue.Memory.Buffers.Held));
+        Assert.Equal((429, 0L), (rejection.StatusCode, _queue.Memory.Buffers.Held));
     }
 
     // The writer asks for three bytes for each character.
@@ -89,7 +89,7 @@ public sealed class ResponseBudgetTests
     {
         var exchange = new ApiExchange();
         exchange.Begin(RequestFeatures.Of(method));
-        Assert.True(exchange.TryLease(_queue.ClientOf("", address: null), RequestKind.Read));
+        Assert.True(exchange.TryLease(_queue.GetClient("", address: null), RequestKind.Read));
         return exchange;
     }
 }

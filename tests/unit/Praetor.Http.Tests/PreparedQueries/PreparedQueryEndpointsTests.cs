@@ -68,11 +68,11 @@ public sealed class PreparedQueryEndpointsTests
     public async Task Each_path_names_the_methods_that_it_takes(string path, string methods)
     {
         await using var agent = await StartAsync();
-        using var refused = await agent.Client.PostAsync(path, null);
+        using var rejected = await agent.Client.PostAsync(path, null);
         using var options = await agent.Client.SendAsync(new HttpRequestMessage(HttpMethod.Options, path));
 
-        Assert.Equal(HttpStatusCode.MethodNotAllowed, refused.StatusCode);
-        Assert.Equal(methods, string.Join(',', refused.Content.Headers.Allow));
+        Assert.Equal(HttpStatusCode.MethodNotAllowed, rejected.StatusCode);
+        Assert.Equal(methods, string.Join(',', rejected.Content.Headers.Allow));
         Assert.Equal(HttpStatusCode.OK, options.StatusCode);
         Assert.Equal("OPTIONS," + methods, string.Join(',', options.Content.Headers.Allow));
     }

@@ -30,14 +30,14 @@ public sealed class ConfigEntryReferenceTests
     public void Example_is_a_valid_config_entry(string name)
     {
         var page = Assert.Single(ConfigEntryPage.All, it => it.Kind == name);
-        var kind = ConfigEntryKinds.Of(name);
+        var kind = ConfigEntryKinds.Get(name);
 
         Assert.True(HclTree.TryRead(WithCertificate(page.Example), out var tree, out _));
         Assert.True(ConfigEntryText.TryReadKind(tree, out var stated, out var fault), fault);
         Assert.Equal(name, stated);
         Assert.True(ConfigEntryText.TryRead(kind, tree, out var entry, out fault), fault);
         var expected = name == ConfigEntryKinds.BoundApiGateway ? BoundApiGateway.OnlyByController : null;
-        Assert.Equal(expected, kind.FaultOf(kind.Normalize(entry)));
+        Assert.Equal(expected, kind.Validate(kind.Normalize(entry)));
     }
 
     /// <summary>The documentation must not contain a private key, so an example has placeholders.</summary>

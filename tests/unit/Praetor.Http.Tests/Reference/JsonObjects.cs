@@ -31,7 +31,7 @@ internal static partial class JsonObjects
     public static IReadOnlyList<string> All { get; } =
         UsedBy(Operation.All.SelectMany(static it => it.Types).Concat(ConfigEntryKinds.All.Select(OfKind)));
 
-    public static string OfKind(string kind) => ConfigEntryKinds.Of(kind).GetType().GenericTypeArguments[0].Name;
+    public static string OfKind(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0].Name;
 
     public static bool IsObject(string word) => char.IsUpper(word[0]);
 

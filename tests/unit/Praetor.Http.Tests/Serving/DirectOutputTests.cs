@@ -47,7 +47,7 @@ public sealed class DirectOutputTests : IAsyncLifetime
             Addresses = [new IPEndPoint(IPAddress.Loopback, 0)],
             Tls = static _ => new() { ServerCertificate = Certificate },
             CertificateRequested = static _ => { },
-            Refused = static (_, _) => { },
+            Rejected = static (_, _) => { },
             HandshakeTimeout = TimeSpan.FromMinutes(1),
         };
         _server = await RunningServer.StartAsync([route], new ApiSettings { Https = https });

@@ -150,8 +150,8 @@ public sealed class HttpServerTests
             NullLoggerFactory.Instance
         );
 
-        var refused = await Assert.ThrowsAsync<IOException>(() => server.StartAsync(CancellationToken.None));
-        Assert.Contains("198.51.100.7:8500", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<IOException>(() => server.StartAsync(CancellationToken.None));
+        Assert.Contains("198.51.100.7:8500", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -85,7 +85,7 @@ public sealed class OverloadTests
         exchange.Begin(RequestFeatures.Of(method));
         exchange.RequestHeaders.ContentLength = 0;
         Assert.True(exchange.Query.TryParse(query));
-        var client = _queue.ClientOf(ClientId.OfAddress(null, level));
+        var client = _queue.GetClient(ClientId.OfAddress(null, level));
 
         Assert.Equal(kind, new Route(pattern, [method], ReadAsync).Classify(exchange, client));
     }
@@ -115,7 +115,7 @@ public sealed class OverloadTests
     {
         var route = new Route("/v1/kv/", ["GET"], static it => it.RespondAsync(200));
         await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
-        using var all = _queue.ClientOf("", IPAddress.Any).TryLease(RequestKind.Brief, _queue.Memory.Capacity);
+        using var all = _queue.GetClient("", IPAddress.Any).TryLease(RequestKind.Brief, _queue.Memory.Capacity);
 
         using var query = await server.Client.GetAsync("/v1/kv/overloaded?index=5");
         using var read = await server.Client.GetAsync("/v1/kv/overloaded");

@@ -106,13 +106,13 @@ public sealed class SessionEndpointsTests
         "json: cannot unmarshal object into Go struct field .Alias.ServiceChecks of type []structs.ServiceCheck"
     )]
     [InlineData(" ", "EOF")]
-    public async Task Value_of_another_type_is_refused_in_Gos_words(string body, string refusal)
+    public async Task Value_of_another_type_is_refused_in_Gos_words(string body, string rejection)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "never");
         using var response = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
-        Assert.Equal("Request decode failed: " + refusal, await response.Content.ReadAsStringAsync());
+        Assert.Equal("Request decode failed: " + rejection, await response.Content.ReadAsStringAsync());
         Assert.Empty(agent.Requests);
     }
 

@@ -16,7 +16,7 @@ namespace Praetor.Links.Tests.Backups;
 public sealed class BackupJobTests : IBackupStore, IBackupSource
 {
     private static readonly BackupPlan Plan = new(
-        new BackupPlace { Folder = "/backups" },
+        new BackupPlace { DirectoryPath = "/backups" },
         TimeSpan.FromHours(1),
         Retain: 2
     );
@@ -156,7 +156,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     [InlineData("/elsewhere/", 0, 0)]
     [InlineData("/backups/", 600, 0)]
     public void Next_leader_waits_only_after_an_earlier_backup_in_the_same_place(
-        string folder,
+        string directory,
         int takenAtMinute,
         double first
     )
@@ -164,7 +164,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
         Run(
             minutes: 61,
             new GoodBackup(
-                folder + NameAt(takenAtMinute),
+                directory + NameAt(takenAtMinute),
                 DateTimeOffset.UnixEpoch.AddMinutes(takenAtMinute),
                 Plan.Interval
             )

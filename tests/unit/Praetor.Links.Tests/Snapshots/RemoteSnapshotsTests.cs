@@ -35,7 +35,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
             this,
             this,
             _ =>
-                RpcResult.Of<IReadOnlyList<SnapshotServer>>([
+                RpcResult.Success<IReadOnlyList<SnapshotServer>>([
                     new(new ServerAddress("a", "dc1", "first", UsesTls: false), () => _isFirstLost),
                     new(new ServerAddress("b", "dc1", "second", UsesTls: false), static () => false),
                 ]),
@@ -205,7 +205,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
             await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
         }
 
-        return RpcResult.Of((TReply)(object)new EmptyReply());
+        return RpcResult.Success((TReply)(object)new EmptyReply());
     }
 
     private Task<RpcResult<SavedSnapshot>> SaveAsync() =>

@@ -130,12 +130,12 @@ public sealed class SnapshotConnectionTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task The_error_of_a_server_that_stops_reading_the_archive_is_passed_on(bool isWriteRefused)
+    public async Task The_error_of_a_server_that_stops_reading_the_archive_is_passed_on(bool isWriteRejected)
     {
         const string Fault = "failed to decompress snapshot: gzip: invalid header";
         var client = new ScriptedConnection(WireRecords.Encode(new SnapshotReply { Error = Fault }))
         {
-            WritesMax = isWriteRefused ? 1 : int.MaxValue,
+            WritesMax = isWriteRejected ? 1 : int.MaxValue,
         };
         var channel = new SnapshotChannel(client, static () => throw new IOException("Broken pipe"));
         var error = await SnapshotConnection.RestoreAsync(
@@ -180,7 +180,7 @@ public sealed class SnapshotConnectionTests
         {
             Request = request;
             return ValueTask.FromResult(
-                RpcResult.Of(
+                RpcResult.Success(
                     new SavedSnapshot(
                         new SnapshotReply { Index = 298, KnownLeader = true },
                         static (output, ending) => output.WriteAsync("archive"u8.ToArray(), ending).AsTask(),

@@ -32,7 +32,7 @@ public sealed class ProviderSettingsTests
         );
 
     private static RpcResult<CAProviderConfig> Of(string key, object value) =>
-        ProviderSettings.Of(
+        ProviderSettings.Parse(
             new CAConfiguration
             {
                 Provider = "consul",

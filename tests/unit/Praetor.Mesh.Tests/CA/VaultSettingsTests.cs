@@ -22,24 +22,24 @@ public sealed class VaultSettingsTests
     [InlineData("Address", "file:///etc", "not an HTTP or HTTPS URL")]
     [InlineData("LeafCertTTL", "1m", "leaf cert TTL must be greater or equal than 1h0m0s")]
     public void Setting_that_cannot_work_is_refused(string key, string value, string fault) =>
-        Assert.EndsWith(fault, ProviderSettings.Of(With(key, value)).Error?.Text, StringComparison.Ordinal);
+        Assert.EndsWith(fault, ProviderSettings.Parse(With(key, value)).Error?.Text, StringComparison.Ordinal);
 
     [Fact]
     public void Size_of_the_key_cannot_change_under_the_same_root() =>
         Assert.Equal(
             (true, false),
             (
-                ProviderSettings.FaultOfChange(With("PrivateKeyBits", "384"), With("PrivateKeyBits", "521"))
+                ProviderSettings.ValidateChange(With("PrivateKeyBits", "384"), With("PrivateKeyBits", "521"))
                     is not null,
-                ProviderSettings.FaultOfChange(With("PrivateKeyBits", "384"), With("RootPKIPath", "other")) is not null
+                ProviderSettings.ValidateChange(With("PrivateKeyBits", "384"), With("RootPKIPath", "other")) is not null
             )
         );
 
     [Fact]
     public void Files_are_used_only_as_the_server_itself_names_them()
     {
-        Assert.Null(VaultSettings.DenialOf(OfFiles with { AuthMethod = Jwt("path", "/run/jwt") }, OfFiles));
-        Assert.Null(VaultSettings.DenialOf(new VaultConfig { AuthMethod = Jwt("jwt", "a.b.c") }, ofFiles: null));
+        Assert.Null(VaultSettings.Authorize(OfFiles with { AuthMethod = Jwt("path", "/run/jwt") }, OfFiles));
+        Assert.Null(VaultSettings.Authorize(new VaultConfig { AuthMethod = Jwt("jwt", "a.b.c") }, ofFiles: null));
         Assert.All(
             [
                 OfFiles with
@@ -60,7 +60,7 @@ public sealed class VaultSettingsTests
                     KeyFile = "/other",
                 },
             ],
-            static settings => Assert.NotNull(VaultSettings.DenialOf(settings, OfFiles))
+            static settings => Assert.NotNull(VaultSettings.Authorize(settings, OfFiles))
         );
     }
 

@@ -124,7 +124,7 @@ public sealed class ChainCompilerTests
     public void Cycle_of_splitters_is_named_from_the_start() =>
         Assert.Equal(
             "detected circular reference: [router:s0.default.default -> splitter:s0.default.default -> splitter:s1.default.default -> splitter:s0.default.default]",
-            FaultOf([
+            Validate([
                 Entry("service-router", "s0"),
                 .. Splitters(1, "{'Weight':100,'Service':'NEXT'}"),
                 Entry("service-splitter", "s1", "'Splits':[{'Service':'s0'}]"),
@@ -135,10 +135,10 @@ public sealed class ChainCompilerTests
     public void Splitters_nest_up_to_the_bound()
     {
         const string Split = "{'Weight':100,'Service':'NEXT'}";
-        Assert.Null(FaultOf(Splitters(SizeLimits.DiscoveryChains.SplitterDepth, Split)));
+        Assert.Null(Validate(Splitters(SizeLimits.DiscoveryChains.SplitterDepth, Split)));
         Assert.Equal(
             "discovery chain \"s0\" nests more than 100 splitters",
-            FaultOf(Splitters(SizeLimits.DiscoveryChains.SplitterDepth + 1, Split))
+            Validate(Splitters(SizeLimits.DiscoveryChains.SplitterDepth + 1, Split))
         );
     }
 
@@ -146,7 +146,7 @@ public sealed class ChainCompilerTests
     public void Splitters_that_double_at_each_level_end_at_the_bound_of_the_size() =>
         Assert.Equal(
             $"discovery chain \"s0\" is larger than {SizeLimits.DiscoveryChains.Bytes} bytes",
-            FaultOf(
+            Validate(
                 Splitters(
                     60,
                     "{'Weight':50,'Service':'NEXT','RequestHeaders':{'Set':{'h':'"
@@ -167,7 +167,7 @@ public sealed class ChainCompilerTests
                 )
             );
 
-    private static string? FaultOf(IEnumerable<ConfigEntry> entries) =>
+    private static string? Validate(IEnumerable<ConfigEntry> entries) =>
         ChainCompiler.TryCompile(SetOf(entries.Append(AllHttp)), Request, "td", out _, out var fault) ? null : fault;
 
     private static DiscoveryChain Compile(DiscoveryChainRequest request, params ConfigEntry[] entries)

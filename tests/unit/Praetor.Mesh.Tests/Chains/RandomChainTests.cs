@@ -65,7 +65,7 @@ public sealed class RandomChainTests
             Service,
             Split.List[0, 3],
             static (name, splits) =>
-                ConfigEntry.Of(ConfigEntryKinds.ServiceSplitter, new ServiceSplitter { Name = name, Splits = splits })
+                ConfigEntry.Create(ConfigEntryKinds.ServiceSplitter, new ServiceSplitter { Name = name, Splits = splits })
         ),
         Gen.Select(Service, Target.List[0, 3], RouterOf),
         Gen.Select(Service, Subset, Target.List[0, 3], Gen.Bool, ResolverOf),
@@ -86,8 +86,8 @@ public sealed class RandomChainTests
                 (stored, protocol) =>
                 {
                     var entries = SetOf([.. stored, AllHttp, exported]);
-                    EntryChecks.FaultOfWrite(entries, stored[^1]);
-                    EntryChecks.FaultOfDeletion(entries, stored[0]);
+                    EntryChecks.ValidateWrite(entries, stored[^1]);
+                    EntryChecks.ValidateDeletion(entries, stored[0]);
                     var request = new DiscoveryChainRequest
                     {
                         Name = stored[0].Name,
@@ -128,7 +128,7 @@ public sealed class RandomChainTests
     }
 
     private static ConfigEntry RouterOf(string name, List<FailoverTarget> targets) =>
-        ConfigEntry.Of(
+        ConfigEntry.Create(
             ConfigEntryKinds.ServiceRouter,
             new ServiceRouter
             {
@@ -154,7 +154,7 @@ public sealed class RandomChainTests
         List<FailoverTarget> targets,
         bool redirects
     ) =>
-        ConfigEntry.Of(
+        ConfigEntry.Create(
             ConfigEntryKinds.ServiceResolver,
             new ServiceResolver
             {

@@ -27,7 +27,7 @@ public sealed class ChainLimitsTests
 
         Assert.Contains(
             "inconsistent protocols",
-            EntryChecks.FaultOfWrite(stored, splitter, Bounded),
+            EntryChecks.ValidateWrite(stored, splitter, Bounded),
             StringComparison.Ordinal
         );
     }
@@ -47,7 +47,7 @@ public sealed class ChainLimitsTests
 
         Assert.Contains(
             "is larger than",
-            ChainLimits.FaultOfSize(SetOf(AllHttp, inner), outer, isDeleted: false),
+            ChainLimits.ValidateSize(SetOf(AllHttp, inner), outer, isDeleted: false),
             StringComparison.Ordinal
         );
     }
@@ -63,23 +63,23 @@ public sealed class ChainLimitsTests
         var intention = Entry("service-intentions", "web", "'Sources':[{'Name':'a','Action':'allow'}]");
         var stored = SetOf(AllHttp, router, intention);
 
-        Assert.Null(EntryChecks.FaultOfWrite(SetOf(AllHttp), router));
+        Assert.Null(EntryChecks.ValidateWrite(SetOf(AllHttp), router));
         Assert.EndsWith(
             "needs mesh:write",
-            EntryChecks.FaultOfWrite(SetOf(AllHttp), router, Bounded),
+            EntryChecks.ValidateWrite(SetOf(AllHttp), router, Bounded),
             StringComparison.Ordinal
         );
         Assert.EndsWith(
             "needs mesh:write",
-            EntryChecks.FaultOfWrite(
+            EntryChecks.ValidateWrite(
                 stored,
                 Entry("service-resolver", "s1", "'Redirect':{'Datacenter':'dc2'}"),
                 Bounded
             ),
             StringComparison.Ordinal
         );
-        Assert.Null(EntryChecks.FaultOfWrite(stored, Entry("service-defaults", "db"), Bounded));
-        Assert.Null(EntryChecks.FaultOfWrite(stored, intention, Bounded));
+        Assert.Null(EntryChecks.ValidateWrite(stored, Entry("service-defaults", "db"), Bounded));
+        Assert.Null(EntryChecks.ValidateWrite(stored, intention, Bounded));
     }
 
     /// <summary>
@@ -99,7 +99,7 @@ public sealed class ChainLimitsTests
 
         Assert.EndsWith(
             "needs mesh:write",
-            EntryChecks.FaultOfDeletion(stored, splitter, Bounded),
+            EntryChecks.ValidateDeletion(stored, splitter, Bounded),
             StringComparison.Ordinal
         );
     }
@@ -118,7 +118,7 @@ public sealed class ChainLimitsTests
 
         Assert.EndsWith(
             "needs mesh:write",
-            EntryChecks.FaultOfWrite(stored, Entry("service-router", "web", $"'Routes':[{routes}]"), Bounded),
+            EntryChecks.ValidateWrite(stored, Entry("service-router", "web", $"'Routes':[{routes}]"), Bounded),
             StringComparison.Ordinal
         );
     }
@@ -134,11 +134,11 @@ public sealed class ChainLimitsTests
 
         Assert.Contains(
             "in sum",
-            EntryChecks.FaultOfWrite(stored, Redirect("web", to: "large"), Bounded),
+            EntryChecks.ValidateWrite(stored, Redirect("web", to: "large"), Bounded),
             StringComparison.Ordinal
         );
-        Assert.Null(EntryChecks.FaultOfWrite(stored, Redirect("web", to: "small"), Bounded));
-        Assert.Null(EntryChecks.FaultOfDeletion(stored, redirects[0], Bounded));
+        Assert.Null(EntryChecks.ValidateWrite(stored, Redirect("web", to: "small"), Bounded));
+        Assert.Null(EntryChecks.ValidateDeletion(stored, redirects[0], Bounded));
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class ChainLimitsTests
             stored.OfKind
         );
 
-        Assert.Null(EntryChecks.FaultOfWrite(counting, exports));
+        Assert.Null(EntryChecks.ValidateWrite(counting, exports));
         Assert.InRange(lookups, 200, 200 * 10);
     }
 
@@ -178,11 +178,11 @@ public sealed class ChainLimitsTests
         var other = Entry("service-defaults", "db");
 
         Assert.Null(
-            EntryChecks.FaultOfWrite(SetOf([Entry("service-resolver", "b", "'Subsets':{'v':{}}"), .. entries]), other)
+            EntryChecks.ValidateWrite(SetOf([Entry("service-resolver", "b", "'Subsets':{'v':{}}"), .. entries]), other)
         );
         Assert.Contains(
             "does not have a subset",
-            EntryChecks.FaultOfWrite(SetOf(entries), other),
+            EntryChecks.ValidateWrite(SetOf(entries), other),
             StringComparison.Ordinal
         );
     }
@@ -197,10 +197,10 @@ public sealed class ChainLimitsTests
             "'Splits':[{'Weight':100,'Service':'b','RequestHeaders':{'Remove':['x']}}]"
         );
 
-        Assert.Null(EntryChecks.FaultOfWrite(SetOf(AllHttp, inner), outer, Bounded));
+        Assert.Null(EntryChecks.ValidateWrite(SetOf(AllHttp, inner), outer, Bounded));
         Assert.Contains(
             "would crash the Consul servers",
-            EntryChecks.FaultOfWrite(SetOf(AllHttp, inner), outer, new(BoundsCost: false, HasConsulServers: true)),
+            EntryChecks.ValidateWrite(SetOf(AllHttp, inner), outer, new(BoundsCost: false, HasConsulServers: true)),
             StringComparison.Ordinal
         );
         Assert.Equal(["a"], EntryChecks.ChainsThatStopConsul(SetOf(AllHttp, inner, outer)));
@@ -221,7 +221,7 @@ public sealed class ChainLimitsTests
             others.OfKind
         );
 
-        Assert.Null(EntryChecks.FaultOfWrite(stored, splitters["s0"]));
+        Assert.Null(EntryChecks.ValidateWrite(stored, splitters["s0"]));
     }
 
     private static ConfigEntry Redirect(string service, string to) =>

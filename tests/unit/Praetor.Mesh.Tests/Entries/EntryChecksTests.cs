@@ -20,12 +20,12 @@ public sealed class EntryChecksTests
         var entries = SetOf(AllHttp, router, splitter);
 
         // The chain of mid agrees with itself. That of front does not, and is not compiled.
-        Assert.Null(EntryChecks.FaultOfWrite(entries, Entry("service-defaults", "back", "'Protocol':'grpc'")));
+        Assert.Null(EntryChecks.ValidateWrite(entries, Entry("service-defaults", "back", "'Protocol':'grpc'")));
         Assert.Equal(
             "discovery chain \"mid\" uses a protocol \"tcp\" that does not permit advanced routing or splitting behavior",
-            EntryChecks.FaultOfWrite(entries, Entry("service-defaults", "back", "'Protocol':'tcp'"))
+            EntryChecks.ValidateWrite(entries, Entry("service-defaults", "back", "'Protocol':'tcp'"))
         );
-        Assert.NotNull(EntryChecks.FaultOfDeletion(entries, AllHttp));
+        Assert.NotNull(EntryChecks.ValidateDeletion(entries, AllHttp));
     }
 
     /// <summary>Bug: Praetor found a cycle, and dropped config entries that a Consul leader had acknowledged.</summary>
@@ -39,9 +39,9 @@ public sealed class EntryChecksTests
             "'Splits':[{'Weight':50,'Service':'Web'},{'Weight':50,'Service':'web'}]"
         );
 
-        Assert.Null(EntryChecks.FaultOfWrite(SetOf(AllHttp, intentions), splitter));
+        Assert.Null(EntryChecks.ValidateWrite(SetOf(AllHttp, intentions), splitter));
         Assert.Null(
-            EntryChecks.FaultOfWrite(
+            EntryChecks.ValidateWrite(
                 SetOf(AllHttp, intentions, splitter),
                 Entry("service-defaults", "other", "'Meta':{}")
             )
@@ -54,24 +54,24 @@ public sealed class EntryChecksTests
         var broken = new ConfigEntry("service-router", EncodedRecord.Empty.With("Name"u8, "a").With("Routes"u8, 7));
         Assert.StartsWith(
             "failed to decode",
-            EntryChecks.FaultOfWrite(SetOf(broken), AllHttp),
+            EntryChecks.ValidateWrite(SetOf(broken), AllHttp),
             StringComparison.Ordinal
         );
-        Assert.Null(EntryChecks.FaultOfDeletion(SetOf(broken), broken));
+        Assert.Null(EntryChecks.ValidateDeletion(SetOf(broken), broken));
     }
 
     [Fact]
     public void Permissive_entry_may_stay_permissive_without_the_mesh_entry()
     {
         var permissive = Entry("service-defaults", "old", "'MutualTLSMode':'permissive'");
-        Assert.NotNull(EntryChecks.FaultOfWrite(SetOf(), permissive));
-        Assert.Null(EntryChecks.FaultOfWrite(SetOf(permissive), permissive));
+        Assert.NotNull(EntryChecks.ValidateWrite(SetOf(), permissive));
+        Assert.Null(EntryChecks.ValidateWrite(SetOf(permissive), permissive));
     }
 
     [Fact]
     public void Service_behind_a_TCP_listener_may_become_HTTP_but_get_no_router()
     {
-        var gateway = ConfigEntry.Of(
+        var gateway = ConfigEntry.Create(
             ConfigEntryKinds.IngressGateway,
             new IngressGateway
             {
@@ -82,9 +82,9 @@ public sealed class EntryChecksTests
         const string Mismatch =
             "service \"web\" has protocol \"http\", which does not match defined listener protocol \"tcp\"";
 
-        Assert.Null(EntryChecks.FaultOfWrite(SetOf(gateway), AllHttp));
-        Assert.Equal(Mismatch, EntryChecks.FaultOfWrite(SetOf(gateway, AllHttp), Entry("service-router", "web")));
-        Assert.Equal(Mismatch, EntryChecks.FaultOfWrite(SetOf(AllHttp), gateway));
+        Assert.Null(EntryChecks.ValidateWrite(SetOf(gateway), AllHttp));
+        Assert.Equal(Mismatch, EntryChecks.ValidateWrite(SetOf(gateway, AllHttp), Entry("service-router", "web")));
+        Assert.Equal(Mismatch, EntryChecks.ValidateWrite(SetOf(AllHttp), gateway));
     }
 
     [Theory]
@@ -103,7 +103,7 @@ public sealed class EntryChecksTests
             (string exported) =>
                 Assert.Equal(
                     fault is null ? null : $"peer exported service \"db\" {fault}",
-                    EntryChecks.FaultOfWrite(
+                    EntryChecks.ValidateWrite(
                         SetOf(
                             Entry(
                                 "exported-services",

@@ -71,7 +71,7 @@ public sealed class SamenessGroupTests
     public void Group_is_checked_against_the_others(string name, string fields, string? fault) =>
         Assert.Equal(
             fault,
-            EntryChecks.FaultOfWrite(
+            EntryChecks.ValidateWrite(
                 SetOf(Group("g", LocalEastWest + ",'DefaultForFailover':true")),
                 Group(name, fields)
             )
@@ -100,13 +100,13 @@ public sealed class SamenessGroupTests
     {
         var (group, entry) = (Group("g", LocalEastWest), Entry(kind, name, fields));
 
-        Assert.Equal(fault, EntryChecks.FaultOfWrite(SetOf(), entry));
-        Assert.Null(EntryChecks.FaultOfWrite(SetOf(group), entry));
+        Assert.Equal(fault, EntryChecks.ValidateWrite(SetOf(), entry));
+        Assert.Null(EntryChecks.ValidateWrite(SetOf(group), entry));
         Assert.Equal(
             $"cannot delete sameness group \"g\": {kind} \"{name}\" refers to it",
-            EntryChecks.FaultOfDeletion(SetOf(group, entry), group)
+            EntryChecks.ValidateDeletion(SetOf(group, entry), group)
         );
-        Assert.Null(EntryChecks.FaultOfDeletion(SetOf(group), group));
+        Assert.Null(EntryChecks.ValidateDeletion(SetOf(group), group));
         Assert.Equal("SamenessGroup", FeatureSearch.In(entry)?.MissingIn(ClusterVersions.Consul));
         Assert.Equal("the kind sameness-group", FeatureSearch.In(group)?.MissingIn(ClusterVersions.Consul));
     }

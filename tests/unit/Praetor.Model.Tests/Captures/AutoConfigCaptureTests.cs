@@ -26,7 +26,7 @@ public sealed class AutoConfigCaptureTests
         var signed = AutoConfigMethods.Sign.DecodeReply(Capture.AutoConfig[0].Reply);
         var configured = AutoConfigMethods.InitialConfiguration.DecodeReply(Capture.AutoConfig[1].Reply);
 
-        Assert.Equal(configured.CARoots, AutoConfigForms.Of(signed.ConnectCARoots!));
+        Assert.Equal(configured.CARoots, AutoConfigForms.From(signed.ConnectCARoots!));
         Assert.Equal(configured.ExtraCACertificates, signed.ManualCARoots!);
         Assert.Equal(("c2", true), (signed.IssuedCert?.Agent, signed.VerifyServerHostname));
     }

@@ -11,7 +11,7 @@ namespace Praetor.Model.Tests.Captures;
 /// <param name="Reply">The reply, where it is an RPC that succeeded.</param>
 internal sealed record Capture(string Id, string Kind, byte[] Bytes, byte[]? Reply)
 {
-    private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "Captures");
+    private static readonly string DirectoryPath = Path.Combine(AppContext.BaseDirectory, "Captures");
 
     public static IReadOnlyList<Capture> Log { get; } = Load("raft-log.jsonl", "kind", "hex", skip: 1);
 
@@ -36,7 +36,7 @@ internal sealed record Capture(string Id, string Kind, byte[] Bytes, byte[]? Rep
     private static List<Capture> Load(string file, string kind, string bytes, int skip)
     {
         var captures = new List<Capture>();
-        foreach (var line in File.ReadLines(Path.Combine(Folder, file)))
+        foreach (var line in File.ReadLines(Path.Combine(DirectoryPath, file)))
         {
             using var row = JsonDocument.Parse(line);
             var root = row.RootElement;

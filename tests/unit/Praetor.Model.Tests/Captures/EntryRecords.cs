@@ -38,7 +38,7 @@ internal static class EntryRecords
     private static (Func<ConfigEntry, ConfigEntry>, Func<string, string>) Of<T>()
         where T : class, IWireRecord<T>, IJsonRecord<T> =>
         (
-            static entry => ConfigEntry.Of(entry.Kind, entry.As<T>()),
+            static entry => ConfigEntry.Create(entry.Kind, entry.As<T>()),
             static json => Encoding.UTF8.GetString(GoJson.Encode(GoJson.Decode<T>(Encoding.UTF8.GetBytes(json)), GoJson.Compact))
         );
 }

@@ -273,7 +273,7 @@ public sealed class ConfigEntryTextTests
         }
 
         var normalized = kind.Normalize(entry);
-        return (normalized, kind.FaultOf(normalized));
+        return (normalized, kind.Validate(normalized));
     }
 
     private static string Show(ConfigEntry entry)

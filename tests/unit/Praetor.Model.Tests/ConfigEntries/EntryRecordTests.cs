@@ -55,7 +55,7 @@ public sealed class EntryRecordTests
     [Fact]
     public void Entry_is_decoded_once_and_a_changed_entry_anew()
     {
-        var entry = ConfigEntry.Of(ConfigEntryKinds.ServiceRouter, new ServiceRouter { Name = "web" });
+        var entry = ConfigEntry.Create(ConfigEntryKinds.ServiceRouter, new ServiceRouter { Name = "web" });
         Assert.Same(entry.As<ServiceRouter>(), entry.As<ServiceRouter>());
         Assert.Equal(4UL, entry.WithIndexes(3, 4).As<ServiceRouter>().ModifyIndex);
     }

@@ -32,7 +32,7 @@ public sealed class IntentionRulesTests
         "1 error occurred:\n\t* JWT provider name is required\n\n"
     )]
     public void Sources_are_checked_in_the_order_of_their_precedence(string sources, string? fault) =>
-        Assert.Equal(fault, FaultOf(sources));
+        Assert.Equal(fault, Validate(sources));
 
     [Theory]
     [InlineData("", "HTTP is required")]
@@ -52,10 +52,10 @@ public sealed class IntentionRulesTests
     public void Permission_needs_a_valid_condition(string condition, string fault) =>
         Assert.Equal(
             $"Sources[0].Permissions[0].{fault}",
-            FaultOf($"{{name='a' permissions=[{{action='allow' {condition}}}]}}")
+            Validate($"{{name='a' permissions=[{{action='allow' {condition}}}]}}")
         );
 
-    private static string? FaultOf(string sources)
+    private static string? Validate(string sources)
     {
         var kind = Assert.IsAssignableFrom<ConfigEntryKind>(
             ConfigEntryKinds.FindWritable(ConfigEntryKinds.ServiceIntentions)
@@ -65,6 +65,6 @@ public sealed class IntentionRulesTests
             syntax
         );
         Assert.True(ConfigEntryText.TryRead(kind, tree, out var entry, out var fault), fault);
-        return kind.FaultOf(kind.Normalize(entry));
+        return kind.Validate(kind.Normalize(entry));
     }
 }

@@ -173,14 +173,14 @@ public sealed class NewerFieldsTests
     private static (ConfigEntry? Entry, string? Fault) Read(string name, string fields)
     {
         var json = (name == ConfigEntryKinds.Mesh ? $"{{{fields}}}" : $"{{'Name':'a',{fields}}}").Replace('\'', '"');
-        var kind = ConfigEntryKinds.Of(name);
+        var kind = ConfigEntryKinds.Get(name);
         return ConfigEntryText.TryRead(
             kind,
             (ObjectNode)JsonTree.ReadFirst(Encoding.UTF8.GetBytes(json)),
             out var entry,
             out var fault
         )
-            ? (kind.Normalize(entry), kind.FaultOf(kind.Normalize(entry)))
+            ? (kind.Normalize(entry), kind.Validate(kind.Normalize(entry)))
             : (null, fault);
     }
 }

@@ -12,7 +12,7 @@ public sealed class SamenessGroupTextTests
     public void Group_may_name_only_the_default_partition(string partition, bool isAccepted)
     {
         Assert.True(HclTree.TryRead($"name = \"all\", partition = \"{partition}\"", out var text, out _));
-        var kind = ConfigEntryKinds.Of(ConfigEntryKinds.SamenessGroup);
+        var kind = ConfigEntryKinds.Get(ConfigEntryKinds.SamenessGroup);
 
         Assert.Equal(isAccepted, ConfigEntryText.TryRead(kind, text, out _, out _));
     }

@@ -132,9 +132,9 @@ public sealed class EncodedRecordTests
                 var record = EncodedRecord.Decode(bytes);
                 Assert.Equal(record.Encoded, EncodedRecord.Decode(record.Encoded).Encoded);
             }
-            catch (WireFormatException refused)
+            catch (WireFormatException failure)
             {
-                Assert.NotEmpty(refused.Message);
+                Assert.NotEmpty(failure.Message);
             }
         }
     }

@@ -36,14 +36,14 @@ public sealed class AgentBodyTests
     [InlineData("ProxyHTTP")]
     [InlineData("ProxyGRPC")]
     public void Standalone_check_refuses_the_fields_of_an_embedded_check(string name) =>
-        Assert.Equal($"json: unknown field \"{name}\"", Refusal<CheckDefinition>($"{{\"{name}\":\"x\"}}"));
+        Assert.Equal($"json: unknown field \"{name}\"", Rejection<CheckDefinition>($"{{\"{name}\":\"x\"}}"));
 
     [Theory]
     [InlineData("ID")]
     [InlineData("Token")]
     [InlineData("disable_redirects")]
     public void Embedded_check_refuses_the_fields_of_a_standalone_check(string name) =>
-        Assert.Equal($"json: unknown field \"{name}\"", Refusal<CheckType>($"{{\"{name}\":\"x\"}}"));
+        Assert.Equal($"json: unknown field \"{name}\"", Rejection<CheckType>($"{{\"{name}\":\"x\"}}"));
 
     [Theory]
     [InlineData("{\"Port\":\"1\"}", "string", ".Alias.Port", "int")]
@@ -58,7 +58,7 @@ public sealed class AgentBodyTests
     ) =>
         Assert.Equal(
             $"json: cannot unmarshal {found} into Go struct field {path} of type {type}",
-            Refusal<ServiceDefinition>(json)
+            Rejection<ServiceDefinition>(json)
         );
 
     private static void AllNull<T>(string names)
@@ -71,7 +71,7 @@ public sealed class AgentBodyTests
         );
     }
 
-    private static string Refusal<T>(string json)
+    private static string Rejection<T>(string json)
         where T : class, IJsonRecord<T> =>
         Assert.Throws<JsonFormatException>(() => GoJson.Decode<T>(Encoding.UTF8.GetBytes(json))).Message;
 }

@@ -45,7 +45,7 @@ public sealed class GoJsonReadingTests
     [InlineData("1e+x", "invalid character 'x' in exponent of numeric literal")]
     [InlineData("[01]", "invalid character '1' after array element")]
     public void Broken_grammar_is_told_in_Gos_words(string json, string message) =>
-        Assert.Equal(message, Refusal<ServiceName>(json));
+        Assert.Equal(message, Rejection<ServiceName>(json));
 
     [Theory]
     [InlineData("{\"Name\":\"x\"} trailing")]
@@ -59,13 +59,13 @@ public sealed class GoJsonReadingTests
 
     [Fact]
     public void Syntax_error_is_reported_before_an_unknown_field() =>
-        Assert.Equal("unexpected EOF", Refusal<ServiceName>("{\"Unknown\":1"));
+        Assert.Equal("unexpected EOF", Rejection<ServiceName>("{\"Unknown\":1"));
 
     [Fact]
     public void Nesting_without_end_is_refused()
     {
         var deep = string.Concat(Enumerable.Repeat("{\"Connect\":{\"SidecarService\":", 100_000));
-        Assert.Equal("exceeded max depth", Refusal<ServiceDefinition>(deep));
+        Assert.Equal("exceeded max depth", Rejection<ServiceDefinition>(deep));
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class GoJsonReadingTests
 
     [Fact]
     public void A_name_that_is_escaped_or_quoted_stands_quoted_in_the_error() =>
-        Assert.Equal("json: unknown field \"a\\\"b\"", Refusal<ServiceName>("{\"a\\\"b\":1}"));
+        Assert.Equal("json: unknown field \"a\\\"b\"", Rejection<ServiceName>("{\"a\\\"b\":1}"));
 
     [Theory]
     [InlineData(
@@ -171,7 +171,7 @@ public sealed class GoJsonReadingTests
     )]
     [InlineData("[]", "json: cannot unmarshal array into Go value of type structs.NodeService")]
     public void Value_of_the_wrong_type_is_refused_with_the_name_of_its_field(string json, string message) =>
-        Assert.Equal(message, Refusal<NodeService>(json));
+        Assert.Equal(message, Rejection<NodeService>(json));
 
     [Theory]
     [InlineData("\"aGVsbG8=\"", "hello")]
@@ -192,7 +192,7 @@ public sealed class GoJsonReadingTests
     [InlineData("abcd efgh", 4)]
     [InlineData("abcde", 4)]
     public void Invalid_base64_is_refused_with_its_offset(string text, int offset) =>
-        Assert.Equal($"illegal base64 data at input byte {offset}", Refusal<DirEntry>($"{{\"Value\":\"{text}\"}}"));
+        Assert.Equal($"illegal base64 data at input byte {offset}", Rejection<DirEntry>($"{{\"Value\":\"{text}\"}}"));
 
     [Fact]
     public void Absent_and_null_and_empty_bytes_are_told_apart()
@@ -221,6 +221,6 @@ public sealed class GoJsonReadingTests
 
     private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text);
 
-    private static string Refusal<T>(string json)
+    private static string Rejection<T>(string json)
         where T : IJsonRecord<T> => Assert.Throws<JsonFormatException>(() => GoJson.Decode<T>(Utf8(json))).Message;
 }

@@ -45,8 +45,8 @@ public sealed class RecordedJsonTests
     [MemberData(nameof(Requests))]
     public void Requests_are_taken_or_refused_in_Consuls_words(string id, string type, string body, string? error)
     {
-        var refusal = Record.Exception(() => JsonRecords.All[type](Encoding.UTF8.GetBytes(body)));
-        Assert.Equal($"{id}: {error}", $"{id}: {(refusal as JsonFormatException)?.Message ?? refusal?.ToString()}");
+        var rejection = Record.Exception(() => JsonRecords.All[type](Encoding.UTF8.GetBytes(body)));
+        Assert.Equal($"{id}: {error}", $"{id}: {(rejection as JsonFormatException)?.Message ?? rejection?.ToString()}");
     }
 
     private static string Text(JsonElement row, string name) => row.GetProperty(name).GetString()!;

@@ -32,7 +32,7 @@ public sealed class JsonFieldLawTests
         Empty,
 
         /// <summary>The body is refused.</summary>
-        Refused,
+        Rejected,
     }
 
     public static TheoryData<string> JsonRecords() =>
@@ -81,9 +81,9 @@ public sealed class JsonFieldLawTests
         {
             read = GoJson.Decode(Encoding.UTF8.GetBytes(body), defaults);
         }
-        catch (JsonFormatException refusal)
+        catch (JsonFormatException rejection)
         {
-            Assert.True(expected == Outcome.Refused, $"{body} into {property}: {refusal.Message}");
+            Assert.True(expected == Outcome.Rejected, $"{body} into {property}: {rejection.Message}");
             return;
         }
 
@@ -111,7 +111,7 @@ public sealed class JsonFieldLawTests
             // delay becomes zero unless the value is null.
             return form switch
             {
-                "\"\"" => Outcome.Refused,
+                "\"\"" => Outcome.Rejected,
                 "0" => Outcome.Empty,
                 not "null" when duration == DurationForm.LockDelay => Outcome.Empty,
                 _ => Outcome.Keeps,
@@ -132,7 +132,7 @@ public sealed class JsonFieldLawTests
         var wanted = EmptyFormOf(type);
         if (form != wanted)
         {
-            return Outcome.Refused;
+            return Outcome.Rejected;
         }
 
         // An object is read into the record or map that is there.

@@ -21,7 +21,7 @@ public sealed class IdentityFileTests
         var ephemeral = Convert.FromHexString("52c4a758a802cd8b936eceea314432798d5baf2d7e9235dc084ab1b9cfa2f736");
 
         var message = Hpke.Seal(
-            Hpke.PublicKeyOf(recipient),
+            Hpke.GetPublicKey(recipient),
             ephemeral,
             [.. "Ode on a Grecian Urn"u8],
             [.. "Count-0"u8],

@@ -81,7 +81,7 @@ public sealed class ServerMethodsTests
     public void A_result_is_a_value_or_an_error()
     {
         IReadOnlyList<string> peers = ["a"];
-        Assert.Same(peers, RpcResult.Of(peers).Value);
+        Assert.Same(peers, RpcResult.Success(peers).Value);
         RpcResult<bool> good = false;
         RpcResult<bool> bad = new RpcError(RpcErrorCode.NoLeader, WellKnownErrors.NoLeader);
         Assert.False(good.Value);

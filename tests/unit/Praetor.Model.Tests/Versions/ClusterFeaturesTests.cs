@@ -113,10 +113,10 @@ public sealed class ClusterFeaturesTests
                 object With(object value) => toCommand(Set(New(type), field, value));
             });
 
-    private static Type RecordOf(string kind) => ConfigEntryKinds.Of(kind).GetType().GenericTypeArguments[0];
+    private static Type RecordOf(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0];
 
     private static ConfigEntryRequest RequestFor(string kind, object record) =>
-        new((ConfigEntry)ConfigEntry.Of(kind, (dynamic)record));
+        new((ConfigEntry)ConfigEntry.Create(kind, (dynamic)record));
 
     private static bool IsRecord(Type type) =>
         type.GetInterfaces()

@@ -48,9 +48,9 @@ public sealed class AwsCredentialSourceTests : IDisposable
     {
         _environment["AWS_ACCESS_KEY_ID"] = "SET";
 
-        var refused = await Assert.ThrowsAsync<AutoJoinException>(SignerAsync);
+        var rejected = await Assert.ThrowsAsync<AutoJoinException>(SignerAsync);
 
-        Assert.EndsWith("without AWS_SECRET_ACCESS_KEY", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("without AWS_SECRET_ACCESS_KEY", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -117,10 +117,10 @@ public sealed class AwsCredentialSourceTests : IDisposable
         Write("config", config);
         _environment["AWS_PROFILE"] = "web";
 
-        var refused = await Assert.ThrowsAsync<AutoJoinException>(SignerAsync);
+        var rejected = await Assert.ThrowsAsync<AutoJoinException>(SignerAsync);
 
-        Assert.Contains(reason, refused.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("hush", refused.ToString(), StringComparison.Ordinal);
+        Assert.Contains(reason, rejected.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hush", rejected.ToString(), StringComparison.Ordinal);
     }
 
     public void Dispose()

@@ -13,7 +13,7 @@ public sealed class JoinProvidersTests : IDisposable
     private const string Interfaces =
         "https://management.azure.com/subscriptions/s1/providers/Microsoft.Network/networkInterfaces";
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-join-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-join-");
 
     [Fact]
     public async Task Aws_gives_one_address_of_each_instance_on_all_pages()
@@ -92,14 +92,14 @@ public sealed class JoinProvidersTests : IDisposable
     {
         using var cloud = new RecordedCloud(new Dictionary<string, string> { [url] = response });
 
-        var refused = await Assert.ThrowsAsync<AutoJoinException>(() =>
+        var rejected = await Assert.ThrowsAsync<AutoJoinException>(() =>
             FindAsync(
                 cloud,
                 "provider=aws region=eu-west-1 tag_key=a tag_value=b access_key_id=AK secret_access_key=SK"
             )
         );
 
-        Assert.StartsWith(start, refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith(start, rejected.Message, StringComparison.Ordinal);
     }
 
     /// <summary>The vector get-vanilla of AWS's signature test suite.</summary>
@@ -169,15 +169,15 @@ public sealed class JoinProvidersTests : IDisposable
     {
         using var cloud = new RecordedCloud(new Dictionary<string, string> { ["https://login."] = response });
 
-        var refused = await Assert.ThrowsAsync<AutoJoinException>(() =>
+        var rejected = await Assert.ThrowsAsync<AutoJoinException>(() =>
             FindAsync(
                 cloud,
                 $"provider=azure subscription_id=s1 tenant_id={tenant} client_id=c1 secret_access_key=hush tag_name=a tag_value=b"
             )
         );
 
-        Assert.StartsWith("discover-azure: ", refused.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("hush", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith("discover-azure: ", rejected.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hush", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -196,7 +196,7 @@ public sealed class JoinProvidersTests : IDisposable
             }
         );
         using var key = RSA.Create(2048);
-        var file = Path.Combine(_folder.FullName, "account.json");
+        var file = Path.Combine(_directory.FullName, "account.json");
         await File.WriteAllTextAsync(
             file,
             $$"""{"client_email":"a@p1","token_uri":"https://oauth2.example/token","private_key":"{{JsonEncodedText.Encode(key.ExportPkcs8PrivateKeyPem())}}"}"""
@@ -230,7 +230,7 @@ public sealed class JoinProvidersTests : IDisposable
                 ["https://api:6443/api/v1/namespaces/mesh/pods?labelSelector=app%3Dconsul"] = Pods,
             }
         );
-        var file = Path.Combine(_folder.FullName, "config.json");
+        var file = Path.Combine(_directory.FullName, "config.json");
         await File.WriteAllTextAsync(
             file,
             """
@@ -262,12 +262,12 @@ public sealed class JoinProvidersTests : IDisposable
     {
         using var cloud = new RecordedCloud(new Dictionary<string, string>());
 
-        var refused = await Assert.ThrowsAsync<AutoJoinException>(() => FindAsync(cloud, entry));
+        var rejected = await Assert.ThrowsAsync<AutoJoinException>(() => FindAsync(cloud, entry));
 
-        Assert.Equal(message, refused.Message);
+        Assert.Equal(message, rejected.Message);
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 
     internal static async Task<IReadOnlyList<string>> FindAsync(
         RecordedCloud cloud,

@@ -9,7 +9,7 @@ namespace Praetor.Platform.Tests.AutoJoin;
 /// <summary>What is taken from a kubeconfig.</summary>
 public sealed class KubernetesAccessTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-kubeconfig-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-kubeconfig-");
 
     [Theory]
     [InlineData(true)]
@@ -20,7 +20,7 @@ public sealed class KubernetesAccessTests : IDisposable
         var (certificate, key) = ca.Issue("agent");
         string Member(string name, string pem)
         {
-            File.WriteAllText(Path.Combine(_folder.FullName, name), pem);
+            File.WriteAllText(Path.Combine(_directory.FullName, name), pem);
             return isEmbedded
                 ? $"{name}-data: {Convert.ToBase64String(Encoding.ASCII.GetBytes(pem))}"
                 : $"{name}: {name}";
@@ -78,16 +78,16 @@ public sealed class KubernetesAccessTests : IDisposable
     [InlineData("users: [{name: u", "is malformed in line 2")]
     public void Unusable_file_is_refused_without_quoting_it(string text, string reason)
     {
-        var refused = Assert.Throws<AutoJoinException>(() => Find(text));
+        var rejected = Assert.Throws<AutoJoinException>(() => Find(text));
 
-        Assert.EndsWith($"config {reason}", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith($"config {reason}", rejected.Message, StringComparison.Ordinal);
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 
     private KubernetesAccess Find(string text)
     {
-        var file = Path.Combine(_folder.FullName, "config");
+        var file = Path.Combine(_directory.FullName, "config");
         File.WriteAllText(file, text);
         return KubernetesAccess.Find(JoinQuery.Parse("provider=k8s"), _ => file);
     }

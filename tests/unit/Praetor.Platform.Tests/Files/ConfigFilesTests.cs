@@ -6,10 +6,10 @@ namespace Praetor.Platform.Tests.Files;
 
 public sealed class ConfigFilesTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-config-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-config-");
     private readonly ConfigFiles _files = new();
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 
     [Fact]
     public void Files_folders_and_links_are_told_apart()
@@ -22,12 +22,12 @@ public sealed class ConfigFilesTests : IDisposable
 
         Assert.Equal(ConfigPathKind.File, _files.Examine(At("a.json"), out _));
         Assert.Equal(ConfigPathKind.File, _files.Examine(At("link.json"), out _));
-        Assert.Equal(ConfigPathKind.Folder, _files.Examine(At("sublink"), out _));
+        Assert.Equal(ConfigPathKind.DirectoryPath, _files.Examine(At("sublink"), out _));
         Assert.Equal(ConfigPathKind.Unreadable, _files.Examine(At("broken.json"), out var reason));
         Assert.Equal("no such file or directory", reason);
         Assert.Equal(
             [At("a.json"), At("link.json")],
-            _files.List(_folder.FullName, out _)!.Order(StringComparer.Ordinal)
+            _files.List(_directory.FullName, out _)!.Order(StringComparer.Ordinal)
         );
     }
 
@@ -58,5 +58,5 @@ public sealed class ConfigFilesTests : IDisposable
         Assert.Equal("file too large", reason);
     }
 
-    private string At(string name) => Path.Combine(_folder.FullName, name);
+    private string At(string name) => Path.Combine(_directory.FullName, name);
 }

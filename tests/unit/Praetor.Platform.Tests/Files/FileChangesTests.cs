@@ -5,15 +5,15 @@ namespace Praetor.Platform.Tests.Files;
 
 public sealed class FileChangesTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("praetor-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
     public void A_change_is_reported_once_and_when_nothing_more_changes()
     {
         File.WriteAllText(PathOf("a.hcl"), "1");
-        var changes = new FileChanges([_folder]);
+        var changes = new FileChanges([_directory]);
         Assert.False(changes.HaveSettled());
 
         File.WriteAllText(PathOf("a.hcl"), "12");
@@ -62,5 +62,5 @@ public sealed class FileChangesTests : IDisposable
         Assert.True(changes.HaveSettled());
     }
 
-    private string PathOf(string name) => Path.Combine(_folder, name);
+    private string PathOf(string name) => Path.Combine(_directory, name);
 }

@@ -35,8 +35,8 @@ public sealed class SocketFileTests : IDisposable
     [InlineData("", "", "77777777777", "invalid mode 77777777777: it must be octal, such as 0770")]
     public void Unknown_user_group_or_mode_is_refused(string user, string group, string mode, string error)
     {
-        var refused = Assert.Throws<IOException>(() => SocketFile.SetAccess(_path, user, group, mode));
+        var rejected = Assert.Throws<IOException>(() => SocketFile.SetAccess(_path, user, group, mode));
 
-        Assert.Equal(error, refused.Message);
+        Assert.Equal(error, rejected.Message);
     }
 }

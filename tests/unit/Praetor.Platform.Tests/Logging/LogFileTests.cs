@@ -6,10 +6,10 @@ namespace Praetor.Platform.Tests.Logging;
 
 public sealed class LogFileTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("praetor-").FullName;
     private readonly ManualClock _clock = new();
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Theory]
     [InlineData("", "consul.log")]
@@ -176,28 +176,28 @@ public sealed class LogFileTests : IDisposable
     [Fact]
     public void A_folder_that_does_not_exist_is_refused_with_its_name()
     {
-        var refused = Assert.Throws<IOException>(() => Open("missing/agent.log"));
+        var rejected = Assert.Throws<IOException>(() => Open("missing/agent.log"));
 
-        Assert.Contains("log_file: ", refused.Message, StringComparison.Ordinal);
-        Assert.Contains("missing/agent.log", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("log_file: ", rejected.Message, StringComparison.Ordinal);
+        Assert.Contains("missing/agent.log", rejected.Message, StringComparison.Ordinal);
     }
 
     private LogFile Open(string name, long sizeMax = 0, int kept = 0) =>
         new(
             new LogFileSettings
             {
-                Path = Path.Combine(_folder, name) + (name.Length == 0 ? "/" : ""),
+                Path = Path.Combine(_directory, name) + (name.Length == 0 ? "/" : ""),
                 SizeMax = sizeMax,
                 OldFilesMax = kept,
             },
             _clock
         );
 
-    private string PathOf(string name) => Path.Combine(_folder, name);
+    private string PathOf(string name) => Path.Combine(_directory, name);
 
     private string Content(string name) => File.ReadAllText(PathOf(name));
 
-    private IEnumerable<string> Names() => new DirectoryInfo(_folder).GetFiles().Select(static file => file.Name);
+    private IEnumerable<string> Names() => new DirectoryInfo(_directory).GetFiles().Select(static file => file.Name);
 
     /// <summary>What the replaced files hold, the oldest first.</summary>
     private string[] OldContents() =>

@@ -68,10 +68,10 @@ public sealed class MetricSocketTests
         listener.Stop();
         using var socket = new MetricSocket(address, usesTcp: true);
 
-        var refused = await Assert.ThrowsAsync<IOException>(async () =>
+        var rejected = await Assert.ThrowsAsync<IOException>(async () =>
             await socket.SendAsync(Line, CancellationToken.None)
         );
-        Assert.Equal($"dial {address}: connection refused", refused.Message);
+        Assert.Equal($"dial {address}: connection refused", rejected.Message);
     }
 
     /// <summary>Bug: another type of exception ended the agent.</summary>

@@ -24,7 +24,7 @@ public sealed class OtlpEndpointTests
             deadline.Token
         );
 
-        var refused = await Assert.ThrowsAsync<IOException>(() => sending);
-        Assert.EndsWith("status 503", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<IOException>(() => sending);
+        Assert.EndsWith("status 503", rejected.Message, StringComparison.Ordinal);
     }
 }

@@ -59,8 +59,8 @@ public sealed class SocketTransportTests : TransportContract
     {
         using var taken = new UdpClient(OwnAddress);
         var address = (IPEndPoint)taken.Client.LocalEndPoint!;
-        var refused = Assert.Throws<TransportException>(() => Bind(address));
-        Assert.Contains("failed to start UDP listener", refused.Message, StringComparison.Ordinal);
+        var rejected = Assert.Throws<TransportException>(() => Bind(address));
+        Assert.Contains("failed to start UDP listener", rejected.Message, StringComparison.Ordinal);
         taken.Dispose();
         await Bind(address).DisposeAsync();
     }

@@ -12,7 +12,7 @@ namespace Praetor.Platform.Tests.Tls;
 public sealed class AgentCertificatesTests : IDisposable
 {
     private readonly TestCA _root = TestCA.Root();
-    private readonly TlsFolder _files = new();
+    private readonly TlsDirectory _files = new();
     private readonly LogRecorder _log = new();
     private readonly ManualClock _clock = new();
     private readonly AgentCertificates _certificates;

@@ -14,14 +14,14 @@ namespace Praetor.Platform.Tests.Tls;
 /// <summary>When a server replaces its own certificate.</summary>
 public sealed class ServerCertificateTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory();
     private readonly ManualClock _clock = new();
 
     private TlsProtocolSettings Files =>
         new()
         {
-            CAFile = Path.Combine(_folder.FullName, "ca.pem"),
-            CertificateFile = Path.Combine(_folder.FullName, "server.pem"),
+            CAFile = Path.Combine(_directory.FullName, "ca.pem"),
+            CertificateFile = Path.Combine(_directory.FullName, "server.pem"),
         };
 
     [Theory]
@@ -71,7 +71,7 @@ public sealed class ServerCertificateTests : IDisposable
         Assert.NotEqual(first, await RenewAsync(next));
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 
     private string NewCA()
     {

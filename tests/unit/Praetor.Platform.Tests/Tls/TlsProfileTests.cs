@@ -13,8 +13,8 @@ public sealed class TlsProfileTests : IDisposable
     private const string Name = "server.dc1.consul";
 
     private readonly TestCA _root = TestCA.Root();
-    private readonly TlsFolder _server = new();
-    private readonly TlsFolder _client = new();
+    private readonly TlsDirectory _server = new();
+    private readonly TlsDirectory _client = new();
 
     [Fact]
     public async Task Agents_with_certificates_of_one_authority_connect()
@@ -171,15 +171,15 @@ public sealed class TlsProfileTests : IDisposable
         _server.With(_root.Issue(Name)).Trusting("nothing");
         Assert.Equal(
             $"Error loading CA File: no certificate in PEM form in {_server.PathOf("ca.pem")}",
-            FaultOf(_server.Settings)
+            Validate(_server.Settings)
         );
         Assert.Equal(
             $"Failed to load cert/key pair: open {_client.PathOf("cert.pem")}: no such file or directory",
-            FaultOf(_client.Settings)
+            Validate(_client.Settings)
         );
         Assert.Equal(
             "VerifyIncoming set, and no Cert/Key pair provided!",
-            FaultOf(_server.Settings with { CertificateFile = "" })
+            Validate(_server.Settings with { CertificateFile = "" })
         );
     }
 
@@ -190,7 +190,7 @@ public sealed class TlsProfileTests : IDisposable
         _client.Dispose();
     }
 
-    private static string FaultOf(TlsProtocolSettings settings) =>
+    private static string Validate(TlsProtocolSettings settings) =>
         Assert.Throws<TlsFileException>(() => Load(settings)).Message;
 
     private static TlsProfile Load(TlsProtocolSettings settings) =>

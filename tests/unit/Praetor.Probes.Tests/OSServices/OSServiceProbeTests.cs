@@ -34,13 +34,13 @@ public sealed class OSServiceProbeTests
     [InlineData("echo $1 unknown; exit 4", HealthStatus.Critical, "status unknown\n")]
     public async Task The_status_of_an_init_script_decides(string script, string status, string output)
     {
-        var folder = Directory.CreateTempSubdirectory().FullName;
+        var directory = Directory.CreateTempSubdirectory().FullName;
         try
         {
-            var file = Path.Join(folder, "web");
+            var file = Path.Join(directory, "web");
             await File.WriteAllTextAsync(file, $"#!/bin/sh\n{script}\n");
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-            var probe = new OSServiceProbe(TimeProvider.System, new InitScripts(folder));
+            var probe = new OSServiceProbe(TimeProvider.System, new InitScripts(directory));
             // A name cannot lead out of the folder.
             foreach (var name in new[] { "web", "../../web" })
             {
@@ -50,7 +50,7 @@ public sealed class OSServiceProbeTests
         }
         finally
         {
-            Directory.Delete(folder, recursive: true);
+            Directory.Delete(directory, recursive: true);
         }
     }
 }

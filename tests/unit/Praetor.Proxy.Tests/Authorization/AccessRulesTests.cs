@@ -42,7 +42,7 @@ public sealed class AccessRulesTests
                     );
                     Assert.Equal(
                         matches == (rbac.Action == RBAC.Types.Action.Allow),
-                        rules.DenialOf(caller, "db", request) is null
+                        rules.Authorize(caller, "db", request) is null
                     );
                 }
             }
@@ -55,10 +55,10 @@ public sealed class AccessRulesTests
     {
         var rules = new AccessRules(new RBAC { Action = RBAC.Types.Action.Deny });
         var (first, second) = (new DownstreamIdentity("web", null), new DownstreamIdentity("web", null));
-        Assert.Null(rules.DenialOf(first, "db", RequestAttributes.None));
+        Assert.Null(rules.Authorize(first, "db", RequestAttributes.None));
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        rules.DenialOf(second, "db", RequestAttributes.None);
+        rules.Authorize(second, "db", RequestAttributes.None);
 
         Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
     }

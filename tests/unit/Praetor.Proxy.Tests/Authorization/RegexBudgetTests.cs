@@ -29,7 +29,7 @@ public sealed class RegexBudgetTests
         var rules = new AccessRules(TestTables.Json.Parse<RBAC>(DenyRule));
         var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["x-a"] = new string('a', length) });
 
-        var denial = rules.DenialOf(DownstreamIdentity.Anonymous, "web", request);
+        var denial = rules.Authorize(DownstreamIdentity.Anonymous, "web", request);
 
         Assert.Equal(isDenied, denial is not null);
     }

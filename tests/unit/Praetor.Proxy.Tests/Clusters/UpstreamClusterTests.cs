@@ -126,6 +126,6 @@ public sealed class UpstreamClusterTests
         var cluster = TestTables.Json.Parse<Cluster>($"{{{settings}}}".Replace('\'', '"'));
         (cluster.Name, cluster.LoadAssignment) = (name, AssignmentOf(hosts));
         Assert.Null(_proxy.Put(name, cluster));
-        return Assert.IsType<UpstreamCluster>(_proxy.Tables.ClusterOf(name));
+        return Assert.IsType<UpstreamCluster>(_proxy.Tables.FindCluster(name));
     }
 }

@@ -35,7 +35,7 @@ public sealed class ProxyTablesTests
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "It has no such device.");
 
-        Assert.Empty(EnvoyValues.TextOf(new() { Filename = "/dev/zero" }));
+        Assert.Empty(EnvoyValues.ReadText(new() { Filename = "/dev/zero" }));
     }
 
     [Fact]

@@ -14,12 +14,12 @@ namespace Praetor.Proxy.Tests.Resources;
 /// <summary>What Consul 1.16 has sent to Envoy, played into the proxy's tables.</summary>
 public sealed class RecordedResourcesTests
 {
-    private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "recordings");
+    private static readonly string DirectoryPath = Path.Combine(AppContext.BaseDirectory, "recordings");
 
     private static readonly (string Certificate, string Key) Leaf = NewLeaf();
 
     // The recordings with resources that the proxy refuses, and a part of each reason.
-    private static readonly (string Recordings, string Reason)[] Refused =
+    private static readonly (string Recordings, string Reason)[] Rejected =
     [
         ("extension-lua*", "lua.v3.Lua is not implemented"),
         ("extension-envoy-version", "lua.v3.Lua is not implemented"),
@@ -36,7 +36,7 @@ public sealed class RecordedResourcesTests
     private static readonly string[] Names =
     [
         .. Directory
-            .GetFiles(Folder)
+            .GetFiles(DirectoryPath)
             .Select(Path.GetFileNameWithoutExtension)
             .OfType<string>()
             .Where(static it => it != "protocol-cases")
@@ -55,7 +55,7 @@ public sealed class RecordedResourcesTests
             .SelectMany(it => proxy.Tables.Apply(it.Resource_.TypeUrl, [it], []))
             .ToList();
 
-        var reasons = Refused
+        var reasons = Rejected
             .Where(it => FileSystemName.MatchesSimpleExpression(it.Recordings, recording))
             .Select(static it => it.Reason)
             .ToList();
@@ -101,7 +101,7 @@ public sealed class RecordedResourcesTests
     /// <summary>A resource with an invalid duration has no recorded value.</summary>
     private static IEnumerable<Resource> ResourcesOf(string recording) =>
         from response in JsonNode
-            .Parse(File.ReadAllText(Path.Combine(Folder, recording + ".json")))
+            .Parse(File.ReadAllText(Path.Combine(DirectoryPath, recording + ".json")))
             ?["responses"]?.AsArray()
             ?? []
         from resource in response?["resources"]?.AsArray() ?? []

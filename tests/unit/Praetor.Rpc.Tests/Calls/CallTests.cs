@@ -116,13 +116,13 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         var (connection, server) = DuplexStream.Create();
         var serving = new CallServer(this, static _ => false, Admission).ServeAsync(server, _stop.Token);
 
-        var refused = await new CallClient(connection).CallAsync(
+        var rejected = await new CallClient(connection).CallAsync(
             KvMethods.Get,
             new KeyRequest { Key = "a" },
             CancellationToken.None
         );
 
-        Assert.Equal("rpc: can't find service KVS.Get", refused.Error?.Text);
+        Assert.Equal("rpc: can't find service KVS.Get", rejected.Error?.Text);
         await serving;
         await connection.DisposeAsync();
     }
@@ -130,18 +130,18 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [Fact]
     public async Task Request_with_too_many_elements_is_refused_also_in_a_wrapped_entry()
     {
-        const string Refusal = "msgpack: a request of more than 1000000 elements at byte 0";
+        const string Rejection = "msgpack: a request of more than 1000000 elements at byte 0";
         var service = new NodeService { Tags = [.. Enumerable.Repeat("", 1_000_000)] };
         var registration = new RegisterRequest { Service = service };
         var registered = await _client.CallAsync(CatalogMethods.Register, registration, _stop.Token);
-        Assert.Equal(Refusal, registered.Error?.Text);
+        Assert.Equal(Rejection, registered.Error?.Text);
 
         var content = EncodedRecord.Decode(WireRecords.Encode(service));
         foreach (var kind in (string[])[ConfigEntryKinds.Mesh, ConfigEntryKinds.ProxyDefaults])
         {
             var request = new ConfigEntryRequest(new ConfigEntry(kind, content));
             var applied = await _client.CallAsync(ConfigEntryMethods.Apply, request, _stop.Token);
-            Assert.Equal(Refusal, applied.Error?.Text);
+            Assert.Equal(Rejection, applied.Error?.Text);
         }
     }
 
@@ -193,7 +193,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [Fact]
     public void Lookup_of_a_deleted_token_waits_for_no_seat()
     {
-        var client = _queue.ClientOf("anonymous", IPAddress.Loopback);
+        var client = _queue.GetClient("anonymous", IPAddress.Loopback);
 
         Assert.Equal(
             RequestKind.Exempt,
@@ -326,7 +326,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     {
         using var buffer = new ReplyBuffer
         {
-            Client = new FairQueue(1, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 100_000), _clock).ClientOf(
+            Client = new FairQueue(1, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 100_000), _clock).GetClient(
                 "",
                 null
             ),
@@ -349,7 +349,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             new MemoryAccount(heapBytes: 1 << 30, buffersMax: 1_000_000),
             _clock
         );
-        var client = follower.ClientOf("", address: null);
+        var client = follower.GetClient("", address: null);
         RpcResult<IndexedDirEntries> result = default;
 
         Assert.Null(await client.AdmitAsync(RequestKind.Read));
@@ -434,7 +434,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
         var decoded = CatalogMethods.Register.DecodeRequest(sent);
 
-        Assert.Equal(sent.Length + 16_384, WireRecords.LengthOf(decoded));
+        Assert.Equal(sent.Length + 16_384, WireRecords.GetLength(decoded));
         Assert.Equal(
             [new string('\ufffd', 4096), new string('?', 4096), "é\ufffd"],
             decoded.Service!.Tags!.Distinct(StringComparer.Ordinal)

@@ -23,7 +23,7 @@ public sealed class ServerConnectionsTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var refusing = RefuseAsync(listener);
+        var rejecting = RejectAsync(listener);
         var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
         await using var connections = new ServerConnections(
             dialer,
@@ -40,7 +40,7 @@ public sealed class ServerConnectionsTests
             CancellationToken.None
         );
 
-        await refusing;
+        await rejecting;
         Assert.Equal(RpcErrorKind.LeaderUnavailable, result.Error?.Kind);
         Assert.StartsWith("session shutdown: ", result.Error?.Text, StringComparison.Ordinal);
         Assert.Contains("tls.internal_rpc.verify_incoming", result.Error?.Text, StringComparison.Ordinal);
@@ -74,7 +74,7 @@ public sealed class ServerConnectionsTests
             .ToList();
         Assert.Equal(RpcErrorKind.RateLimited, await CallAsync(index: 1));
         waiting.Add(CallAsync(index: 0));
-        await Task.WhenAll(waiting.Select(_ => RefuseAsync(listener)));
+        await Task.WhenAll(waiting.Select(_ => RejectAsync(listener)));
         Assert.All(await Task.WhenAll(waiting), kind => Assert.Equal(RpcErrorKind.LeaderUnavailable, kind));
 
         async Task<RpcErrorKind?> CallAsync(ulong index) =>
@@ -110,7 +110,7 @@ public sealed class ServerConnectionsTests
         var acquire = connections
             .CallAsync(server, KvMethods.Apply, new KvsRequest { Op = KvOp.Lock }, default)
             .AsTask();
-        await RefuseAsync(listener).WaitAsync(TimeSpan.FromSeconds(30));
+        await RejectAsync(listener).WaitAsync(TimeSpan.FromSeconds(30));
 
         Assert.NotNull((await acquire).Error);
         Assert.False(list.IsCompleted);
@@ -178,7 +178,7 @@ public sealed class ServerConnectionsTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var refusing = RefuseAsync(listener);
+        var rejecting = RejectAsync(listener);
         var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
         await using var connections = new ServerConnections(
             dialer,
@@ -195,12 +195,12 @@ public sealed class ServerConnectionsTests
             CancellationToken.None
         );
 
-        await refusing;
+        await rejecting;
         Assert.Equal(RpcErrorKind.LeaderUnavailable, result.Error?.Kind);
     }
 
     /// <summary>Reads what the connection is for, and closes it, as a server with verify_incoming does.</summary>
-    private static async Task RefuseAsync(TcpListener listener)
+    private static async Task RejectAsync(TcpListener listener)
     {
         using var connection = await listener.AcceptTcpClientAsync();
         await connection.GetStream().ReadExactlyAsync(new byte[1]);

@@ -14,11 +14,11 @@ public sealed class ServerDialerTests
     {
         var dialer = new ServerDialer(static () => new PortTls { IsRequiredOutgoing = true }, TimeProvider.System);
         var server = new ServerAddress("s1", "dc1", "127.0.0.1:1", UsesTls: true);
-        var refused = await Assert.ThrowsAsync<IOException>(() =>
+        var rejected = await Assert.ThrowsAsync<IOException>(() =>
             dialer.DialAsync(server, ConnectionKind.Calls, CancellationToken.None).AsTask()
         );
 
-        Assert.Contains("verify_outgoing", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("verify_outgoing", rejected.Message, StringComparison.Ordinal);
     }
 
     /// <summary>

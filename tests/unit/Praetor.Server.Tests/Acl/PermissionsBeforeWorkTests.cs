@@ -187,12 +187,12 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
         );
 
         Assert.Equal(
-            Enumerable.Repeat(CatalogRules.PeerNameRefused.Text, 3),
+            Enumerable.Repeat(CatalogRules.PeerNameRejected.Text, 3),
             response.Errors?.Select(static it => it.What)
         );
-        Assert.Equal(CatalogRules.PeerNameRefused, (await _server.TryAsync(CatalogMethods.Deregister, removal)).Error);
-        Assert.Equal(CatalogRules.PeerNameRefused, CatalogRules.Apply(Hidden with { Service = service }).Error);
-        Assert.Equal(CatalogRules.PeerNameRefused, CatalogRules.Apply(Hidden with { Check = check }).Error);
+        Assert.Equal(CatalogRules.PeerNameRejected, (await _server.TryAsync(CatalogMethods.Deregister, removal)).Error);
+        Assert.Equal(CatalogRules.PeerNameRejected, CatalogRules.Apply(Hidden with { Service = service }).Error);
+        Assert.Equal(CatalogRules.PeerNameRejected, CatalogRules.Apply(Hidden with { Check = check }).Error);
     }
 
     [Fact]
@@ -248,9 +248,9 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     [Fact]
     public async Task Transaction_collects_only_readable_keys_and_not_the_same_ones_without_end()
     {
-        for (var folder = 0; folder < 8; folder++)
+        for (var directory = 0; directory < 8; directory++)
         {
-            await ApplyAsync(Management, [.. Enumerable.Range(0, 1000).Select(it => Kv(KvOp.Set, $"k/{folder}/{it}"))]);
+            await ApplyAsync(Management, [.. Enumerable.Range(0, 1000).Select(it => Kv(KvOp.Set, $"k/{directory}/{it}"))]);
         }
 
         var token = await TokenAsync("""key "k/0/0" { policy = "write" }""");
@@ -264,14 +264,14 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
         var own = await _server.CallAsync(TxnMethods.Read, new TxnReadRequest { Token = token, Ops = lists });
         Assert.Equal((127, true), (own.Results?.Count, own.ResultsFilteredByAcls));
         foreach (
-            var refused in new[]
+            var rejected in new[]
             {
                 await ApplyAsync(Management, lists),
                 await ApplyAsync(token, [Kv(KvOp.Set, "k/0/0"), .. lists]),
             }
         )
         {
-            Assert.Equal("Transaction reads the same keys too often", Assert.Single(refused.Errors!).What);
+            Assert.Equal("Transaction reads the same keys too often", Assert.Single(rejected.Errors!).What);
         }
     }
 
@@ -322,7 +322,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
             service "WEB" { policy = "read" }
             """
         );
-        var defaults = ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "web" });
+        var defaults = ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "web" });
         await _server.CallAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(defaults) { Token = Management });
         var session = await _server.CallAsync(
             SessionMethods.Apply,
@@ -399,7 +399,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
             result.Error?.Text.Split("lacks permission ")[^1]
         );
 
-        static ConfigEntryRequest Write(ServiceResolver resolver) => new(ConfigEntry.Of(resolver.Kind, resolver));
+        static ConfigEntryRequest Write(ServiceResolver resolver) => new(ConfigEntry.Create(resolver.Kind, resolver));
     }
 
     /// <summary>Bug: the check was listed among those of the service.</summary>
@@ -532,7 +532,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
         };
         await _server.CallAsync(
             ConfigEntryMethods.Apply,
-            new ConfigEntryRequest(ConfigEntry.Of(defaults.Kind, defaults)) { Token = Management }
+            new ConfigEntryRequest(ConfigEntry.Create(defaults.Kind, defaults)) { Token = Management }
         );
         var proxy = new NodeService
         {

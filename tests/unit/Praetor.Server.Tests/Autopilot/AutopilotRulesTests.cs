@@ -223,7 +223,7 @@ public sealed class AutopilotRulesTests
         };
         // These are a server's tags.
         return new GroupMember(
-            ServerMember.Of($"s{number}", IPAddress.Parse($"10.0.0.{number}"), tags)!,
+            ServerMember.From($"s{number}", IPAddress.Parse($"10.0.0.{number}"), tags)!,
             status,
             "1.16.4"
         );

@@ -36,8 +36,8 @@ public sealed class CATests
 
         var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
         Assert.Equal(("ec", "rsa"), (old.PrivateKeyType, active.PrivateKeyType));
-        Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
-        Assert.Equal(active.SigningKeyID, Issuer.DetailsOf(leaf.CertPEM).AuthorityKeyId);
+        Assert.Null(Validate(leaf, old) ?? Validate(leaf, active));
+        Assert.Equal(active.SigningKeyID, Issuer.GetDetails(leaf.CertPEM).AuthorityKeyId);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class CATests
         var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
         var stored = await server.CallAsync(CAMethods.ConfigurationGet, new DCSpecificRequest());
         Assert.NotEqual(old.SigningKeyID, active.SigningKeyID);
-        Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
+        Assert.Null(Validate(leaf, old) ?? Validate(leaf, active));
         Assert.Equal(
             ["LeafCertTTL", "PrivateKey", "PrivateKeyBits"],
             stored.Config?.Keys.Order(StringComparer.Ordinal)
@@ -97,11 +97,11 @@ public sealed class CATests
         await using var server = await StartAsync(Config(("DisableCrossSigning", true)));
         var (old, other) = (await ActiveAsync(server), Config(("PrivateKeyBits", 384L)));
 
-        var refused = await server.TryAsync(CAMethods.ConfigurationSet, Set(other));
+        var rejected = await server.TryAsync(CAMethods.ConfigurationSet, Set(other));
         await server.CallAsync(CAMethods.ConfigurationSet, Set(other with { ForceWithoutCrossSigning = true }));
 
-        Assert.Contains("does not support cross-signing", refused.Error?.Text, StringComparison.Ordinal);
-        Assert.NotNull(FaultOf((await SignAsync(server)).Value, old));
+        Assert.Contains("does not support cross-signing", rejected.Error?.Text, StringComparison.Ordinal);
+        Assert.NotNull(Validate((await SignAsync(server)).Value, old));
     }
 
     [Fact]
@@ -155,10 +155,10 @@ public sealed class CATests
         var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
 
         Assert.NotEqual(before.ExternalTrustDomain, active.ExternalTrustDomain);
-        Assert.Equal(active.SigningKeyID, Issuer.DetailsOf(leaf.CertPEM).AuthorityKeyId);
+        Assert.Equal(active.SigningKeyID, Issuer.GetDetails(leaf.CertPEM).AuthorityKeyId);
         Assert.Equal(
             (active.ID, active.SigningKeyID),
-            (Issuer.DetailsOf(active.RootCert).Fingerprint, Issuer.DetailsOf(active.RootCert).KeyId)
+            (Issuer.GetDetails(active.RootCert).Fingerprint, Issuer.GetDetails(active.RootCert).KeyId)
         );
     }
 
@@ -174,7 +174,7 @@ public sealed class CATests
         );
         var other = await server.TryAsync(CAMethods.SignIntermediate, RequestFor("spiffe://other.consul"));
 
-        Assert.Null(Issuer.FaultOfChain(own, root.RootCert, DateTimeOffset.UtcNow));
+        Assert.Null(Issuer.ValidateChain(own, root.RootCert, DateTimeOffset.UtcNow));
         Assert.Contains("is not valid for our domain", other.Error?.Text, StringComparison.Ordinal);
     }
 

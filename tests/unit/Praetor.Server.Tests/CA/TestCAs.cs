@@ -37,13 +37,13 @@ internal static class TestCAs
     /// <summary>
     /// Why a leaf with its intermediates is not valid under a root when its life begins; null if it is.
     /// </summary>
-    public static string? FaultOf(IssuedCert leaf, CARoot root)
+    public static string? Validate(IssuedCert leaf, CARoot root)
     {
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(leaf.CertPEM);
         var now = leaf.ValidAfter.ToDateTimeOffset().AddMinutes(1);
         return CertificateTrust
             .FromPem(root.RootCert)!
-            .FaultOf(chain[0], chain.Skip(1), CertificatePurpose.Client, null, now);
+            .Validate(chain[0], chain.Skip(1), CertificatePurpose.Client, null, now);
     }
 }

@@ -29,7 +29,7 @@ public sealed class VaultTests
                 var old = await ActiveAsync(server);
                 await server.CallAsync(CAMethods.ConfigurationSet, Set(next));
                 var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
-                Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
+                Assert.Null(Validate(leaf, old) ?? Validate(leaf, active));
                 Assert.NotEqual(old.ID, active.ID);
             }
 
@@ -53,7 +53,7 @@ public sealed class VaultTests
             var root = await ChangeAsync(server, Vault(Token, ("RootPKIPath", "next")));
             held.SetResult();
 
-            Assert.Null(FaultOf(await signing, root));
+            Assert.Null(Validate(await signing, root));
         });
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class VaultTests
 
             await PassAsync(minutes: 3);
             Assert.NotEqual(first.SigningKeyID, (await ActiveAsync(server)).SigningKeyID);
-            Assert.Null(FaultOf((await SignAsync(server)).Value, old));
+            Assert.Null(Validate((await SignAsync(server)).Value, old));
         });
 
     [Fact]
@@ -98,12 +98,12 @@ public sealed class VaultTests
             var root = await ChangeAsync(server, Vault(Token));
             _vault.Lose("leaves");
             await PassAsync(minutes: 2);
-            Assert.Null(FaultOf((await SignAsync(server)).Value, root));
+            Assert.Null(Validate((await SignAsync(server)).Value, root));
 
             _vault.Lose("root");
             await PassAsync(minutes: 2);
-            var refused = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Token)));
-            Assert.StartsWith("Vault cannot cross-sign", refused.Error?.Text, StringComparison.Ordinal);
+            var rejected = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Token)));
+            Assert.StartsWith("Vault cannot cross-sign", rejected.Error?.Text, StringComparison.Ordinal);
             Assert.Equal(root.ID, (await ActiveAsync(server)).ID);
             Assert.NotEqual(
                 root.ID,
@@ -120,7 +120,7 @@ public sealed class VaultTests
             var leaf = await server.CallAsync(CAMethods.Sign, request);
             Assert.Contains(
                 root.ExternalTrustDomain,
-                Issuer.DetailsOf(leaf.CertPEM).Names.Uris[0],
+                Issuer.GetDetails(leaf.CertPEM).Names.Uris[0],
                 StringComparison.Ordinal
             );
 
@@ -139,7 +139,7 @@ public sealed class VaultTests
             await ChangeAsync(server, Vault(Method("userpass", ("username", "u"), ("password", "p"))));
             await PassAsync(minutes: 15);
             Assert.Null((await SignAsync(server)).Error);
-            Assert.Equal((0, 2), (_vault.Refusals, _vault.Logins.Count));
+            Assert.Equal((0, 2), (_vault.Rejections, _vault.Logins.Count));
             Assert.Equal("""auth/userpass/login/u {"password":"p","username":"u"}""", _vault.Logins[0]);
         });
 
@@ -159,8 +159,8 @@ public sealed class VaultTests
     public void Credential_of_the_machine_is_not_used_for_a_configuration_from_the_API(string type) =>
         Run(async server =>
         {
-            var refused = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Method(type, ("role", "r")))));
-            Assert.Contains("connect.ca_config", refused.Error?.Text, StringComparison.Ordinal);
+            var rejected = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Method(type, ("role", "r")))));
+            Assert.Contains("connect.ca_config", rejected.Error?.Text, StringComparison.Ordinal);
             Assert.Empty(server.Web.Requests);
         });
 

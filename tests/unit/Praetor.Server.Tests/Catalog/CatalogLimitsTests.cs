@@ -24,12 +24,12 @@ public sealed class CatalogLimitsTests
         var checks = Array.ConvertAll(Checks(3000, ""), it => it with { Output = output });
         Register(Web, checks[1..]);
 
-        Assert.Null(FaultOf(null, checks[..1]));
+        Assert.Null(Validate(null, checks[..1]));
     }
 
     [Fact]
     public void Instance_can_have_100_tags_and_100_checks() =>
-        Assert.Null(FaultOf(Web with { Tags = [.. Enumerable.Repeat(new string('t', 100), 100)] }, Checks(100, "web")));
+        Assert.Null(Validate(Web with { Tags = [.. Enumerable.Repeat(new string('t', 100), 100)] }, Checks(100, "web")));
 
     [Theory]
     [InlineData(640, false)]
@@ -38,7 +38,7 @@ public sealed class CatalogLimitsTests
     {
         var meta = Enumerable.Range(0, pairs).ToDictionary(static it => $"{it:d128}", static _ => new string('v', 512));
 
-        Assert.Equal(isRejected, CatalogLimits.FaultOf(_store.View(), [], [], [new Node { Meta = meta }]) is not null);
+        Assert.Equal(isRejected, CatalogLimits.Validate(_store.View(), [], [], [new Node { Meta = meta }]) is not null);
     }
 
     [Fact]
@@ -47,25 +47,25 @@ public sealed class CatalogLimitsTests
         var check = Checks(1, "web")[0];
         Register(Tagged, [check]);
 
-        Assert.Equal($"The checks of one request {Repeated}", FaultOf(null, [.. Enumerable.Repeat(check, 19)]));
+        Assert.Equal($"The checks of one request {Repeated}", Validate(null, [.. Enumerable.Repeat(check, 19)]));
     }
 
     /// <summary>Bug: one sidecar with 200,000 upstreams kept all other writes waiting for four seconds.</summary>
     [Theory]
     [InlineData(5_000, false)]
     [InlineData(50_000, true)]
-    public void Services_of_a_request_are_limited_in_bytes(int upstreams, bool isRefused)
+    public void Services_of_a_request_are_limited_in_bytes(int upstreams, bool isRejected)
     {
         var sidecar = Web with { Proxy = new() { Upstreams = [.. Enumerable.Repeat(new Upstream(), upstreams)] } };
 
-        Assert.Equal(isRefused, FaultOf(sidecar, []) is not null);
+        Assert.Equal(isRejected, Validate(sidecar, []) is not null);
     }
 
     /// <summary>Bug: a transaction of 86 KB made the state build a million addresses.</summary>
     [Theory]
     [InlineData(10, false)]
     [InlineData(500, true)]
-    public void Instances_of_a_terminating_gateway_count_with_their_addresses(int count, bool isRefused)
+    public void Instances_of_a_terminating_gateway_count_with_their_addresses(int count, bool isRejected)
     {
         var entry = new TerminatingGateway
         {
@@ -73,13 +73,13 @@ public sealed class CatalogLimitsTests
             Services = [.. Enumerable.Range(0, 1000).Select(static it => new LinkedService { Name = $"s{it}" })],
         };
         using var transaction = _store.Begin(1);
-        transaction.SetConfigEntry(ConfigEntry.Of(ConfigEntryKinds.TerminatingGateway, entry));
+        transaction.SetConfigEntry(ConfigEntry.Create(ConfigEntryKinds.TerminatingGateway, entry));
         transaction.Commit();
 
         var gateway = Web with { Kind = ServiceKinds.TerminatingGateway };
-        var fault = CatalogLimits.FaultOf(_store.View(), [.. Enumerable.Repeat(("n", gateway), count)], [], []);
+        var fault = CatalogLimits.Validate(_store.View(), [.. Enumerable.Repeat(("n", gateway), count)], [], []);
 
-        Assert.Equal(isRefused, fault is not null);
+        Assert.Equal(isRejected, fault is not null);
     }
 
     private static HealthCheck[] Checks(int count, string service) =>
@@ -94,8 +94,8 @@ public sealed class CatalogLimitsTests
                 }),
         ];
 
-    private string? FaultOf(NodeService? service, HealthCheck[] checks) =>
-        CatalogLimits.FaultOf(_store.View(), service is null ? [] : [("n", service)], checks, []);
+    private string? Validate(NodeService? service, HealthCheck[] checks) =>
+        CatalogLimits.Validate(_store.View(), service is null ? [] : [("n", service)], checks, []);
 
     private void Register(NodeService service, HealthCheck[] checks)
     {

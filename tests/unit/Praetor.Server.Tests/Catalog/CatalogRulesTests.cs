@@ -158,7 +158,7 @@ public sealed class CatalogRulesTests
     [InlineData("n", "ghost", "Unknown service ID 'ghost' for check ID 'c'")]
     [InlineData("new", "web", "Unknown service ID 'web' for check ID 'c'")]
     [InlineData("n", "web", null)]
-    public async Task Check_of_a_service_that_is_not_there_is_refused(string node, string service, string? refusal)
+    public async Task Check_of_a_service_that_is_not_there_is_refused(string node, string service, string? rejection)
     {
         await using var server = await RunningServer.StartAsync();
         await server.RegisterAsync("n", "web");
@@ -172,7 +172,7 @@ public sealed class CatalogRulesTests
             }
         );
 
-        Assert.Equal(refusal, result.Error?.Text);
+        Assert.Equal(rejection, result.Error?.Text);
     }
 
     [Fact]

@@ -64,7 +64,7 @@ public sealed class CatalogSizeTests
                 Check = new HealthCheck { CheckID = "c", Status = name },
             },
         ];
-        var entry = ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = name });
+        var entry = ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = name });
         List<string?> errors =
         [
             (await server.TryAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(entry))).Error?.Text,

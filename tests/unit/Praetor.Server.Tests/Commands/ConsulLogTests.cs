@@ -27,7 +27,7 @@ public sealed class ConsulLogTests
 
     // The indexes of configuration entries that conflict with others. Consul's snapshot lacks these entries, or has
     // them created later.
-    private static readonly string[] RefusedByTheMesh = ["155", "156", "157", "162", "184", "323"];
+    private static readonly string[] RejectedByTheMesh = ["155", "156", "157", "162", "184", "323"];
 
     // What the entries changed that the capture leaves out: between 325 and 432 it has not all of the most frequent
     // kinds.
@@ -63,17 +63,17 @@ public sealed class ConsulLogTests
     [Fact]
     public void A_log_of_Consul_gives_the_state_that_Consul_has()
     {
-        var refused = Apply(SnapshotIndex);
-        File.WriteAllLines("/tmp/entries-ref.txt", refused); // TMP
+        var rejected = Apply(SnapshotIndex);
+        File.WriteAllLines("/tmp/entries-ref.txt", rejected); // TMP
         Assert.Equal(
             [
                 "92 Missing check 'nocheck' registration",
                 "108 invalid session \"00000000-0000-0000-0000-00000000dead\"",
                 "187 Sources[1] defines \"old\" more than once",
             ],
-            refused.Where(static text => !RefusedByTheMesh.Contains(text.Split(' ')[0]))
+            rejected.Where(static text => !RejectedByTheMesh.Contains(text.Split(' ')[0]))
         );
-        Assert.Equal(RefusedByTheMesh, refused.Select(static text => text.Split(' ')[0]).Except(["92", "108", "187"]));
+        Assert.Equal(RejectedByTheMesh, rejected.Select(static text => text.Split(' ')[0]).Except(["92", "108", "187"]));
         var expected = ConsulState.Records(ConsulState.Captured);
         var actual = ConsulState.Records(ConsulState.Save(_store, SnapshotIndex));
         var differing = expected.Except(actual).Concat(actual.Except(expected)).Select(record => record.Key);
@@ -242,7 +242,7 @@ public sealed class ConsulLogTests
         );
         _machine.ApplyAlone(Entry(1, parts[0]));
         _machine.ApplyAlone(Entry(2, parts[1]));
-        Assert.IsType<CommandResult.Refused>(_machine.ApplyAlone(Entry(3, parts[2])));
+        Assert.IsType<CommandResult.Rejected>(_machine.ApplyAlone(Entry(3, parts[2])));
         Assert.Equal(before, ConsulState.Save(_store, 9));
     }
 
@@ -299,20 +299,20 @@ public sealed class ConsulLogTests
     /// <summary>Applies the captured log up to an index; returns what was refused.</summary>
     private List<string> Apply(ulong upTo)
     {
-        var refused = new List<string>();
+        var rejected = new List<string>();
         foreach (var entry in ConsulLog.Entries)
         {
             if (
                 entry.Index.Value <= upTo
                 && entry.Type == LogEntryType.Command
-                && _machine.ApplyAlone(entry) is CommandResult.Refused error
+                && _machine.ApplyAlone(entry) is CommandResult.Rejected error
             )
             {
-                refused.Add($"{entry.Index.Value} {error.Text}");
+                rejected.Add($"{entry.Index.Value} {error.Text}");
             }
         }
 
-        return refused;
+        return rejected;
     }
 
     internal static LogEntry Entry(ulong index, byte[] data) => Entry(index, (data, default));

@@ -67,12 +67,12 @@ public sealed class DeepEntryTests
     [Fact]
     public void Requests_on_the_server_port_keep_their_lower_limit()
     {
-        AssertRefused(CatalogMethods.Register, WireRecords.Encode(Registration(65)));
-        AssertRefused(ConfigEntryMethods.Apply, WireRecords.Encode(Entry("mesh", 65)));
-        AssertRefused(ConfigEntryMethods.Apply, WireRecords.Encode(Entry(ConfigEntryKinds.ProxyDefaults, 65)));
+        AssertRejected(CatalogMethods.Register, WireRecords.Encode(Registration(65)));
+        AssertRejected(ConfigEntryMethods.Apply, WireRecords.Encode(Entry("mesh", 65)));
+        AssertRejected(ConfigEntryMethods.Apply, WireRecords.Encode(Entry(ConfigEntryKinds.ProxyDefaults, 65)));
 
         // No server is needed: the request is rejected while it is decoded.
-        static void AssertRefused<TRequest, TReply>(RpcMethod<TRequest, TReply> method, byte[] request) =>
+        static void AssertRejected<TRequest, TReply>(RpcMethod<TRequest, TReply> method, byte[] request) =>
             Assert.Contains(
                 "nesting deeper than 64",
                 Assert.Throws<WireFormatException>(() => method.DecodeRequest(request)).Message,

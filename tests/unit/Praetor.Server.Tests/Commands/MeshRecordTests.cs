@@ -65,7 +65,7 @@ public sealed class MeshRecordTests
             static root =>
                 AssertSame(
                     WireRecords.Encode(root),
-                    EncodedRecord.Of(root.Value).With("SigningCert"u8, "").With("SigningKey"u8, "").Encoded
+                    EncodedRecord.From(root.Value).With("SigningCert"u8, "").With("SigningKey"u8, "").Encoded
                 )
         );
     }

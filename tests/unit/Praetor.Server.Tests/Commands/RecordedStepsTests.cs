@@ -38,13 +38,13 @@ public sealed class RecordedStepsTests
             }
 
             // The recorded texts lack the line ends with which a list of errors ends.
-            var refusal = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text.TrimEnd();
+            var rejection = (machine.ApplyAlone(entry) as CommandResult.Rejected)?.Text.TrimEnd();
             if (row.TryGetProperty("step", out var step))
             {
                 Expect(step);
                 var where = $"entry {entry.Index.Value}, {step.GetProperty("what")}";
                 var recorded = step.TryGetProperty("refusal", out var text) ? text.GetString() : null;
-                Assert.Equal((where, recorded), (where, refusal));
+                Assert.Equal((where, recorded), (where, rejection));
                 Assert.True(Differences() is "", $"After {where}:\n{Differences()}");
                 steps++;
             }
@@ -60,7 +60,7 @@ public sealed class RecordedStepsTests
     [Fact]
     public void Leader_decides_each_change_of_an_entry_as_applying_it_does()
     {
-        var (machine, refusals) = (ConsulLogTests.Machine(_store), 0);
+        var (machine, rejections) = (ConsulLogTests.Machine(_store), 0);
         foreach (
             var entry in ConsulLog
                 .Rows("raft-log-whole.jsonl")
@@ -72,15 +72,15 @@ public sealed class RecordedStepsTests
                 entry.Data.Span,
                 new EntryLimits(_store.View().EntrySet(null).Value, isLimited: true, mayReachConsul: true)
             );
-            var applied = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text;
+            var applied = (machine.ApplyAlone(entry) as CommandResult.Rejected)?.Text;
             Assert.True(
                 !isDecided || decided?.Text == applied,
                 $"Entry {entry.Index.Value}: {decided} instead of {applied}"
             );
-            refusals += decided is null ? 0 : 1;
+            rejections += decided is null ? 0 : 1;
         }
 
-        Assert.InRange(refusals, 10, 100);
+        Assert.InRange(rejections, 10, 100);
 
         (bool IsDecided, RpcError? Fault) Decide(ReadOnlySpan<byte> command, EntryLimits limits) =>
             (MessageType)command[0] switch
@@ -88,7 +88,7 @@ public sealed class RecordedStepsTests
                 MessageType.Intention
                     when WireRecords.Decode<IntentionRequest>(command[1..]) is { Mutation: { } mutation } request => (
                     true,
-                    limits.FaultOf(request.Op, mutation)
+                    limits.Validate(request.Op, mutation)
                 ),
 
                 // The state alone refuses a missing name and a protocol of another type, before any costly check.
@@ -98,7 +98,7 @@ public sealed class RecordedStepsTests
                         && ProxyProtocol.TryCopy(written, out _, out _) => (
                     true,
                     EntryDecision.OfWrite(written, _store.View().EntrySet(null).Value, limits.IsLimited).Error
-                        ?? limits.FaultOf(written)
+                        ?? limits.Validate(written)
                 ),
                 _ => (false, null),
             };

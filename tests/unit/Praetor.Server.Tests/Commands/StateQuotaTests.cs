@@ -218,7 +218,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
         const string Intentions = "service \"bank\" {\npolicy = \"read\"\nintentions = \"write\"\n}\n";
         var ofOwner = await TokenWithAsync(Intentions);
         var ofOperator = await TokenWithAsync($"{Intentions}{resource} = \"write\"");
-        var deny = ConfigEntry.Of(
+        var deny = ConfigEntry.Create(
             ConfigEntryKinds.ServiceIntentions,
             new ServiceIntentions
             {
@@ -444,7 +444,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
             _ => ErrorOfAsync(
                 ConfigEntryMethods.Apply,
                 new ConfigEntryRequest(
-                    ConfigEntry.Of(
+                    ConfigEntry.Create(
                         ConfigEntryKinds.ServiceDefaults,
                         new ServiceDefaults
                         {

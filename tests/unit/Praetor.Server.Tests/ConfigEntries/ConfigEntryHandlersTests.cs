@@ -210,12 +210,12 @@ public sealed class ConfigEntryHandlersTests
     [Theory]
     [InlineData("bound-api-gateway", "Permission denied: only writeable by controller")]
     [InlineData("nope", "invalid config entry kind: nope")]
-    public async Task A_kind_that_cannot_be_written_is_named(string kind, string refusal)
+    public async Task A_kind_that_cannot_be_written_is_named(string kind, string rejection)
     {
         await using var server = await RunningServer.StartAsync();
         var request = new ConfigEntryRequest(new ConfigEntry(kind, EncodedRecord.Empty), ConfigEntryOp.Upsert);
         var result = await server.TryAsync(ConfigEntryMethods.Apply, request);
-        Assert.Equal(refusal, result.Error?.Text);
+        Assert.Equal(rejection, result.Error?.Text);
     }
 
     [Fact]

@@ -142,9 +142,9 @@ public sealed class LimitedWriterTests : IAsyncLifetime
             },
         };
 
-        var refused = await _server.TryAsync(CatalogMethods.Register, request with { Token = _web });
+        var rejected = await _server.TryAsync(CatalogMethods.Register, request with { Token = _web });
 
-        Assert.Contains("lacks permission 'mesh:write'", refused.Error?.Text, StringComparison.Ordinal);
+        Assert.Contains("lacks permission 'mesh:write'", rejected.Error?.Text, StringComparison.Ordinal);
         await _server.CallAsync(CatalogMethods.Register, request with { Token = Root });
     }
 

@@ -19,7 +19,7 @@ public sealed class OversizedChainTests
     public OversizedChainTests()
     {
         var defaults = GoJson.Decode<ProxyDefaults>("""{"Name":"global","Config":{"protocol":"http"}}"""u8.ToArray());
-        Assert.True(Apply(ProxyProtocol.Filled(ConfigEntry.Of(ConfigEntryKinds.ProxyDefaults, defaults))));
+        Assert.True(Apply(ProxyProtocol.Filled(ConfigEntry.Create(ConfigEntryKinds.ProxyDefaults, defaults))));
     }
 
     private EntryLimits Leader => new(_store.View().EntrySet(null).Value, isLimited: false, mayReachConsul: false);
@@ -41,10 +41,10 @@ public sealed class OversizedChainTests
 
         var last = Splitter(5, next: 6, width);
 
-        Assert.Equal($"discovery chain \"s0\" {error}", Leader.FaultOf(last)?.Text);
+        Assert.Equal($"discovery chain \"s0\" {error}", Leader.Validate(last)?.Text);
         Assert.True(Apply(last));
         Assert.True(Apply(Router(1)));
-        Assert.Null(Leader.FaultOfDeletion(last));
+        Assert.Null(Leader.ValidateDeletion(last));
     }
 
     [Theory]
@@ -52,9 +52,9 @@ public sealed class OversizedChainTests
     [InlineData(12_000, "discovery chain \"web\" is larger than 8388608 bytes")]
     public void Committed_router_is_stored_whether_or_not_the_leader_would_propose_it(int routes, string? error)
     {
-        Assert.Equal(error, Leader.FaultOf(Router(routes))?.Text);
+        Assert.Equal(error, Leader.Validate(Router(routes))?.Text);
         Assert.True(Apply(Router(routes)));
-        Assert.Null(Leader.FaultOf(Splitter(-1, next: -2, width: 1)));
+        Assert.Null(Leader.Validate(Splitter(-1, next: -2, width: 1)));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class OversizedChainTests
     private static ConfigEntry Splitter(int level, int next, int width)
     {
         var split = new ServiceSplit { Service = $"s{next}", Weight = 100f / width };
-        return ConfigEntry.Of(
+        return ConfigEntry.Create(
             ConfigEntryKinds.ServiceSplitter,
             new ServiceSplitter { Name = $"s{level}", Splits = [.. Enumerable.Repeat(split, width)] }
         );
@@ -82,7 +82,7 @@ public sealed class OversizedChainTests
         var routes = Enumerable
             .Range(0, count)
             .Select(static it => new ServiceRoute { Destination = new() { Service = $"s{it}" } });
-        return ConfigEntry.Of(ConfigEntryKinds.ServiceRouter, new ServiceRouter { Name = "web", Routes = [.. routes] });
+        return ConfigEntry.Create(ConfigEntryKinds.ServiceRouter, new ServiceRouter { Name = "web", Routes = [.. routes] });
     }
 
     private bool Apply(ConfigEntry entry)

@@ -42,7 +42,7 @@ public sealed class CoordinateEndpointTests
         int dimensions,
         double part,
         double error,
-        string refusal
+        string rejection
     )
     {
         await using var server = await RunningServer.StartAsync();
@@ -51,7 +51,7 @@ public sealed class CoordinateEndpointTests
             CoordinateMethods.Update,
             new CoordinateUpdateRequest { Node = "n1", Coord = place }
         );
-        Assert.Equal(refusal, result.Error?.Text);
+        Assert.Equal(rejection, result.Error?.Text);
     }
 
     [Fact]

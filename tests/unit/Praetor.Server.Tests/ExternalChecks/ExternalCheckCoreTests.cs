@@ -28,7 +28,7 @@ public sealed class ExternalCheckCoreTests
         Check = Check,
     };
 
-    private static readonly ExternalResult Refused = new(HealthStatus.Critical, "refused");
+    private static readonly ExternalResult Rejected = new(HealthStatus.Critical, "refused");
 
     private readonly StateStore _store = new();
     private readonly ExternalCheckCore _core = new(new Random(1));
@@ -42,11 +42,11 @@ public sealed class ExternalCheckCoreTests
     [Fact]
     public void New_status_is_written_at_once_a_new_output_later_and_an_unchanged_result_never()
     {
-        Assert.True(Run(Refused));
-        Assert.False(Run(Refused with { Output = "timeout" }));
+        Assert.True(Run(Rejected));
+        Assert.False(Run(Rejected with { Output = "timeout" }));
         _now += TimeSpan.FromMinutes(5);
-        Assert.False(Run(Refused));
-        Assert.True(Run(Refused with { Output = "timeout" }));
+        Assert.False(Run(Rejected));
+        Assert.True(Run(Rejected with { Output = "timeout" }));
         Assert.True(Run(new(HealthStatus.Passing, "fine")));
         Assert.Equal((HealthStatus.Passing, "fine"), (Stored?.Status, Stored?.Output));
     }
@@ -64,7 +64,7 @@ public sealed class ExternalCheckCoreTests
     public void Result_does_not_touch_a_check_that_has_changed_meanwhile(string change, bool isAlreadyProposed)
     {
         var run = Assert.IsType<ExternalRun>(TakeNext());
-        var proposed = isAlreadyProposed ? _core.Complete(run, Refused, _store.View(), _now) : null;
+        var proposed = isAlreadyProposed ? _core.Complete(run, Rejected, _store.View(), _now) : null;
         if (change is "delete" or "recreate")
         {
             Write(static it => it.DeleteCheck("ext", "port", peer: ""));
@@ -82,7 +82,7 @@ public sealed class ExternalCheckCoreTests
         );
         var expected = Stored;
 
-        Apply(proposed ?? _core.Complete(run, Refused, _store.View(), _now));
+        Apply(proposed ?? _core.Complete(run, Rejected, _store.View(), _now));
 
         Assert.Same(expected, Stored);
     }
@@ -90,7 +90,7 @@ public sealed class ExternalCheckCoreTests
     [Fact]
     public void Imported_checks_scripts_and_checks_of_ordinary_nodes_do_not_run()
     {
-        Assert.True(Run(Refused));
+        Assert.True(Run(Rejected));
         Register(Registration with { PeerName = "other" });
         Register(Registration with { NodeMeta = null });
         Assert.Null(TakeNext());
@@ -111,11 +111,11 @@ public sealed class ExternalCheckCoreTests
     {
         var definition = Check.Definition with { DeregisterCriticalServiceAfter = GoDuration.FromSeconds(1) };
         Register(Registration with { Check = Check with { Definition = definition } });
-        Run(Refused);
+        Run(Rejected);
         Run(new(status, "") { IsDenied = isDenied });
         _now += TimeSpan.FromMinutes(1);
 
-        Run(Refused);
+        Run(Rejected);
 
         Assert.Equal(isRemoved, _store.View().FindService("ext", "db", peer: "") is null);
     }
@@ -138,7 +138,7 @@ public sealed class ExternalCheckCoreTests
     private void Apply(IReadOnlyList<TxnOp> operations) => Write(it => it.Txn(operations));
 
     private void Register(RegisterRequest request) =>
-        Write(it => Assert.False(it.EnsureRegistration(request).IsRefused));
+        Write(it => Assert.False(it.EnsureRegistration(request).IsRejected));
 
     private void Write(Action<StateTransaction> change)
     {

@@ -116,7 +116,7 @@ public sealed class GatewayLinksTests
     }
 
     private void Write<T>(string kind, T entry)
-        where T : Foundation.Wire.IWireRecord<T> => Apply(it => it.SetConfigEntry(ConfigEntry.Of(kind, entry)));
+        where T : Foundation.Wire.IWireRecord<T> => Apply(it => it.SetConfigEntry(ConfigEntry.Create(kind, entry)));
 
     private void Register(NodeService service) =>
         Apply(it =>
@@ -133,7 +133,7 @@ public sealed class GatewayLinksTests
     private void Apply(Func<StateTransaction, WriteOutcome> write)
     {
         using var transaction = _store.Begin(++_index);
-        Assert.Null(write(transaction).Refusal);
+        Assert.Null(write(transaction).Rejection);
         transaction.Commit();
     }
 }

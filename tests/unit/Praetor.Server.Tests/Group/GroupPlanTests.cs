@@ -110,6 +110,6 @@ public sealed class GroupPlanTests
             tags["bootstrap"] = "1";
         }
 
-        return new GroupMember(ServerMember.Of(name, IPAddress.Parse($"10.0.0.{host}"), tags)!, status, "1.16.4"); // A server's tags.
+        return new GroupMember(ServerMember.From(name, IPAddress.Parse($"10.0.0.{host}"), tags)!, status, "1.16.4"); // A server's tags.
     }
 }

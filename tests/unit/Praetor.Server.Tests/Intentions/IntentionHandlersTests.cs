@@ -172,7 +172,7 @@ public sealed class IntentionHandlersTests
 
     private static ConfigEntryRequest EntryOf(params IntentionSource[] sources) =>
         new(
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.ServiceIntentions,
                 new ServiceIntentions { Name = "db", Sources = sources }
             ),

@@ -23,7 +23,7 @@ public sealed class JournalCoreTests
 
         var (keys, acl) = (QueueOf(EventGroup.Keys), QueueOf(EventGroup.Acl));
         Assert.InRange(
-            keys.Events.Concat(acl.Events).OfType<JournalEvent>().Sum(EventQueue.BytesOf),
+            keys.Events.Concat(acl.Events).OfType<JournalEvent>().Sum(EventQueue.EstimateBytes),
             BytesMax - 512,
             BytesMax
         );
@@ -90,7 +90,7 @@ public sealed class JournalCoreTests
         [
             new AclToken { SecretID = "hunter2" },
             new AclAuthMethod { Config = new SortedList<string, object?> { ["OIDCClientSecret"] = "hunter2" } },
-            ConfigEntry.Of(ConfigEntryKinds.InlineCertificate, new InlineCertificate { PrivateKey = "hunter2" }),
+            ConfigEntry.Create(ConfigEntryKinds.InlineCertificate, new InlineCertificate { PrivateKey = "hunter2" }),
             new Model.Kv.DirEntry
             {
                 Key = "a",

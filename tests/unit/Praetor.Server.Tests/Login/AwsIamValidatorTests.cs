@@ -39,7 +39,7 @@ public sealed class AwsIamValidatorTests
     [InlineData(Proxy, "https://iam.amazonaws.com/")]
     [InlineData(Proxy, "http://169.254.169.254/")]
     public Task A_token_cannot_choose_the_host(string config, string url) =>
-        RefusesUnsentAsync(Token(url: url), config);
+        RejectsUnsentAsync(Token(url: url), config);
 
     [Theory]
     [InlineData("Action=AssumeRoleWithWebIdentity")]
@@ -47,7 +47,7 @@ public sealed class AwsIamValidatorTests
     [InlineData(Query + "&Action=AssumeRole")]
     [InlineData(Query + ";Action=AssumeRole")]
     [InlineData(Query + "&%41ction=AssumeRole")]
-    public Task CVE_2020_16250_a_token_cannot_choose_the_action(string body) => RefusesUnsentAsync(Token(body: body));
+    public Task CVE_2020_16250_a_token_cannot_choose_the_action(string body) => RejectsUnsentAsync(Token(body: body));
 
     [Theory]
     [InlineData("'X-Amz-Target':['Other.Action']")]
@@ -55,7 +55,7 @@ public sealed class AwsIamValidatorTests
     [InlineData("'content-type':['application/json']")]
     [InlineData("'X-Amz-Date':['1','2']")]
     [InlineData(@"'X-Amz-Date':['1\r\nHost: evil.test']")]
-    public Task Headers_that_change_the_meaning_are_refused(string headers) => RefusesUnsentAsync(Token(headers));
+    public Task Headers_that_change_the_meaning_are_refused(string headers) => RejectsUnsentAsync(Token(headers));
 
     [Fact]
     public async Task Only_allowed_headers_reach_the_configured_url()
@@ -88,9 +88,9 @@ public sealed class AwsIamValidatorTests
     [InlineData("test", ";x-consul-iam-serverid", "expected value")]
     [InlineData("prod", "", "not signed")]
     [InlineData("prod", ";x-consul-iam-serverid, SignedHeaders=host", "not signed")]
-    public Task A_token_for_another_cluster_cannot_be_replayed(string id, string names, string? refusal) =>
+    public Task A_token_for_another_cluster_cannot_be_replayed(string id, string names, string? rejection) =>
         EndsAsync(
-            refusal,
+            rejection,
             () =>
                 LoginAsync(
                     Token($"'X-Consul-Iam-Serverid':['{id}'],{Signs}{names}, Signature=0']"),
@@ -108,7 +108,7 @@ public sealed class AwsIamValidatorTests
     [InlineData(Details + "['arn:aws:iam::1:role/apps/*']", "AROA1", null)]
     [InlineData(Details + "['arn:aws:iam::1:role/admins/*']", "AROA1", "not trusted")]
     [InlineData(Details + "['arn:aws:iam::1:role/apps/*']", "AROA2", "unique id mismatch")]
-    public Task Only_bound_principals_log_in(string config, string roleId, string? refusal)
+    public Task Only_bound_principals_log_in(string config, string roleId, string? rejection)
     {
         var role =
             $"<GetRoleResponse><GetRoleResult><Role><RoleId>{roleId}</RoleId><Arn>arn:aws:iam::1:role/apps/web</Arn></Role></GetRoleResult></GetRoleResponse>";
@@ -118,18 +118,18 @@ public sealed class AwsIamValidatorTests
             'X-Consul-IAM-GetEntity-Body':['Action=GetRole&RoleName=web'],
             'X-Consul-IAM-GetEntity-Headers':[{JsonSerializer.Serialize(With(new { }, Form).ToJsonString())}]
             """;
-        return EndsAsync(refusal, () => LoginAsync(Token(entity), config));
+        return EndsAsync(rejection, () => LoginAsync(Token(entity), config));
     }
 
     [Theory]
     [InlineData(0, 503, "503")]
     [InlineData(1, 503, null)]
     [InlineData(1, 403, "403")]
-    public Task Failures_of_the_service_are_retried_as_configured(int retries, int status, string? refusal)
+    public Task Failures_of_the_service_are_retried_as_configured(int retries, int status, string? rejection)
     {
         _world.Web.Answer = _ => _world.Web.Requests.Count == 1 ? new WebReply(status, []) : Xml(Caller);
         // Runs up to the pause without waiting, because the simulated network answers at once.
-        var login = EndsAsync(refusal, () => LoginAsync(Token(), $"'MaxRetries':{retries}"));
+        var login = EndsAsync(rejection, () => LoginAsync(Token(), $"'MaxRetries':{retries}"));
         _world.Clock.Advance(TimeSpan.FromSeconds(1));
         return login;
     }
@@ -152,7 +152,7 @@ public sealed class AwsIamValidatorTests
             .Validator("aws-iam", With(new { BoundIAMPrincipalARNs = "arn:aws:iam::1:role/web" }, config))
             .ValidateAsync(token, Cancel);
 
-    private async Task RefusesUnsentAsync(string token, string config = "")
+    private async Task RejectsUnsentAsync(string token, string config = "")
     {
         await Assert.ThrowsAsync<AuthMethodException>(() => LoginAsync(token, config));
         Assert.Empty(_world.Web.Requests);

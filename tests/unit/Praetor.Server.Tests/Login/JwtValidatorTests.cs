@@ -39,7 +39,7 @@ public sealed class JwtValidatorTests : IDisposable
         )
         {
             await validator.ValidateAsync(token, Cancel);
-            await RefusesSignatureAsync(validator, changed);
+            await RejectsSignatureAsync(validator, changed);
         }
     }
 
@@ -49,20 +49,20 @@ public sealed class JwtValidatorTests : IDisposable
     [InlineData("")]
     [InlineData("ES256")]
     public Task Alg_none_and_a_stripped_signature_are_refused(string alg) =>
-        RefusesSignatureAsync(Configured(_signer), TokenSigner.Token(new { alg }, Claims, static _ => []));
+        RejectsSignatureAsync(Configured(_signer), TokenSigner.Token(new { alg }, Claims, static _ => []));
 
     [Fact]
     public async Task CVE_2015_9235_the_public_key_is_no_hmac_secret()
     {
         var secret = Encoding.ASCII.GetBytes(_signer.Pem);
         var token = TokenSigner.Token(new { alg = "HS256" }, Claims, bytes => HMACSHA256.HashData(secret, bytes));
-        await RefusesSignatureAsync(Configured(_signer), token);
-        await RefusesSignatureAsync(Published(new { kty = "oct", k = Base64Url.EncodeToString(secret) }), token);
+        await RejectsSignatureAsync(Configured(_signer), token);
+        await RejectsSignatureAsync(Published(new { kty = "oct", k = Base64Url.EncodeToString(secret) }), token);
     }
 
     [Fact]
     public Task CVE_2022_21449_a_signature_of_zeros_is_refused() =>
-        RefusesSignatureAsync(
+        RejectsSignatureAsync(
             Configured(_signer),
             TokenSigner.Token(new { alg = "ES256" }, Claims, static _ => new byte[64])
         );
@@ -78,7 +78,7 @@ public sealed class JwtValidatorTests : IDisposable
             x5u = "https://evil.test",
             kid = "../x",
         };
-        await RefusesSignatureAsync(Published(_signer.Jwk()), _other.Sign(Claims, header));
+        await RejectsSignatureAsync(Published(_signer.Jwk()), _other.Sign(Claims, header));
         Assert.All(
             _world.Web.Requests,
             static request => Assert.Equal("https://idp.test/keys", request.Url.AbsoluteUri)
@@ -96,7 +96,7 @@ public sealed class JwtValidatorTests : IDisposable
 
     [Fact]
     public Task A_key_for_encryption_verifies_nothing() =>
-        RefusesSignatureAsync(Published(_signer.Jwk("enc")), _signer.Sign(Claims));
+        RejectsSignatureAsync(Published(_signer.Jwk("enc")), _signer.Sign(Claims));
 
     [Theory]
     [InlineData("", "'exp':940", null)]
@@ -123,9 +123,9 @@ public sealed class JwtValidatorTests : IDisposable
     [InlineData("'ClaimMappings':{'a':'x','b':'x'}", "'iat':1000", "multiple mappings for key \"x\"")]
     [InlineData("'JWTSupportedAlgs':['HS256']", "'iat':1000", "Invalid supported algorithm: HS256")]
     [InlineData("'bound_issuer':'a'", "'iat':1000", "invalid keys: bound_issuer")]
-    public Task Claims_are_checked_as_configured(string config, string claims, string? refusal) =>
+    public Task Claims_are_checked_as_configured(string config, string claims, string? rejection) =>
         EndsAsync(
-            refusal,
+            rejection,
             () => Configured(_signer, config).ValidateAsync(_signer.Sign(With(new { }, claims)), Cancel)
         );
 
@@ -172,7 +172,7 @@ public sealed class JwtValidatorTests : IDisposable
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
 
         _world.Clock.Advance(TimeSpan.FromMinutes(5));
-        await RefusesSignatureAsync(validator, _signer.Sign(Claims));
+        await RejectsSignatureAsync(validator, _signer.Sign(Claims));
     }
 
     [Fact]
@@ -181,7 +181,7 @@ public sealed class JwtValidatorTests : IDisposable
         var validator = Published(_signer.Jwk());
         for (var attempt = 0; attempt < 20; attempt++)
         {
-            await RefusesSignatureAsync(validator, _other.Sign(Claims));
+            await RejectsSignatureAsync(validator, _other.Sign(Claims));
         }
 
         Assert.Equal(3, _world.Web.Requests.Count);
@@ -212,14 +212,14 @@ public sealed class JwtValidatorTests : IDisposable
     [InlineData("'issuer':'https://other.test'", "https://idp.test", "issuer did not match")]
     [InlineData("'jwks_uri':'http://idp.test/keys'", "https://idp.test", "does not use HTTPS")]
     [InlineData("'jwks_uri':'file:///keys'", "https://idp.test", "not an HTTP")]
-    public Task Discovery_ties_keys_and_tokens_to_the_issuer(string metadata, string iss, string? refusal)
+    public Task Discovery_ties_keys_and_tokens_to_the_issuer(string metadata, string iss, string? rejection)
     {
         _world.Web.Answer = request =>
             request.Url.AbsolutePath == "/.well-known/openid-configuration"
                 ? Json(With(new { issuer = "https://idp.test", jwks_uri = "https://idp.test/keys" }, metadata))
                 : Json(new { keys = new[] { _signer.Jwk() } });
         var validator = _world.Validator("jwt", new { OIDCDiscoveryURL = "https://idp.test" });
-        return EndsAsync(refusal, () => validator.ValidateAsync(_signer.Sign(new { iat = Now, iss }), Cancel));
+        return EndsAsync(rejection, () => validator.ValidateAsync(_signer.Sign(new { iat = Now, iss }), Cancel));
     }
 
     [Fact]
@@ -243,11 +243,11 @@ public sealed class JwtValidatorTests : IDisposable
     public async Task A_failing_provider_is_logged_once_a_minute_with_the_age_of_its_keys()
     {
         var validator = await FailingAsync();
-        await RefusesSignatureAsync(validator, _other.Sign(Claims));
+        await RejectsSignatureAsync(validator, _other.Sign(Claims));
         Assert.Contains("age=5m error=idp.test/keys", Assert.Single(_world.Log.Lines).Text, StringComparison.Ordinal);
 
         _world.Clock.Advance(TimeSpan.FromMinutes(1));
-        await RefusesSignatureAsync(validator, _other.Sign(Claims));
+        await RejectsSignatureAsync(validator, _other.Sign(Claims));
         Assert.Equal(2, _world.Log.Lines.Count);
     }
 
@@ -286,6 +286,6 @@ public sealed class JwtValidatorTests : IDisposable
 
     private void Publish(params object[] keys) => _world.Web.Answer = _ => Json(new { keys });
 
-    private static Task RefusesSignatureAsync(IValidator validator, string token) =>
+    private static Task RejectsSignatureAsync(IValidator validator, string token) =>
         EndsAsync(ClaimRules.BadSignature, () => validator.ValidateAsync(token, Cancel));
 }

@@ -35,7 +35,7 @@ public sealed class LoginFuzzTests
             bytes =>
             {
                 var json = ForeignJson.Read(bytes);
-                ClaimsIdentity.Of(json, config);
+                ClaimsIdentity.Create(json, config);
                 VerificationKey.OfJwk(json);
                 ClaimRules.CheckTimes(json, Leeways.Default, DateTimeOffset.UnixEpoch);
             }

@@ -78,8 +78,8 @@ public sealed class OidcValidatorTests : IDisposable
     [InlineData("'exp':1", "(exp)")]
     [InlineData("'sub':null", "no subject")]
     [InlineData("'sub':'bob'", "differs from the subject")]
-    public Task An_id_token_that_is_not_for_this_login_is_refused(string claims, string refusal) =>
-        EndsAsync(refusal, async () => await FinishAsync(await BeginAsync(), claims));
+    public Task An_id_token_that_is_not_for_this_login_is_refused(string claims, string rejection) =>
+        EndsAsync(rejection, async () => await FinishAsync(await BeginAsync(), claims));
 
     [Fact]
     public async Task An_id_token_of_another_key_is_refused()

@@ -31,7 +31,7 @@ internal sealed class ValidatorWorld
 
     public static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public IValidator Validator(string type, object config) => new Validators(Seams).Of(Method(type, config));
+    public IValidator Validator(string type, object config) => new Validators(Seams).Get(Method(type, config));
 
     public static AclAuthMethod Method(string type, object config) =>
         GoJson.Decode<AclAuthMethod>(

@@ -181,7 +181,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
 
         Assert.Null(await SetPausedAsync(false));
 
-        Assert.Equal(PlanAt("rehearsal").Location, (await NextOpenedAsync()).Folder);
+        Assert.Equal(PlanAt("rehearsal").Location, (await NextOpenedAsync()).DirectoryPath);
     }
 
     [Theory]
@@ -210,7 +210,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         foreach (var plan in new[] { PlanAt("first"), PlanAt("second") })
         {
             Assert.Null(await SetPlanAsync(plan));
-            Assert.Equal(plan.Location, (await NextOpenedAsync()).Folder);
+            Assert.Equal(plan.Location, (await NextOpenedAsync()).DirectoryPath);
         }
 
         Assert.Null(await SetPlanAsync(StoredBackupPlan.Empty));
@@ -262,7 +262,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
 
         Assert.Null(await SetPlanAsync(PlanAt("stored")));
         Assert.Equal($"{local.Location}/", (await BackupsAsync()).LocalLocation);
-        Assert.Equal(local.Location, (await NextOpenedAsync()).Folder);
+        Assert.Equal(local.Location, (await NextOpenedAsync()).DirectoryPath);
         Assert.Null(await SetPrefixesAsync(new() { Keep = [""] }));
         Assert.Contains(
             "journal.except_values",

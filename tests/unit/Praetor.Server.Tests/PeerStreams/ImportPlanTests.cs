@@ -39,7 +39,7 @@ public sealed class ImportPlanTests
             new ImportPlan(_store.View(), "web", "b", ImportRules.Rewritten("b", [tagged])).Entries
         );
 
-        Assert.InRange(WireRecords.LengthOf((RegisterRequest)entry), 10_000, 12_000);
+        Assert.InRange(WireRecords.GetLength((RegisterRequest)entry), 10_000, 12_000);
         Assert.Equal((1, 0), (Import("web", tagged), Import("web", tagged)));
     }
 
@@ -172,14 +172,14 @@ public sealed class ImportPlanTests
 
         var quota = new ImportQuota("b", addressesMax: 2);
         Import("web-proxy", ProxyOf("web"));
-        Assert.Null(RefusalOf("db"));
+        Assert.Null(GetRejection("db"));
         Import("db-proxy", ProxyOf("db"));
 
-        Assert.Equal("the peer has used 2 virtual addresses", RefusalOf("third"));
-        Assert.Null(RefusalOf("web"));
+        Assert.Equal("the peer has used 2 virtual addresses", GetRejection("third"));
+        Assert.Null(GetRejection("web"));
         Assert.True(Admits(quota, "plain"));
 
-        string? RefusalOf(string name) =>
+        string? GetRejection(string name) =>
             quota.Admit(_store.View(), $"{name}-proxy", ImportRules.Rewritten("b", [ProxyOf(name)]));
     }
 
@@ -215,7 +215,7 @@ public sealed class ImportPlanTests
                 Assert.False(
                     transaction
                         .EnsureRegistration(WireRecords.Decode<RegisterRequest>(WireRecords.Encode(registration)))
-                        .IsRefused
+                        .IsRejected
                 );
             }
             else

@@ -40,7 +40,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
     public List<string> Dialed { get; } = [];
 
     /// <summary>How a dialed address answers at once; null to take the stream.</summary>
-    public Func<string, CallStatus?> Refusal { get; set; } = static _ => null;
+    public Func<string, CallStatus?> Rejection { get; set; } = static _ => null;
 
     /// <summary>Opens streams for the peering that was made last.</summary>
     public PeerOpen Opening { get; private set; } = new() { PeerId = "", Secret = "" };
@@ -204,7 +204,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         var (dialer, acceptor) = Pair();
         Dialed.Add(target.Address);
         Take(acceptor);
-        if (Refusal(target.Address) is { } status)
+        if (Rejection(target.Address) is { } status)
         {
             acceptor.Close(status);
         }

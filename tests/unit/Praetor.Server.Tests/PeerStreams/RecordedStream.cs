@@ -20,7 +20,7 @@ internal static class RecordedStream
     public static IReadOnlyList<JsonElement> Calls { get; } = RowsOf("peerstream");
 
     /// <summary>Those in which the recorder has played the dialer.</summary>
-    public static IReadOnlyList<JsonElement> Refusals { get; } = RowsOf("peerstream-errors");
+    public static IReadOnlyList<JsonElement> Rejections { get; } = RowsOf("peerstream-errors");
 
     public static bool IsStream(JsonElement row) =>
         row.Text("method").EndsWith("StreamResources", StringComparison.Ordinal);

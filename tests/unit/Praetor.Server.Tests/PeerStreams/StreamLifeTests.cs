@@ -86,7 +86,7 @@ public sealed class StreamLifeTests
     public void Dialer_finds_the_leader_in_one_round() =>
         PlayedPeer.Run(static async peer =>
         {
-            peer.Refusal = static address => address == "c:1" ? null : new(CallCode.FailedPrecondition, "a follower");
+            peer.Rejection = static address => address == "c:1" ? null : new(CallCode.FailedPrecondition, "a follower");
 
             await peer.BeDialedAsync("a", Open, "a:1", "b:1", "c:1");
             await peer.PassAsync(seconds: 0.2);
@@ -100,25 +100,25 @@ public sealed class StreamLifeTests
     public void Dialer_says_since_when_and_at_which_address_it_fails_and_tries_less_and_less_often() =>
         PlayedPeer.Run(static async peer =>
         {
-            peer.Refusal = static address => new(CallCode.Unavailable, $"dial tcp {address}: connection refused");
+            peer.Rejection = static address => new(CallCode.Unavailable, $"dial tcp {address}: connection refused");
             await peer.BeDialedAsync("a", Open, "a:1", "b:1");
             await peer.PassAsync(seconds: 1);
             var unreached = await peer.PeeringAsync();
 
-            peer.Refusal = static address =>
+            peer.Rejection = static address =>
                 address == "a:1"
                     ? new(CallCode.PermissionDenied, "wrong\nsecret")
                     : new(CallCode.FailedPrecondition, "a follower");
             await peer.PassAsync(seconds: 60);
 
-            var refused = await peer.PeeringAsync();
+            var rejected = await peer.PeeringAsync();
             Assert.Equal(
                 ("ESTABLISHING", "dial tcp a:1: connection refused"),
                 (unreached.State, unreached.StreamStatus.Failure)
             );
-            Assert.Equal(("FAILING", "a:1: wrong?secret"), (refused.State, refused.StreamStatus.Failure));
-            Assert.NotNull(refused.StreamStatus.FailingSince);
-            Assert.Equal(unreached.StreamStatus.FailingSince, refused.StreamStatus.FailingSince);
+            Assert.Equal(("FAILING", "a:1: wrong?secret"), (rejected.State, rejected.StreamStatus.Failure));
+            Assert.NotNull(rejected.StreamStatus.FailingSince);
+            Assert.Equal(unreached.StreamStatus.FailingSince, rejected.StreamStatus.FailingSince);
             Assert.InRange(peer.Dialed.Count, 2 * 7, 2 * 11);
         });
 }

@@ -99,7 +99,7 @@ public sealed class StreamReplayTests
         PlayedPeer.Run(static async peer =>
         {
             await peer.BeAcceptedAsync();
-            var rows = RecordedStream.Refusals.Where(RecordedStream.IsStream).ToList();
+            var rows = RecordedStream.Rejections.Where(RecordedStream.IsStream).ToList();
             var good = (PeerOpen)RequestsOf(rows[5])[0];
             foreach (var row in rows)
             {
@@ -153,14 +153,14 @@ public sealed class StreamReplayTests
             {
                 var response = PlayedPeer.Decode(bytes) as PeerResponse;
                 _ = response?.Resource is RootsResource roots
-                    ? ImportRules.FaultOf(roots.Bundle, new StateStore().View())
+                    ? ImportRules.Validate(roots.Bundle, new StateStore().View())
                     : null;
                 _ = response?.Resource is AddressesResource servers
-                    ? ImportRules.FaultOfAddresses(servers.Addresses)
+                    ? ImportRules.ValidateAddresses(servers.Addresses)
                     : null;
                 if (
                     response?.Resource is InstancesResource it
-                    && ImportRules.FaultOf(response.Id, it.Instances) is null
+                    && ImportRules.Validate(response.Id, it.Instances) is null
                 )
                 {
                     var (store, wanted) = (new StateStore(), ImportRules.Rewritten("b", it.Instances));

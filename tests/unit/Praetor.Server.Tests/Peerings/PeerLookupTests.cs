@@ -95,8 +95,8 @@ public sealed class PeerLookupTests
     [InlineData("", false, false)]
     public void Address_needs_a_host_and_a_port(string address, bool isTakenInToken, bool isTakenFromStream)
     {
-        Assert.Equal(isTakenInToken, PeeringToken.FaultOf([address]) is null);
-        Assert.Equal(isTakenFromStream, ImportRules.FaultOfAddresses([address]) is null);
+        Assert.Equal(isTakenInToken, PeeringToken.Validate([address]) is null);
+        Assert.Equal(isTakenFromStream, ImportRules.ValidateAddresses([address]) is null);
     }
 
     private void Write(Action<StateTransaction> change)

@@ -14,7 +14,7 @@ public sealed class PeeringErrorTests
         PlayedPeer.Run(static async peer =>
         {
             var mesh = new MeshConfig { Peering = new() { PeerThroughMeshGateways = true } };
-            await peer.Server.CallAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(ConfigEntry.Of("mesh", mesh)));
+            await peer.Server.CallAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(ConfigEntry.Create("mesh", mesh)));
 
             var result = await peer.Server.TryAsync(
                 PeeringMethods.GenerateToken,

@@ -58,15 +58,15 @@ public sealed class QueryRulesTests
     [Theory]
     [MemberData(nameof(Wrong))]
     public void Invalid_query_is_refused_with_its_reason(string words, PreparedQuery query) =>
-        Assert.Equal(words, QueryRules.FaultOf(query));
+        Assert.Equal(words, QueryRules.Validate(query));
 
     [Fact]
     public void A_query_needs_a_name_or_a_session_or_is_a_template()
     {
-        Assert.Null(QueryRules.FaultOf(Good));
-        Assert.Null(QueryRules.FaultOf(Good with { Name = "", Session = "s" }));
+        Assert.Null(QueryRules.Validate(Good));
+        Assert.Null(QueryRules.Validate(Good with { Name = "", Session = "s" }));
         Assert.Null(
-            QueryRules.FaultOf(
+            QueryRules.Validate(
                 Good with
                 {
                     Name = "",
@@ -86,7 +86,7 @@ public sealed class QueryRulesTests
     public void Query_ID_that_is_not_a_UUID_is_refused(string id, string? fault) =>
         Assert.Equal(
             fault is null ? null : "failed prepared query lookup: index error: " + fault,
-            QueryRules.FaultOfId(id)
+            QueryRules.ValidateId(id)
         );
 
     private static PreparedQuery WithFailover(QueryFailoverOptions failover) =>

@@ -31,11 +31,11 @@ public sealed class RepeatedContentTests
             kind == "keys"
                 ? (Key(KvOp.Set, new byte[450_000]), Key(KvOp.Get, null))
                 : (Service(TxnVerb.Set, Web), Service(TxnVerb.Get, new NodeService { ID = "WEB" }));
-        var refusal = $"Transaction reads the same {kind} too often";
+        var rejection = $"Transaction reads the same {kind} too often";
 
-        Assert.Equal(refusal, await ErrorOfAsync(server, [set, .. Enumerable.Repeat(get, 8)]));
+        Assert.Equal(rejection, await ErrorOfAsync(server, [set, .. Enumerable.Repeat(get, 8)]));
         Assert.Null(await ErrorOfAsync(server, [set, get, get]));
-        Assert.Equal(refusal, await ErrorOfAsync(server, [.. Enumerable.Repeat(get, 8)]));
+        Assert.Equal(rejection, await ErrorOfAsync(server, [.. Enumerable.Repeat(get, 8)]));
         Assert.Null(await ErrorOfAsync(server, [get, get]));
     }
 

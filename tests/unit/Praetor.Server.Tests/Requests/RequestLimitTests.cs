@@ -27,11 +27,11 @@ public sealed class RequestLimitTests
         );
         Assert.True(await server.CallAsync(KvMethods.Apply, Write));
 
-        var refused = await server.TryAsync(KvMethods.Get, Read);
+        var rejected = await server.TryAsync(KvMethods.Get, Read);
 
         Assert.Equal(
             (RpcErrorKind.RateLimited, WellKnownErrors.RateLimited),
-            (refused.Error?.Kind, refused.Error?.Text)
+            (rejected.Error?.Kind, rejected.Error?.Text)
         );
         Assert.Null((await server.TryAsync(StatusMethods.Ping, new EmptyRequest())).Error);
     }
@@ -43,9 +43,9 @@ public sealed class RequestLimitTests
         Assert.True(await server.CallAsync(KvMethods.Apply, Write));
         server.LimitRequests(new RequestLimits(RequestLimitMode.Enforcing, ReadRate: -1, WriteRate: 0));
 
-        var refused = await server.TryAsync(KvMethods.Apply, Write);
+        var rejected = await server.TryAsync(KvMethods.Apply, Write);
 
-        Assert.Equal(WellKnownErrors.LeaderRateLimited, refused.Error?.Text);
+        Assert.Equal(WellKnownErrors.LeaderRateLimited, rejected.Error?.Text);
     }
 
     [Fact]

@@ -80,7 +80,7 @@ public sealed class ServerDirectoryTests
             await far.StopAsync();
             await pools.UntilAsync("it has failed", () => own.StatusOf(far) == MemberStatus.Failed);
             var directory = new ServerDirectory(own.Pool, own.Pool, "dc1");
-            Assert.Single(directory.ServersOf("dc2"));
+            Assert.Single(directory.GetServers("dc2"));
 
             var successor = pools.Start(
                 1,
@@ -89,7 +89,7 @@ public sealed class ServerDirectoryTests
             await successor.JoinAsync(own);
             await pools.UntilAsync("the successor has joined", () => own.Alive == 2);
 
-            Assert.Empty(directory.ServersOf("dc2"));
+            Assert.Empty(directory.GetServers("dc2"));
         });
 
     /// <summary>

@@ -131,7 +131,7 @@ internal sealed class GroupServer : IAsyncDisposable
     public SilentTransport Network { get; } = new(new IPEndPoint(IPAddress.Loopback, 8301));
 
     /// <summary>How many members this server sees alive.</summary>
-    public int MemberCount => _lan.View.CountOf(MemberStatus.Alive);
+    public int MemberCount => _lan.View.CountMembers(MemberStatus.Alive);
 
     public RaftView Raft => _server.Raft;
 

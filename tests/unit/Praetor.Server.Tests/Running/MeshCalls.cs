@@ -14,7 +14,7 @@ internal static class MeshCalls
     {
         var text = (ObjectNode)
             JsonTree.ReadFirst(Encoding.UTF8.GetBytes($"{{'Name':'{name}',{fields}}}".Replace('\'', '"')));
-        return ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), text, out var entry, out var fault)
+        return ConfigEntryText.TryRead(ConfigEntryKinds.Get(kind), text, out var entry, out var fault)
             ? entry
             : throw new InvalidOperationException(fault);
     }

@@ -198,14 +198,14 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
             {
                 if (method.Name == StatusMethods.Peers.Name && _elsewhere.TryGetValue(server.Address, out var peers))
                 {
-                    return (RpcResult<TReply>)(object)RpcResult.Of<IReadOnlyList<string>?>(peers);
+                    return (RpcResult<TReply>)(object)RpcResult.Success<IReadOnlyList<string>?>(peers);
                 }
 
                 if (IsGuardedElsewhere && _idsElsewhere.TryGetValue(server.Address, out var guarded))
                 {
                     return method.Name == StatusMethods.RaftServerIds.Name
                         ? (RpcResult<TReply>)
-                            (object)RpcResult.Of<IReadOnlyList<string>?>([.. guarded.Select(static id => id.Value)])
+                            (object)RpcResult.Success<IReadOnlyList<string>?>([.. guarded.Select(static id => id.Value)])
                         : RpcError.PermissionDenied;
                 }
 

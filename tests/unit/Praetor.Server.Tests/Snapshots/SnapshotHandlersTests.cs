@@ -59,10 +59,10 @@ public sealed class SnapshotHandlersTests
         await PutAsync(server, "kept", "1");
         var damaged = OfConsul.ToArray();
         damaged[OfConsul.Length / 2] ^= 1;
-        await RefusedAsync(server, [], "failed to decompress snapshot: EOF");
-        await RefusedAsync(server, "not a gzip"u8.ToArray(), "failed to decompress snapshot: gzip: invalid header");
-        await RefusedAsync(server, damaged, "failed to ");
-        await RefusedAsync(server, OfConsul[..^100], "failed to ");
+        await RejectedAsync(server, [], "failed to decompress snapshot: EOF");
+        await RejectedAsync(server, "not a gzip"u8.ToArray(), "failed to decompress snapshot: gzip: invalid header");
+        await RejectedAsync(server, damaged, "failed to ");
+        await RejectedAsync(server, OfConsul[..^100], "failed to ");
         Assert.Equal("1", await GetAsync(server, "kept"));
     }
 
@@ -79,7 +79,7 @@ public sealed class SnapshotHandlersTests
         );
         var archive = new MemoryStream();
         await SnapshotArchive.WriteAsync(meta, new MemoryStream(state), state.Length, archive, default);
-        await RefusedAsync(server, archive.ToArray(), "type 200");
+        await RejectedAsync(server, archive.ToArray(), "type 200");
         Assert.Equal("1", await GetAsync(server, "kept"));
     }
 
@@ -145,7 +145,7 @@ public sealed class SnapshotHandlersTests
         Assert.Contains("the snapshot was not sent", (await restore)?.Text, StringComparison.Ordinal);
     }
 
-    private static async Task RefusedAsync(RunningServer server, byte[] archive, string text)
+    private static async Task RejectedAsync(RunningServer server, byte[] archive, string text)
     {
         var error = await server.Snapshots.RestoreAsync(Restore, new MemoryStream(archive), default);
         Assert.Contains(text, error?.Text, StringComparison.Ordinal);

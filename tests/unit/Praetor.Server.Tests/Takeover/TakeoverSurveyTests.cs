@@ -119,7 +119,7 @@ public sealed class TakeoverSurveyTests
                 new RaftStatsReply { LastTerm = peer.LastTerm },
                 new IndexedNodeServices(),
             ];
-            return new(RpcResult.Of(replies.OfType<TReply>().Single()));
+            return new(RpcResult.Success(replies.OfType<TReply>().Single()));
         }
     }
 }

@@ -179,9 +179,9 @@ public sealed class CatalogTests
     [Fact]
     public void A_check_needs_its_node_and_service_and_takes_the_service_name()
     {
-        Assert.Equal("Missing node registration", Check("n", "").Refusal);
+        Assert.Equal("Missing node registration", Check("n", "").Rejection);
         _state.Register("n", "web");
-        Assert.Equal("Missing service registration", Check("n", "ghost").Refusal);
+        Assert.Equal("Missing service registration", Check("n", "ghost").Rejection);
         Assert.True(Check("n", "WEB").IsDone);
         var check = Assert.Single(_state.Now.ServiceChecks(null, "web", peer: "").Value);
         Assert.Equal(("web", HealthStatus.Critical), (check.ServiceName, check.Status));
@@ -193,7 +193,7 @@ public sealed class CatalogTests
         Assert.Equal(
             "failed inserting check on node \"n\": failed health check lookup: index error: object is missing a value"
                 + " for this index",
-            _state.Register("n", "web", check: "").Refusal
+            _state.Register("n", "web", check: "").Rejection
         );
         Assert.Empty(_state.Now.Nodes(null, peer: "").Value);
     }

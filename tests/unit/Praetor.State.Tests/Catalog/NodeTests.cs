@@ -116,13 +116,13 @@ public sealed class NodeTests
         Assert.Equal(
             $"failed inserting node: Error while renaming Node ID: \"{IdB}\": Node name N is reserved by node {IdA}"
                 + " with name n (10.0.0.1)",
-            Node("N", IdB).Refusal
+            Node("N", IdB).Rejection
         );
         Node("m", IdB);
         Assert.Equal(
             $"failed inserting node: Error while renaming Node ID: \"{IdB}\" (10.0.0.1): Node name n is reserved by"
                 + $" node {IdA} with name n (10.0.0.1)",
-            Node("n", IdB).Refusal
+            Node("n", IdB).Rejection
         );
         Assert.Equal(IdB, Named("m")!.ID);
     }

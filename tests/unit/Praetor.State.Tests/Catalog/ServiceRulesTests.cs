@@ -35,7 +35,7 @@ public sealed class ServiceRulesTests
             fault is null
                 ? null
                 : $"failed inserting service: Invalid Service Meta for node n and serviceID w: Couldn't load metadata pair ('{key}', '{value}'): {fault}",
-            outcome.Refusal
+            outcome.Rejection
         );
     }
 

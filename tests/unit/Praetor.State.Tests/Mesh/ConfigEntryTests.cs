@@ -15,7 +15,7 @@ public sealed class ConfigEntryTests
 
     [Fact]
     public void Entry_without_a_name_is_refused() =>
-        Assert.Equal("serviceName is required", Set(ConfigEntryKinds.TerminatingGateway, EncodedRecord.Empty).Refusal);
+        Assert.Equal("serviceName is required", Set(ConfigEntryKinds.TerminatingGateway, EncodedRecord.Empty).Rejection);
 
     [Fact]
     public void New_entry_that_was_replicated_has_no_status()
@@ -55,7 +55,7 @@ public sealed class ConfigEntryTests
         );
         Assert.Equal(
             "Sources[0].LegacyMeta must be omitted",
-            _state.Apply(it => it.UpsertIntention("db", new(new() { Name = "b", Action = "deny" }))).Refusal
+            _state.Apply(it => it.UpsertIntention("db", new(new() { Name = "b", Action = "deny" }))).Rejection
         );
     }
 

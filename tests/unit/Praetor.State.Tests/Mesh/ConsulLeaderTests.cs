@@ -28,7 +28,7 @@ public sealed class ConsulLeaderTests
 
         var outcome = Apply(Entry("proxy-defaults", "global", HttpAndMore));
 
-        Assert.Contains("uses a protocol \"tcp\"", outcome.Refusal, StringComparison.Ordinal);
+        Assert.Contains("uses a protocol \"tcp\"", outcome.Rejection, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -55,10 +55,10 @@ public sealed class ConsulLeaderTests
         var entry = Entry("proxy-defaults", "global", HttpAndMore);
 
         var logged = isPraetor
-            ? ConfigEntry.Of(entry.Kind, entry.As<ProxyDefaults>().Normalize())
+            ? ConfigEntry.Create(entry.Kind, entry.As<ProxyDefaults>().Normalize())
             : WithoutProtocolField(entry);
 
-        Assert.Null(Apply(logged).Refusal);
+        Assert.Null(Apply(logged).Rejection);
     }
 
     [Theory]
@@ -69,7 +69,7 @@ public sealed class ConsulLeaderTests
     {
         var entry = Entry("proxy-defaults", "global", $"'Config':{{{config}}}");
 
-        Assert.Null(Apply(entry).Refusal);
+        Assert.Null(Apply(entry).Rejection);
 
         Assert.Equal(protocol, _state.Now.EntrySet(null).Value.Proxies.Protocol);
         Assert.Equal(protocol, entry.As<ProxyDefaults>().Normalize().Protocol);
@@ -158,9 +158,9 @@ public sealed class ConsulLeaderTests
         };
 
     private void Write(string kind, string name, string fields) =>
-        Assert.Null(Apply(Entry(kind, name, fields)).Refusal);
+        Assert.Null(Apply(Entry(kind, name, fields)).Rejection);
 
     private WriteOutcome Apply(ConfigEntry entry) => _state.Apply(it => it.SetConfigEntry(entry));
 
-    private string ProtocolOf(string service) => Protocols.Of(_state.Now.EntrySet(null).Value, service);
+    private string ProtocolOf(string service) => Protocols.Resolve(_state.Now.EntrySet(null).Value, service);
 }

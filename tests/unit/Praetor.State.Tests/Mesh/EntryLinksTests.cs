@@ -35,13 +35,13 @@ public sealed class EntryLinksTests
         };
         Assert.Null(
             Write(
-                ConfigEntry.Of(
+                ConfigEntry.Create(
                     ConfigEntryKinds.ServiceResolver,
                     new ServiceResolver { Name = "web", Failover = failovers }
                 )
             )
         );
-        var http = ConfigEntry.Of(
+        var http = ConfigEntry.Create(
             ConfigEntryKinds.ServiceDefaults,
             new ServiceDefaults { Name = "Db0", Protocol = "http" }
         );
@@ -58,7 +58,7 @@ public sealed class EntryLinksTests
         for (var n = 0; n <= 110; n++)
         {
             Write(
-                ConfigEntry.Of(
+                ConfigEntry.Create(
                     ConfigEntryKinds.ServiceDefaults,
                     new ServiceDefaults { Name = $"s{n}", Protocol = "http" }
                 )
@@ -72,13 +72,13 @@ public sealed class EntryLinksTests
                 Name = $"s{n}",
                 Splits = [new() { Weight = 100, Service = $"s{n + 1}" }],
             })
-            .Select(it => Write(ConfigEntry.Of(ConfigEntryKinds.ServiceSplitter, it)));
+            .Select(it => Write(ConfigEntry.Create(ConfigEntryKinds.ServiceSplitter, it)));
 
         Assert.Contains("\"s0\"", faults.First(static it => it is not null), StringComparison.Ordinal);
     }
 
     private static ConfigEntry Redirect(string name, string to) =>
-        ConfigEntry.Of(
+        ConfigEntry.Create(
             ConfigEntryKinds.ServiceResolver,
             new ServiceResolver
             {
@@ -96,6 +96,6 @@ public sealed class EntryLinksTests
 
     /// <summary>Makes the checks of the leader and then those of the log, and returns the first error.</summary>
     private string? Write(ConfigEntry entry) =>
-        ChainLimits.FaultOfSize(_state.Now.EntrySet(null).Value, entry, isDeleted: false)
-        ?? _state.Apply(transaction => transaction.SetConfigEntry(entry)).Refusal;
+        ChainLimits.ValidateSize(_state.Now.EntrySet(null).Value, entry, isDeleted: false)
+        ?? _state.Apply(transaction => transaction.SetConfigEntry(entry)).Rejection;
 }

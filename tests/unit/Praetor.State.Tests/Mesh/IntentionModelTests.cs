@@ -29,7 +29,7 @@ public sealed class IntentionModelTests
             Name = ProxyDefaults.Global,
             Config = new Dictionary<string, object?> { ["protocol"] = "http" },
         };
-        _state.Apply(it => it.SetConfigEntry(ConfigEntry.Of(ConfigEntryKinds.ProxyDefaults, http)));
+        _state.Apply(it => it.SetConfigEntry(ConfigEntry.Create(ConfigEntryKinds.ProxyDefaults, http)));
         for (var step = 0; step < 100; step++)
         {
             Change(

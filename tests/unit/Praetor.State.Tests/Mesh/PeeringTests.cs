@@ -22,26 +22,26 @@ public sealed class PeeringTests
         Assert.True(Set(Accepting).IsDone);
         Assert.Equal(
             "A peering already exists with the name \"far\" and a different ID \"1\"",
-            Set(new(Accepting) { Id = "2" }).Refusal
+            Set(new(Accepting) { Id = "2" }).Rejection
         );
         Assert.Equal(
             "Cannot switch peering dialing mode from false to true",
-            Set(new(Accepting) { PeerServerAddresses = { "10.0.0.1:8503" } }).Refusal
+            Set(new(Accepting) { PeerServerAddresses = { "10.0.0.1:8503" } }).Rejection
         );
         Assert.Equal(
             "cannot delete a peering without first marking for deletion",
-            _state.Apply(it => it.DeletePeering("far")).Refusal
+            _state.Apply(it => it.DeletePeering("far")).Rejection
         );
     }
 
     [Fact]
     public void Peering_that_is_being_deleted_takes_no_write()
     {
-        Assert.Equal("cannot create a new peering marked for deletion", Set(Deleting).Refusal);
+        Assert.Equal("cannot create a new peering marked for deletion", Set(Deleting).Rejection);
         Set(Accepting);
         Assert.True(Set(Deleting).IsDone);
         Assert.Equal(WriteOutcome.NotDone, Set(Deleting));
-        Assert.Equal("cannot write to peering that is marked for deletion", Set(Accepting).Refusal);
+        Assert.Equal("cannot write to peering that is marked for deletion", Set(Accepting).Rejection);
     }
 
     [Fact]

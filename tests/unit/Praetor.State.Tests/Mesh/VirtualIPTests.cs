@@ -117,7 +117,7 @@ public sealed class VirtualIPTests
             Config = new Dictionary<string, object?> { ["protocol"] = "http" },
         };
         var content = EncodedRecord.Empty.With("Name"u8, "a").With("Splits"u8, [EncodedRecord.Empty]);
-        _state.Apply(it => it.SetConfigEntry(ConfigEntry.Of(http.Kind, http)));
+        _state.Apply(it => it.SetConfigEntry(ConfigEntry.Create(http.Kind, http)));
         _state.Apply(it => it.SetConfigEntry(new ConfigEntry(kind, content)));
         _state.Apply(it => it.DeleteService("n", "id", peer: ""));
         Assert.True(HasAddress("a"));

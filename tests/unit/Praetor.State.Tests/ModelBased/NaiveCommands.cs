@@ -7,7 +7,7 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
     public List<string> LockDelays { get; } = [];
 
     /// <summary>Whether it was done, and the refusal, if any.</summary>
-    public (bool IsDone, string? Refusal) Apply(Command command) =>
+    public (bool IsDone, string? Rejection) Apply(Command command) =>
         command switch
         {
             Register register => Apply(register),
@@ -44,9 +44,9 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
     {
         state.Nodes.TryGetValue(NaiveState.Id(register.Node), out var present);
         var isNew = present is null || (present.Id, present.Address) != (register.Id, register.Address);
-        if ((present is null || !register.SkipNodeUpdate) && isNew && EnsureNode(register) is { } refusal)
+        if ((present is null || !register.SkipNodeUpdate) && isNew && EnsureNode(register) is { } rejection)
         {
-            return (false, "failed inserting node: " + refusal);
+            return (false, "failed inserting node: " + rejection);
         }
 
         if (register.Service is { } service)

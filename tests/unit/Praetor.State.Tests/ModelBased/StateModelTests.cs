@@ -44,7 +44,7 @@ public sealed class StateModelTests
                     }
 
                     using var transaction = disturbed.Begin((ulong)place + 1);
-                    if (!Apply(command, transaction).IsRefused && place % 3 != 2)
+                    if (!Apply(command, transaction).IsRejected && place % 3 != 2)
                     {
                         (place % 4 == 0 ? transaction.Commit : (Action)transaction.Stage)();
                         using var same = plain.Begin((ulong)place + 1);
@@ -69,7 +69,7 @@ public sealed class StateModelTests
         foreach (var (place, command) in log.Index())
         {
             using var transaction = store.Begin((ulong)place + 1);
-            if (!Apply(command, transaction).IsRefused && place % 3 != 2)
+            if (!Apply(command, transaction).IsRejected && place % 3 != 2)
             {
                 keep(transaction);
             }
@@ -126,8 +126,8 @@ public sealed class StateModelTests
         var expected = commands.Apply(command);
         using var transaction = store.Begin(index);
         var outcome = Apply(command, transaction);
-        Assert.Equal(expected, (outcome.IsDone, outcome.Refusal));
-        if (outcome.IsRefused)
+        Assert.Equal(expected, (outcome.IsDone, outcome.Rejection));
+        if (outcome.IsRejected)
         {
             return naive;
         }

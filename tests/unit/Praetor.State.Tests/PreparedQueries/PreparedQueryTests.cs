@@ -32,9 +32,9 @@ public sealed class PreparedQueryTests
         Set("1", "a");
         Set("2", "", isTemplate: true);
 
-        Assert.Equal("name 'A' aliases an existing query name", Set("3", "A").Refusal);
-        Assert.Equal("name '2' aliases an existing query ID", Set("3", "2").Refusal);
-        Assert.Equal("a query template with an empty name already exists", Set("3", "", isTemplate: true).Refusal);
+        Assert.Equal("name 'A' aliases an existing query name", Set("3", "A").Rejection);
+        Assert.Equal("name '2' aliases an existing query ID", Set("3", "2").Rejection);
+        Assert.Equal("a query template with an empty name already exists", Set("3", "", isTemplate: true).Rejection);
         Assert.True(Set("1", "A").IsDone);
         Assert.True(Set("2", "", isTemplate: true).IsDone);
         Assert.True(Set("1", "b").IsDone);
@@ -63,7 +63,7 @@ public sealed class PreparedQueryTests
     [Fact]
     public void A_query_ends_with_its_session()
     {
-        Assert.Equal("invalid session \"s\"", Set("1", "a", session: "s").Refusal);
+        Assert.Equal("invalid session \"s\"", Set("1", "a", session: "s").Rejection);
         _state.Register("n");
         _state.CreateSession("s", "n");
         Assert.True(Set("1", "a", session: "s").IsDone);

@@ -68,7 +68,7 @@ public sealed class QueryTemplateTests
 
         var outcome = new StateStoreTesting().Apply(transaction => transaction.SetPreparedQuery(query));
 
-        Assert.Equal(isStored, outcome.Refusal is null);
+        Assert.Equal(isStored, outcome.Rejection is null);
         Assert.False(QueryTemplate.TryRead(query, out _, out _));
     }
 
@@ -119,7 +119,7 @@ public sealed class QueryTemplateTests
         Assert.Equal(fault, actual);
         Assert.Equal(
             "failed compiling template: " + fault,
-            new StateStoreTesting().Apply(transaction => transaction.SetPreparedQuery(query)).Refusal
+            new StateStoreTesting().Apply(transaction => transaction.SetPreparedQuery(query)).Rejection
         );
     }
 

@@ -22,9 +22,9 @@ public sealed class SessionTests
     public void A_session_needs_its_node_and_healthy_checks()
     {
         _state.Register("n", check: "bad", status: HealthStatus.Critical);
-        Assert.Equal("Missing node registration", _state.CreateSession("s", "other").Refusal);
-        Assert.Equal("Missing check 'none' registration", _state.CreateSession("s", "n", "none").Refusal);
-        Assert.Equal("Check 'bad' is in critical state", _state.CreateSession("s", "n", "serfHealth", "bad").Refusal);
+        Assert.Equal("Missing node registration", _state.CreateSession("s", "other").Rejection);
+        Assert.Equal("Missing check 'none' registration", _state.CreateSession("s", "n", "none").Rejection);
+        Assert.Equal("Check 'bad' is in critical state", _state.CreateSession("s", "n", "serfHealth", "bad").Rejection);
         Assert.Equal(
             "Missing check 'gone' registration",
             Create(
@@ -34,7 +34,7 @@ public sealed class SessionTests
                     Node = "n",
                     ServiceChecks = [new ServiceCheck { ID = "gone" }],
                 }
-            ).Refusal
+            ).Rejection
         );
         Assert.Empty(_state.Now.SessionList(null).Value);
         Assert.True(_state.CreateSession("s", "n", "serfHealth", "web-check").IsDone);
@@ -64,10 +64,10 @@ public sealed class SessionTests
     [Fact]
     public void Locking_without_a_living_session_is_refused()
     {
-        Assert.Equal("missing session", Lock("k", "").Refusal);
-        Assert.Equal("invalid session \"none\"", Lock("k", "none").Refusal);
-        Assert.Equal("missing session", Unlock("k", "").Refusal);
-        Assert.False(Unlock("k", "none").IsRefused);
+        Assert.Equal("missing session", Lock("k", "").Rejection);
+        Assert.Equal("invalid session \"none\"", Lock("k", "none").Rejection);
+        Assert.Equal("missing session", Unlock("k", "").Rejection);
+        Assert.False(Unlock("k", "none").IsRejected);
     }
 
     [Fact]

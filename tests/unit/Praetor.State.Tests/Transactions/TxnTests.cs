@@ -128,7 +128,7 @@ public sealed class TxnTests
         _state.Apply(transaction =>
         {
             response = transaction.Txn(operations);
-            return response.Errors is null ? WriteOutcome.Done : WriteOutcome.Refused("errors");
+            return response.Errors is null ? WriteOutcome.Done : WriteOutcome.Rejected("errors");
         });
         return response;
     }

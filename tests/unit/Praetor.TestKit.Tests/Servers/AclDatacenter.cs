@@ -78,7 +78,7 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
         return reply;
     }
 
-    public async Task RefusesAsync<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request, string text)
+    public async Task RejectsAsync<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request, string text)
         where TRequest : notnull =>
         Assert.Contains(text, (await TryAsync(method, request)).Error?.Text, StringComparison.Ordinal);
 

@@ -16,7 +16,7 @@ public sealed class AclLoginTests : IDisposable
             async (primary, secondary) =>
             {
                 await secondary.UntilEqualsAsync(primary);
-                await secondary.RefusesAsync(
+                await secondary.RejectsAsync(
                     AclMethods.AuthMethodSet,
                     Method("global"),
                     "only be used in the primary datacenter"

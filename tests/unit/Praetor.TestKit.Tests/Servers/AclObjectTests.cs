@@ -52,7 +52,7 @@ public sealed class AclObjectTests
     [Fact]
     public void Token_cannot_have_its_accessor_as_its_secret() =>
         AclDatacenter.Run(servers =>
-            servers.RefusesAsync(
+            servers.RejectsAsync(
                 AclMethods.TokenSet,
                 new()
                 {
@@ -76,7 +76,7 @@ public sealed class AclObjectTests
 
             await Task.WhenAll(
                 servers.DeleteAsync(token),
-                servers.RefusesAsync(AclMethods.TokenSet, update, "Cannot find token")
+                servers.RejectsAsync(AclMethods.TokenSet, update, "Cannot find token")
             );
 
             Assert.False(await servers.StoresAsync(token));
@@ -95,16 +95,16 @@ public sealed class AclObjectTests
                 );
                 var disk = servers.Leader.Disk;
                 Reset("1");
-                await servers.RefusesAsync(
+                await servers.RejectsAsync(
                     AclMethods.BootstrapTokens,
                     new(),
                     $"(specified 1, reset index: {first.CreateIndex})"
                 );
                 Reset("no number");
-                await servers.RefusesAsync(AclMethods.BootstrapTokens, new(), "no longer allowed");
+                await servers.RejectsAsync(AclMethods.BootstrapTokens, new(), "no longer allowed");
 
                 Reset($"{first.CreateIndex}\n");
-                await servers.RefusesAsync(
+                await servers.RejectsAsync(
                     AclMethods.BootstrapTokens,
                     new() { BootstrapSecret = "root" },
                     "not a valid UUID"
@@ -158,8 +158,8 @@ public sealed class AclObjectTests
             Assert.True(batch is { Redacted: true, Tokens: [{ SecretID: "<hidden>" }] });
             Assert.Equal(["<hidden>"], list.Tokens?.Select(it => it.SecretID).Distinct());
             Assert.Equal(secret, own.Token?.SecretID);
-            await servers.RefusesAsync(AclMethods.TokenRead, new() { TokenID = other.AccessorID }, "ACL not found");
-            await servers.RefusesAsync(
+            await servers.RejectsAsync(AclMethods.TokenRead, new() { TokenID = other.AccessorID }, "ACL not found");
+            await servers.RejectsAsync(
                 AclMethods.TokenRead,
                 new() { TokenID = Chosen.ToUpperInvariant() },
                 "ACL not found"
@@ -176,7 +176,7 @@ public sealed class AclObjectTests
             var own = new AclPolicyBatchRequest { Token = secret, PolicyIDs = [policy.ID] };
 
             Assert.True(await servers.CallAsync(AclMethods.PolicyResolve, own) is { Policies: [{ Name: "p" }] });
-            await servers.RefusesAsync(
+            await servers.RejectsAsync(
                 AclMethods.PolicyResolve,
                 own with
                 {
@@ -184,7 +184,7 @@ public sealed class AclObjectTests
                 },
                 "Permission denied"
             );
-            await servers.RefusesAsync(
+            await servers.RejectsAsync(
                 AclMethods.RoleResolve,
                 new() { Token = "anonymous", RoleIDs = [role.ID] },
                 "Permission denied"
@@ -202,9 +202,9 @@ public sealed class AclObjectTests
                 TemplateName = "builtin/service",
                 TemplateVariables = new() { Name = "web" },
             };
-            await RefusesAsync(web with { TemplateName = "other" }, "no such ACL templated policy");
-            await RefusesAsync(web with { TemplateVariables = null }, "name is required");
-            await RefusesAsync(
+            await RejectsAsync(web with { TemplateName = "other" }, "no such ACL templated policy");
+            await RejectsAsync(web with { TemplateVariables = null }, "name is required");
+            await RejectsAsync(
                 web with
                 {
                     TemplateVariables = new() { Name = "a\" {} acl = \"write" },
@@ -227,8 +227,8 @@ public sealed class AclObjectTests
                 StringComparison.Ordinal
             );
 
-            Task RefusesAsync(AclTemplatedPolicy policy, string text) =>
-                servers.RefusesAsync(
+            Task RejectsAsync(AclTemplatedPolicy policy, string text) =>
+                servers.RejectsAsync(
                     AclMethods.TokenSet,
                     new() { AclToken = new() { TemplatedPolicies = [policy] } },
                     text
@@ -239,14 +239,14 @@ public sealed class AclObjectTests
         AclDatacenter servers,
         RpcMethod<TRequest, TReply> method,
         TRequest request,
-        string refusal
+        string rejection
     )
         where TRequest : notnull
     {
         var results = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => servers.TryAsync(method, request)));
         Assert.All(
             results.Select(it => it.Error).OfType<RpcError>(),
-            error => Assert.Contains(refusal, error.Text, StringComparison.Ordinal)
+            error => Assert.Contains(rejection, error.Text, StringComparison.Ordinal)
         );
         return Assert.Single(results, it => it.Error is null).Value;
     }

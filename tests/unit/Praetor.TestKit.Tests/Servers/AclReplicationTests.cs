@@ -36,7 +36,7 @@ public sealed class AclReplicationTests
                     new() { PolicyID = Assert.Single(role.Policies ?? []).ID }
                 );
                 await secondary.UntilEqualsAsync(primary);
-                await secondary.RefusesAsync(AclMethods.PolicyList, new() { Token = token.SecretID }, "ACL not found");
+                await secondary.RejectsAsync(AclMethods.PolicyList, new() { Token = token.SecretID }, "ACL not found");
             }
         );
 
@@ -129,7 +129,7 @@ public sealed class AclReplicationTests
             async (primary, secondary) =>
             {
                 secondary.ReplicateWith((await primary.CreateReaderAsync()).SecretID);
-                var entry = ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "web" });
+                var entry = ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "web" });
                 await primary.CallAsync(ConfigEntryMethods.Apply, new(entry) { Token = AclDatacenter.Management });
 
                 await primary.World.UntilAsync(
@@ -185,9 +185,9 @@ public sealed class AclReplicationTests
                 );
 
                 await secondary.CallAsync(AclMethods.PolicyList, new() { Token = second.SecretID });
-                await secondary.RefusesAsync(AclMethods.PolicyList, new() { Token = first.SecretID }, "ACL not found");
-                await primary.RefusesAsync(AclMethods.PolicyList, new() { Token = second.SecretID }, "ACL not found");
-                await secondary.RefusesAsync(
+                await secondary.RejectsAsync(AclMethods.PolicyList, new() { Token = first.SecretID }, "ACL not found");
+                await primary.RejectsAsync(AclMethods.PolicyList, new() { Token = second.SecretID }, "ACL not found");
+                await secondary.RejectsAsync(
                     AclMethods.TokenSet,
                     new() { Token = second.SecretID, Create = true },
                     "Permission denied"
@@ -216,12 +216,12 @@ public sealed class AclReplicationTests
                         await secondary.CallAsync(AclMethods.TokenRead, new() { TokenID = token.SecretID })
                     ).SourceDatacenter
                 );
-                await secondary.RefusesAsync(
+                await secondary.RejectsAsync(
                     AclMethods.PolicyList,
                     new() { Token = local.SecretID },
                     "This is a local token in datacenter \"dc1\""
                 );
-                await secondary.RefusesAsync(
+                await secondary.RejectsAsync(
                     AclMethods.TokenSet,
                     new() { AclToken = new() { Local = true } },
                     "Local tokens are disabled"

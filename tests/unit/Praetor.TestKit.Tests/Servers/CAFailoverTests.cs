@@ -56,7 +56,7 @@ public sealed class CAFailoverTests
 
                 var after = await Mesh.AgreedRootAsync();
                 var trusted = after.ID == before.ID ? after.RootCert : after.IntermediateCerts?[0];
-                Assert.Null(_world.Issuer.FaultOfChain(trusted ?? "", before.RootCert, _world.Time.GetUtcNow()));
+                Assert.Null(_world.Issuer.ValidateChain(trusted ?? "", before.RootCert, _world.Time.GetUtcNow()));
             }
         });
 

@@ -175,7 +175,7 @@ public sealed class FollowerReadTests
                 CancellationToken.None
             );
             Assert.Null(deletion.Error);
-            await servers.RefusesAsync(KvMethods.Get, read, "rpc error making call: ACL not found");
+            await servers.RejectsAsync(KvMethods.Get, read, "rpc error making call: ACL not found");
         });
 
     /// <summary>

@@ -31,7 +31,7 @@ public sealed class GatewayFailoverTests
 
             var mesh = new MeshClient(_world);
             await mesh.WriteAsync(
-                ConfigEntry.Of(ConfigEntryKinds.ExportedServices, new ExportedServices { Name = "default" })
+                ConfigEntry.Create(ConfigEntryKinds.ExportedServices, new ExportedServices { Name = "default" })
             );
             await mesh.WriteAsync(Gateway);
             await mesh.WriteAsync(RouteTo("first"));
@@ -74,7 +74,7 @@ public sealed class GatewayFailoverTests
             await Task.WhenAll(world.Slots.Select(static slot => slot.StartAsync()));
             await world.UntilAsync("a server leads", () => Task.FromResult(world.Leader is not null));
             var server = world.Leader!.Running!; // It has just become the leader.
-            var entry = ConfigEntry.Of(
+            var entry = ConfigEntry.Create(
                 ConfigEntryKinds.ServiceDefaults,
                 new ServiceDefaults { Name = "web", MaxRequestHeadersKB = 96 }
             );

@@ -41,16 +41,16 @@ public sealed class LeaderTests
             var leader = await StartAsync();
             await ApplyAsync(leader, KvOp.Set, "folder/deleted");
             await ApplyAsync(leader, KvOp.Set, "folder/kept");
-            var written = await FolderIndexAsync(leader);
+            var written = await DirectoryIndexAsync(leader);
             await ApplyAsync(leader, KvOp.Delete, "folder/deleted");
 
             await _world.Pools.PassAsync(TimeSpan.FromMinutes(14));
-            Assert.True(await FolderIndexAsync(leader) > written, "The tombstone was removed early.");
+            Assert.True(await DirectoryIndexAsync(leader) > written, "The tombstone was removed early.");
 
             await _world.Pools.PassAsync(TimeSpan.FromMinutes(2));
             foreach (var server in _world.Running)
             {
-                Assert.Equal(written, await FolderIndexAsync(server));
+                Assert.Equal(written, await DirectoryIndexAsync(server));
             }
 
             await StopAsync();
@@ -83,7 +83,7 @@ public sealed class LeaderTests
             CancellationToken.None
         );
 
-    private static async Task<ulong> FolderIndexAsync(SimulatedServer server)
+    private static async Task<ulong> DirectoryIndexAsync(SimulatedServer server)
     {
         var request = new KeyRequest { Key = "folder/", AllowStale = true };
         return (await server.Server.Link.CallAsync(KvMethods.List, request, CancellationToken.None)).Value.Index;

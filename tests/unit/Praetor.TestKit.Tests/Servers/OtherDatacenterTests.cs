@@ -52,7 +52,7 @@ public sealed class OtherDatacenterTests
                 Assert.Equal(WellKnownErrors.DatacenterUnreachable, snapshot.Error?.Text);
 
                 there.CutOff(true);
-                await here.RefusesAsync(KvMethods.Apply, write, WellKnownErrors.DatacenterUnreachable);
+                await here.RejectsAsync(KvMethods.Apply, write, WellKnownErrors.DatacenterUnreachable);
             },
             new AclSettings()
         );

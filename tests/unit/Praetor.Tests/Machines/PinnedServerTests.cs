@@ -174,7 +174,7 @@ public sealed class PinnedServerTests : IDisposable
             var received = Assert.IsType<MachineRequest>(request);
             Requests.Enqueue((received.Token, received.Node));
             object[] replies = [new MachineCACertificates { Pem = bundle }, new Admission()];
-            return new(RpcResult.Of(replies.OfType<TReply>().Single()));
+            return new(RpcResult.Success(replies.OfType<TReply>().Single()));
         }
     }
 }

@@ -49,7 +49,7 @@ public sealed class RbacRulesTests
             var rules = new Rendering<RBAC>(context =>
                 new RbacRules(context, "", issuers).Of(intentions, Patterned)
             ).In(allowsByDefault);
-            Assert.Null(EnvoyRules.FaultOf(rules, unpacks: true));
+            Assert.Null(EnvoyRules.Validate(rules, unpacks: true));
             foreach (var request in Some(random, 60, () => RequestOf(random, isHttp)))
             {
                 var fits = rules.Policies.Values.Any(it =>

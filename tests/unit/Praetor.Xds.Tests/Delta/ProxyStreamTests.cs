@@ -167,7 +167,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             };
             var node = new NodeServiceList { Services = IsDeregistered && !isFirst ? [] : [service] };
             return new IndexedNodeServiceList { NodeServices = node } is TReply reply
-                ? RpcResult.Of(reply)
+                ? RpcResult.Success(reply)
                 : RpcError.Invalid("unknown");
         }
     }

@@ -180,7 +180,7 @@ public sealed class StreamAclTests
                 new ConfigEntryResponse(),
             ];
             return replies.OfType<TReply>().FirstOrDefault() is { } reply
-                ? RpcResult.Of(reply)
+                ? RpcResult.Success(reply)
                 : RpcError.Invalid("unknown");
         }
     }

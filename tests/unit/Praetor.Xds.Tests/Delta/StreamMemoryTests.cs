@@ -16,7 +16,7 @@ public sealed class StreamMemoryTests
             new MemoryAccount(heapBytes: 10 << 20, buffersMax: 0),
             TimeProvider.System
         );
-        using (var memory = new StreamMemory(queue.ClientOf("", address: null)))
+        using (var memory = new StreamMemory(queue.GetClient("", address: null)))
         {
             memory.Expect(upstreams: 2000);
             memory.Resize(upstreams: 80);
@@ -37,7 +37,7 @@ public sealed class StreamMemoryTests
         const long HeapBytes = 384 << 20;
         var queue = new FairQueue(processors: 1, new MemoryAccount(HeapBytes, buffersMax: 0), TimeProvider.System);
         queue.Rebalance(MemoryShares.State.ToBytes(HeapBytes), restoringBytes: 0);
-        using var memory = new StreamMemory(queue.ClientOf("", address: null));
+        using var memory = new StreamMemory(queue.GetClient("", address: null));
 
         memory.Resize(upstreams: 10_000);
 

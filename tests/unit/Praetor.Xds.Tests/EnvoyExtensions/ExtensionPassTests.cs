@@ -55,7 +55,7 @@ public sealed class ExtensionPassTests
             "'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'HttpService':{'Target':{'Service':{'Name':'a'}}}}}}]"
         );
 
-        Assert.Contains("only a GrpcService", proxy.Resources.Refusal, StringComparison.Ordinal);
+        Assert.Contains("only a GrpcService", proxy.Resources.Rejection, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class ExtensionPassTests
 
         Assert.Equal(Plain, optional.FiltersOf(Public));
         Assert.Contains("AWS Lambda", Assert.Single(optional.State.Notes), StringComparison.Ordinal);
-        Assert.Contains("AWS Lambda", required.Resources.Refusal, StringComparison.Ordinal);
+        Assert.Contains("AWS Lambda", required.Resources.Rejection, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class ExtensionPassTests
     [Fact]
     public void An_extension_of_an_upstream_does_not_change_its_caller()
     {
-        var entry = ConfigEntry.Of(
+        var entry = ConfigEntry.Create(
             ConfigEntryKinds.ServiceDefaults,
             Json<ServiceDefaults>(
                 $"{{'Name':'a','EnvoyExtensions':[{Of("lua", "'Listener':'outbound','Script':'x'")}]}}"

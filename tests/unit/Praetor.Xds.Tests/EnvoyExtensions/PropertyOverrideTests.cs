@@ -108,11 +108,11 @@ public sealed class PropertyOverrideTests
     {
         var proxy = With(
             [Patch(Outbound + ",'Services':[{'Name':'a'}]", "/respect_dns_ttl", "true")],
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.ProxyDefaults,
                 Json<ProxyDefaults>($"{{'Name':'global',{Http}}}").Normalize()
             ),
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.ServiceSplitter,
                 Json<ServiceSplitter>("{'Name':'a','Splits':[{'Service':'b','Weight':50},{'Service':'c','Weight':50}]}")
             )

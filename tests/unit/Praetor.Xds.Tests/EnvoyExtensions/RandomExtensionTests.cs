@@ -54,7 +54,7 @@ public sealed class RandomExtensionTests
             var extended = Render(service);
 
             Assert.True(extended.IsSameAs(Render(service)), $"seed {seed}");
-            if (extended.Refusal is null)
+            if (extended.Rejection is null)
             {
                 var plain = Render(service with { Proxy = service.Proxy with { EnvoyExtensions = null } });
                 Assert.Equal(ProtectionOf(plain), ProtectionOf(extended));

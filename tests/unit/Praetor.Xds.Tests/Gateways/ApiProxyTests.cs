@@ -206,9 +206,9 @@ public sealed class ApiProxyTests
         ConfigEntry[] entries =
         [
             AllHttp,
-            ConfigEntry.Of(gateway.Kind, gateway.Normalize()),
-            ConfigEntry.Of(route.Kind, route.Normalize()),
-            ConfigEntry.Of(ConfigEntryKinds.BoundApiGateway, new BoundApiGateway { Name = "gw", Listeners = [bound] }),
+            ConfigEntry.Create(gateway.Kind, gateway.Normalize()),
+            ConfigEntry.Create(route.Kind, route.Normalize()),
+            ConfigEntry.Create(ConfigEntryKinds.BoundApiGateway, new BoundApiGateway { Name = "gw", Listeners = [bound] }),
             .. Providers.Select(it =>
                 Entry<JwtProvider>(
                     ConfigEntryKinds.JwtProvider,
@@ -267,6 +267,6 @@ public sealed class ApiProxyTests
             Certificate = certificate.ExportCertificatePem(),
             PrivateKey = key.ExportECPrivateKeyPem(),
         };
-        return ConfigEntry.Of(entry.Kind, entry);
+        return ConfigEntry.Create(entry.Kind, entry);
     }
 }

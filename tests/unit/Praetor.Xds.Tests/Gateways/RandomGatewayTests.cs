@@ -126,7 +126,7 @@ public sealed class RandomGatewayTests
         ConfigEntry[] entries =
         [
             AllHttp,
-            ConfigEntry.Of(bound.Kind, bound),
+            ConfigEntry.Create(bound.Kind, bound),
             Entry<ServiceRouter>(ConfigEntryKinds.ServiceRouter, Router, random),
             Entry<ServiceSplitter>(ConfigEntryKinds.ServiceSplitter, Splitter, random),
             Entry<ServiceResolver>(ConfigEntryKinds.ServiceResolver, Resolver, random),

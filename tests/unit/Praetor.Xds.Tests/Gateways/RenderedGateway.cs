@@ -53,7 +53,7 @@ internal sealed class RenderedGateway(NodeState state)
     /// <summary>From the text of <see cref="GivenNodes.Choose"/>.</summary>
     public static ConfigEntry Entry<T>(string kind, string text, Random? random = null)
         where T : IJsonRecord<T>, IWireRecord<T> =>
-        ConfigEntry.Of(kind, GivenNodes.Choose<T>(text, random ?? new Random(0)));
+        ConfigEntry.Create(kind, GivenNodes.Choose<T>(text, random ?? new Random(0)));
 
     public static HttpConnectionManager ManagerOf(FilterChain chain) =>
         chain.Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();

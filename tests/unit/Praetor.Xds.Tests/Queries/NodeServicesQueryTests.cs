@@ -29,7 +29,7 @@ public sealed class NodeServicesQueryTests
         var kept = Assert.Single(NodeServicesQuery.Kept([service], Authorizer.DenyAll));
 
         Assert.InRange(kept.HeapBytes(), 0, 1024);
-        Assert.Equal((kind, ProxyRegistration.IdentityOf(service)), (kept.Kind, ProxyRegistration.IdentityOf(kept)));
+        Assert.Equal((kind, ProxyRegistration.GetIdentity(service)), (kept.Kind, ProxyRegistration.GetIdentity(kept)));
         Assert.Same(service, Assert.Single(NodeServicesQuery.Kept([service], reader: null)));
     }
 

@@ -20,7 +20,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly Channel<bool> _wakes = Channel.CreateUnbounded<bool>();
-    private readonly ConcurrentQueue<string> _refused = [];
+    private readonly ConcurrentQueue<string> _rejected = [];
     private readonly TimerClock _clock = new();
     private readonly RenderGraph _graph;
     private readonly Task _running;
@@ -44,7 +44,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
         Assert.Equal("answer", (await FirstStateAsync(new RootsQuery(), "deleted-0")).Value);
         Assert.Equal("answer", (await FirstStateAsync(new ServiceNamesQuery(), "deleted-0")).Value);
-        Assert.Equal(10, _refused.Count);
+        Assert.Equal(10, _rejected.Count);
     }
 
     [Fact]
@@ -88,9 +88,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
             }
         );
 
-        foreach (var isRefused in (bool[])[false, true, true, false])
+        foreach (var isRejected in (bool[])[false, true, true, false])
         {
-            query.Requester.IsDenied = isRefused;
+            query.Requester.IsDenied = isRejected;
             await queryScopes.FetchAsync(index: 7, TestContext.Current.CancellationToken);
         }
 
@@ -118,7 +118,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         var state = await FirstStateAsync(new RootsQuery(), "deleted-0");
 
         Assert.EndsWith("no proxy's token may read it", Assert.Single(state.Notes), StringComparison.Ordinal);
-        Assert.InRange(_refused.Count, 1, 13);
+        Assert.InRange(_rejected.Count, 1, 13);
     }
 
     /// <summary>
@@ -201,7 +201,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
         if (token != Valid)
         {
-            _refused.Enqueue(token);
+            _rejected.Enqueue(token);
             return RpcError.PermissionDenied;
         }
 

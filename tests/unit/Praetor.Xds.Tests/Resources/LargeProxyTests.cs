@@ -107,7 +107,7 @@ public sealed class LargeProxyTests
         _names = [Large[0], "good"];
         var route = $"{{'Match':{{'HTTP':{{'PathPrefix':'/{new string('p', 400_000)}'}} }} }}";
         _entries.Add(
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.ServiceRouter,
                 Json<ServiceRouter>($"{{'Name':'evil0','Routes':[{route}]}}")
             )
@@ -165,7 +165,7 @@ public sealed class LargeProxyTests
         var targets = string.Join(',', Large.Select(static it => $"{{'Service':'{it}x'}}"));
         _entries.AddRange(
             services.Select(it =>
-                ConfigEntry.Of(
+                ConfigEntry.Create(
                     ConfigEntryKinds.ServiceResolver,
                     Json<ServiceResolver>($$"""{'Name':'{{it}}','Failover':{'*':{'Targets':[{{targets}}]} } }""")
                 )
@@ -181,11 +181,11 @@ public sealed class LargeProxyTests
             .Select(it => $"{{'Port':{it},'Protocol':'http','Services':[{services}]}}");
         var keys = new GivenNodes([
             .. _entries,
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.ProxyDefaults,
                 Json<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}").Normalize()
             ),
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.IngressGateway,
                 Json<IngressGateway>($"{{'Name':'p','Listeners':[{string.Join(',', listeners)}]}}")
             ),

@@ -85,5 +85,5 @@ public sealed class LocalityTests
     }
 
     private static ConfigEntry Resolver(string fields) =>
-        ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, Json<ServiceResolver>($"{{'Name':'b',{fields}}}"));
+        ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, Json<ServiceResolver>($"{{'Name':'b',{fields}}}"));
 }

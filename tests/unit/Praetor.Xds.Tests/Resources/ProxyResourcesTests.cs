@@ -78,7 +78,7 @@ public sealed class ProxyResourcesTests
         var entry = RenderedSidecar.Json<IngressGateway>(
             "{'Name':'gw','Listeners':[{'Port':80,'Protocol':'tcp','Services':[{'Name':'good'}]}]}"
         );
-        _watches = new([ConfigEntry.Of(ConfigEntryKinds.IngressGateway, entry)]) { Hosts = ["10.0.0.1"] };
+        _watches = new([ConfigEntry.Create(ConfigEntryKinds.IngressGateway, entry)]) { Hosts = ["10.0.0.1"] };
         var gateway = new NodeService { Kind = ServiceKinds.IngressGateway, Service = "gw" };
 
         var state = StateOf(

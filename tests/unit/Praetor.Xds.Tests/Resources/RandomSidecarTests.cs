@@ -55,10 +55,10 @@ public sealed class RandomSidecarTests
             var random = new Random(seed);
             ConfigEntry[] entries =
             [
-                ConfigEntry.Of(ConfigEntryKinds.ServiceRouter, Choose<ServiceRouter>(Router, random)),
-                ConfigEntry.Of(ConfigEntryKinds.ServiceSplitter, Choose<ServiceSplitter>(Splitter, random)),
-                ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, Choose<ServiceResolver>(Resolver, random)),
-                ConfigEntry.Of(
+                ConfigEntry.Create(ConfigEntryKinds.ServiceRouter, Choose<ServiceRouter>(Router, random)),
+                ConfigEntry.Create(ConfigEntryKinds.ServiceSplitter, Choose<ServiceSplitter>(Splitter, random)),
+                ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, Choose<ServiceResolver>(Resolver, random)),
+                ConfigEntry.Create(
                     ConfigEntryKinds.ProxyDefaults,
                     Choose<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}", random).Normalize()
                 ),

@@ -64,7 +64,7 @@ public sealed class RenderCostTests
         var defaults = Json<ServiceDefaults>(
             "{'Name':'web','RateLimits':{'InstanceLevel':{'Routes':[" + routes + "]}}}"
         );
-        _watches = new([ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, defaults)]);
+        _watches = new([ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, defaults)]);
 
         var state = Render(Http);
 
@@ -82,7 +82,7 @@ public sealed class RenderCostTests
         var resolver = Json<ServiceResolver>(
             $$"""{'Name':'evil','Subsets':{ {{subsets}} },'Failover':{'*':{'Policy':{'Mode':'{{mode}}'},'Targets':[{{targets}}]} } }"""
         );
-        _watches = new([ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, resolver)]);
+        _watches = new([ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, resolver)]);
 
         AssertTooLarge(Render("'Upstreams':[{'DestinationName':'evil','LocalBindPort':1}]"));
         Assert.Equal(0, CountOf<InstancesQuery>());
@@ -124,7 +124,7 @@ public sealed class RenderCostTests
             $$"""{'Locality':{'Region':'{{text}}'},'TaggedAddresses':{'virtual':{'Address':'{{text}}'} } }"""
         );
 
-        var instance = Instance.Of(new CheckServiceNode { Service = service }, "web", isRemote: false);
+        var instance = Instance.Create(new CheckServiceNode { Service = service }, "web", isRemote: false);
 
         Assert.Equal((Place.Unknown, ""), (instance.Place, instance.PlatformIP));
     }

@@ -60,7 +60,7 @@ public sealed class NormalizationTests
     private static RenderedSidecar With(string fields, string rules) =>
         new(
             fields,
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.Mesh,
                 Json<MeshConfig>($$"""{'HTTP':{'Incoming':{'RequestNormalization':{ {{rules}} } } } }""")
             )

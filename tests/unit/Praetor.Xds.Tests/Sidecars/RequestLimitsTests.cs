@@ -71,7 +71,7 @@ public sealed class RequestLimitsTests
     private static RenderedSidecar With(string limits) =>
         new(
             Http,
-            ConfigEntry.Of(
+            ConfigEntry.Create(
                 ConfigEntryKinds.ServiceDefaults,
                 Json<ServiceDefaults>("{'Name':'web','RateLimits':{'InstanceLevel':{" + limits + "}}}")
             )

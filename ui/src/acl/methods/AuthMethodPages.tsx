@@ -37,7 +37,7 @@ export function AuthMethodPage({ dc, id }: Place) {
   const t = useText();
 
   // Without this check, the API would overwrite an existing auth method of the same name.
-  async function refuseTakenName({ Name }: AuthMethod) {
+  async function rejectTakenName({ Name }: AuthMethod) {
     const { ok } = await request('GET', path`/v1/acl/auth-method/${Name}`, { query: { dc }, accept: [404] });
     if (ok) throw new Interruption(t.nameTaken(Name));
   }
@@ -48,7 +48,7 @@ export function AuthMethodPage({ dc, id }: Place) {
       id={id}
       kind={authMethods}
       blank={{ Name: '', Type: 'oidc', MaxTokenTTL: '8h', Config: exampleConfigs.oidc }}
-      beforeCreate={refuseTakenName}
+      beforeCreate={rejectTakenName}
       aside={({ Name }) => <RulesAndTokens dc={dc} authmethod={Name} />}
     >
       {(method, change) => <MethodFields method={method} isNew={!id} change={change} />}

@@ -18,15 +18,15 @@ interface Holder {
 /** Lists the tokens that may read a key. It loads only on demand, because it must read all tokens. */
 export function KeyAccess({ dc, name }: { dc: string; name: string }) {
   const t = useText();
-  const [answer, setAnswer] = useState<Live<Holder[]>>();
+  const [reply, setReply] = useState<Live<Holder[]>>();
   function ask() {
-    setAnswer({});
+    setReply({});
     holdersOf(dc, name).then(
-      (data) => setAnswer({ data }),
-      (error) => setAnswer({ error }),
+      (data) => setReply({ data }),
+      (error) => setReply({ error }),
     );
   }
-  const isBusy = answer && !answer.data && !answer.error;
+  const isBusy = reply && !reply.data && !reply.error;
   return (
     <Card
       title={t.whoCanRead}
@@ -36,9 +36,9 @@ export function KeyAccess({ dc, name }: { dc: string; name: string }) {
         </button>
       }
     >
-      {answer?.error !== undefined && <ActionError error={answer.error} />}
-      {answer?.data && (
-        <Items items={answer.data} keyOf={({ token }) => token.AccessorID} first={10} empty={t.nobodyCanRead}>
+      {reply?.error !== undefined && <ActionError error={reply.error} />}
+      {reply?.data && (
+        <Items items={reply.data} keyOf={({ token }) => token.AccessorID} first={10} empty={t.nobodyCanRead}>
           {({ token, reason }) => (
             <>
               <Link className="name" to={paths.aclObject(dc, 'tokens', token.AccessorID)}>

@@ -16,8 +16,8 @@ const none: Entry[] = [];
 export function useSources(dc: string, names: string[], failures: number, areRemoved: boolean) {
   const t = useText();
   const read = useCallback(async () => ({ failures, entries: await readAll(dc, names) }), [dc, names, failures]);
-  const { data: answer, error } = useResponse(read);
-  const data = answer?.failures === failures && answer.entries;
+  const { data: reply, error } = useResponse(read);
+  const data = reply?.failures === failures && reply.entries;
   if (!data) return { entries: none, notice: error ? <ActionError error={error} /> : <Loading /> };
 
   const garbled = data.find(({ key }) => isGarbled(key));

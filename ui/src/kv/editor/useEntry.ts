@@ -19,14 +19,14 @@ export function useEntry(dc: string, key: string): [Live<Entry>, (entry: Entry |
   const watched = useLive(apiPathOf(hasPath ? key : ''), { dc, keys: !hasPath });
   const change = useStore(lastChange);
   const read = watched.isStale && hasPath ? readKeyStale : readKey;
-  const answer = useResponse(
+  const reply = useResponse(
     useCallback(() => read(dc, key), [read, dc, key]),
     useMemo(() => [watched, change], [watched, change]),
   );
   const [known, setKnown] = useState<{ data: Entry | null; replaces: Live<Entry> }>();
-  const shown = known?.replaces === answer ? known : answer;
+  const shown = known?.replaces === reply ? known : reply;
   return [
-    failureOf(answer.error) === 'denied' ? { error: answer.error } : shown,
-    (data) => setKnown({ data, replaces: answer }),
+    failureOf(reply.error) === 'denied' ? { error: reply.error } : shown,
+    (data) => setKnown({ data, replaces: reply }),
   ];
 }

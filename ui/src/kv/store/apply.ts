@@ -23,7 +23,7 @@ import {
 export async function* apply(dc: string, steps: Step[], onUnconfirmed: (undo: Step[]) => void): AsyncGenerator<Step[]> {
   for (const batch of batchesOf(steps)) {
     const written = await write(dc, batch.flat()).catch((error) => {
-      if (!isRefusal(error)) onUnconfirmed(batch.map((step) => inverseOf(step, new Map())));
+      if (!isRejection(error)) onUnconfirmed(batch.map((step) => inverseOf(step, new Map())));
       throw error;
     });
     const indexes = new Map(written.map(({ key, index }) => [key, index]));
@@ -44,7 +44,7 @@ export async function* revert(dc: string, undo: Step[]): AsyncGenerator<Step[]> 
   }
 }
 
-const isRefusal = (error: unknown) =>
+const isRejection = (error: unknown) =>
   error instanceof Conflict || (error instanceof ApiError && error.status > 0 && error.status < 500);
 
 const write = (dc: string, changes: Change[]) =>

@@ -46,9 +46,9 @@ export async function readAll(dc: string, names: readonly string[]): Promise<Ent
 export async function transact(dc: string, operations: object[]): Promise<Entry[]> {
   const body = stringifyWithFlags(operations.map((KV) => ({ KV })));
   const response = await request('PUT', '/v1/txn', { query: { dc }, body, accept: [409] });
-  const answer: { Results?: { KV: ApiEntry }[]; Errors?: { What: string }[] } = parseWithFlags(await response.text());
-  if (response.ok) return (answer.Results ?? []).map(({ KV }) => entryOf(KV));
-  const reason = answer.Errors?.[0]?.What ?? '';
+  const reply: { Results?: { KV: ApiEntry }[]; Errors?: { What: string }[] } = parseWithFlags(await response.text());
+  if (response.ok) return (reply.Results ?? []).map(({ KV }) => entryOf(KV));
+  const reason = reply.Errors?.[0]?.What ?? '';
   if (reason.startsWith('failed ')) throw new Conflict(reason);
   throw new ApiError(reason.startsWith('Permission denied') ? 403 : 409, reason);
 }

@@ -41,8 +41,8 @@ internal sealed class AwsIamValidator : IValidator
         );
         var sts = config.StsEndpoint.Length > 0 ? config.StsEndpoint : AwsLoginFormat.StsEndpoint;
         var iam = config.IamEndpoint.Length > 0 ? config.IamEndpoint : AwsLoginFormat.IamEndpoint;
-        _sts = new AwsService("sts", ProviderClient.UrlOf(sts, "STSEndpoint"), config, seams);
-        _iam = new AwsService("iam", ProviderClient.UrlOf(iam, "IAMEndpoint"), config, seams);
+        _sts = new AwsService("sts", ProviderClient.ParseUrl(sts, "STSEndpoint"), config, seams);
+        _iam = new AwsService("iam", ProviderClient.ParseUrl(iam, "IAMEndpoint"), config, seams);
     }
 
     public LoginIdentity EmptyIdentity =>

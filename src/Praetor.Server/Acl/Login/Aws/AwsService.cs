@@ -90,7 +90,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
     /// </summary>
     private string HostOf(SignedRequest request)
     {
-        var url = ProviderClient.UrlOf(request.Url, "the URL of the signed request");
+        var url = ProviderClient.ParseUrl(request.Url, "the URL of the signed request");
         AuthMethodException.ThrowIf(url.Query.Length > 0, "the URL of the signed request must have no query");
         return url.Authority == endpoint.Authority || (IsPublicName(url.Authority) && !IsPublicName(endpoint.Authority))
             ? url.Authority

@@ -37,7 +37,7 @@ internal sealed record ClaimsIdentity(
             .Select(name => ($"value.{name}", Values.GetValueOrDefault(name, "")));
 
     /// <exception cref="AuthMethodException">A mapped claim cannot be converted to a string.</exception>
-    public static ClaimsIdentity Of(ForeignJson claims, ClaimsConfig config) =>
+    public static ClaimsIdentity Create(ForeignJson claims, ClaimsConfig config) =>
         new(
             Map(claims, config.ClaimMappings, TextOf),
             Map<IReadOnlyList<string>?>(claims, config.ListClaimMappings, TextsOf),

@@ -27,7 +27,7 @@ internal sealed class JwtValidator : IValidator
         }
         else if (config.JwksUrl.Length > 0)
         {
-            var url = ProviderClient.UrlOf(config.JwksUrl, KeySetSetting);
+            var url = ProviderClient.ParseUrl(config.JwksUrl, KeySetSetting);
             _published = new PublishedKeys(
                 new ProviderClient(seams, config.JwksCACert),
                 () => Task.FromResult(url),
@@ -38,7 +38,7 @@ internal sealed class JwtValidator : IValidator
         ClaimRules.CheckConfig(config);
     }
 
-    public LoginIdentity EmptyIdentity => ClaimsIdentity.Of(default, _config);
+    public LoginIdentity EmptyIdentity => ClaimsIdentity.Create(default, _config);
 
     private bool UsesDiscovery => _config.OidcDiscoveryUrl.Length > 0;
 
@@ -65,7 +65,7 @@ internal sealed class JwtValidator : IValidator
         ClaimRules.CheckIssuer(claims, _config.OidcDiscoveryUrl);
         ClaimRules.CheckTimes(claims, new Leeways(_config), _time.GetUtcNow());
         ClaimRules.CheckAudience(claims, _config.BoundAudiences);
-        return ClaimsIdentity.Of(claims, _config);
+        return ClaimsIdentity.Create(claims, _config);
     }
 
     private static void CheckKeySource(JwtConfig config)

@@ -21,7 +21,7 @@ internal sealed class OpenIdProvider
             $"error checking {Setting}: could not parse CA PEM value successfully"
         );
         _issuer = config.OidcDiscoveryUrl;
-        _metadataUrl = ProviderClient.UrlOf($"{_issuer.TrimEnd('/')}/.well-known/openid-configuration", Setting);
+        _metadataUrl = ProviderClient.ParseUrl($"{_issuer.TrimEnd('/')}/.well-known/openid-configuration", Setting);
         Client = new ProviderClient(seams, config.OidcDiscoveryCACert);
         Metadata = new Published<ProviderMetadata>(DiscoverAsync, seams.Time, seams.Logger);
         Keys = new PublishedKeys(
@@ -57,7 +57,7 @@ internal sealed record ProviderMetadata(ForeignJson Document, bool RequiresTls)
     /// <exception cref="AuthMethodException">The provider has no usable endpoint of this name.</exception>
     public Uri Endpoint(string name)
     {
-        var url = ProviderClient.UrlOf(Document[name].Text, $"the provider's {name}");
+        var url = ProviderClient.ParseUrl(Document[name].Text, $"the provider's {name}");
         return RequiresTls && url.Scheme != "https"
             ? throw new AuthMethodException($"the provider's {name} does not use HTTPS")
             : url;

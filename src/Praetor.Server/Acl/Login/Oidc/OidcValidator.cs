@@ -41,7 +41,7 @@ internal sealed partial class OidcValidator : IValidator
         _pending = new PendingLogins(seams.Time);
     }
 
-    public LoginIdentity EmptyIdentity => ClaimsIdentity.Of(default, _config);
+    public LoginIdentity EmptyIdentity => ClaimsIdentity.Create(default, _config);
 
     public Task CheckProviderAsync(CancellationToken cancellationToken) =>
         _provider.Keys.CheckAsync(OpenIdProvider.Setting, cancellationToken);
@@ -111,7 +111,7 @@ internal sealed partial class OidcValidator : IValidator
             LogClaims(_seams.Logger, callback.AuthMethod, json);
         }
 
-        return (ClaimsIdentity.Of(claims, _config), claims["sub"].Text, login.Request.Meta);
+        return (ClaimsIdentity.Create(claims, _config), claims["sub"].Text, login.Request.Meta);
     }
 
     /// <summary>OpenID Connect Core 1.0, section 3.1.3.7.</summary>

@@ -6,7 +6,7 @@ namespace Praetor.Dns.Answers;
 /// <summary>
 /// The records and flags of a response before size limits apply. The plan is reused to avoid allocations.
 /// </summary>
-internal sealed class AnswerPlan
+internal sealed class ResponsePlan
 {
     /// <summary>The answer index of an additional record that belongs to no particular answer record.</summary>
     public const int AllAnswers = -1;
@@ -69,7 +69,7 @@ internal sealed class AnswerPlan
     }
 
     /// <summary>Adds a record to the answer section.</summary>
-    public void Add(in Record answer) => _answers.Add(answer);
+    public void Add(in Record response) => _answers.Add(response);
 
     /// <summary>Adds a CNAME record and the records of its target.</summary>
     /// <param name="host">The target.</param>

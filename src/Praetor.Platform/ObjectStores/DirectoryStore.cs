@@ -11,7 +11,7 @@ namespace Praetor.Platform.ObjectStores;
 /// on its own thread, and the caller abandons an operation that hangs. The next operation waits for the abandoned one,
 /// so that such threads do not add up.
 /// </remarks>
-internal sealed class FolderStore(string folder) : IBackupStore
+internal sealed class DirectoryStore(string directory) : IBackupStore
 {
     private const string Unfinished = ".unfinished";
 
@@ -32,7 +32,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
             (_, _) =>
                 // .NET reports a file as missing if its name is not valid UTF-8.
                 Task.FromResult<IReadOnlyList<StoredFile>>([
-                    .. new DirectoryInfo(folder)
+                    .. new DirectoryInfo(directory)
                         .EnumerateFiles()
                         .Where(static it => it.Exists)
                         .Select(static it => new StoredFile(it.Name, it.Length)),
@@ -48,7 +48,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
         WithFilesAsync(
             async (opened, abandoned) =>
             {
-                var disk = new FileDisk(folder);
+                var disk = new FileDisk(directory);
                 disk.CreateDirectory("");
                 try
                 {
@@ -77,7 +77,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
         WithFilesAsync(
             async (opened, abandoned) =>
             {
-                await using var file = File.OpenRead(Path.Combine(folder, name));
+                await using var file = File.OpenRead(Path.Combine(directory, name));
                 opened();
                 abandoned.ThrowIfCancellationRequested();
                 return await read(file);
@@ -89,7 +89,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
         WithFilesAsync(
             (_, _) =>
             {
-                new FileDisk(folder).Delete(name);
+                new FileDisk(directory).Delete(name);
                 return Task.FromResult(name);
             },
             cancellationToken
@@ -97,7 +97,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
 
     public async Task DeleteUnfinishedAsync(DateTimeOffset begunBefore, CancellationToken cancellationToken)
     {
-        var exists = await WithFilesAsync((_, _) => Task.FromResult(Directory.Exists(folder)), cancellationToken);
+        var exists = await WithFilesAsync((_, _) => Task.FromResult(Directory.Exists(directory)), cancellationToken);
         foreach (var (name, _) in exists ? await ListAsync(cancellationToken) : [])
         {
             if (
@@ -117,7 +117,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
     private FileStream CreatePrivately(string name)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        return new FileStream(Path.Combine(folder, name), options.WithMode(FileModes.Private));
+        return new FileStream(Path.Combine(directory, name), options.WithMode(FileModes.Private));
     }
 
     /// <summary>

@@ -7,4 +7,4 @@ namespace Praetor.Dns.Listeners;
 /// <param name="Interface">
 /// The number of the interface for a link-local IPv6 address; otherwise 0, so that the routes choose one.
 /// </param>
-internal readonly record struct AskedAddress(UInt128 Bytes, int Interface);
+internal readonly record struct DestinationAddress(UInt128 Bytes, int Interface);

@@ -7,7 +7,7 @@ namespace Praetor.Agent.AntiEntropy;
 /// Tracks the services and checks that the catalog has rejected, so that their retries do not delay other writes. A
 /// changed record is a different object, and counts as new. Thread-safe.
 /// </summary>
-internal sealed class RefusedRecords
+internal sealed class RejectedRecords
 {
     // Keeps rounds short, because other changes wait for the next round. Each reply changes the local state, which
     // starts another round.
@@ -16,17 +16,17 @@ internal sealed class RefusedRecords
     private readonly ConditionalWeakTable<object, object?> _records = [];
 
     /// <returns>False if the step registers a service or check that was rejected before.</returns>
-    public bool Note(SyncStep step, bool isRefused)
+    public bool Note(SyncStep step, bool isRejected)
     {
         if (step is not SyncStep.Register register)
         {
             return true;
         }
 
-        var isNew = register.Service is { } entry ? Note(entry.Service, isRefused) : register.Checks.Count == 0;
+        var isNew = register.Service is { } entry ? Note(entry.Service, isRejected) : register.Checks.Count == 0;
         foreach (var check in register.Checks)
         {
-            isNew |= Note(check.Check, isRefused) && register.Service is null;
+            isNew |= Note(check.Check, isRejected) && register.Service is null;
         }
 
         return isNew;
@@ -49,8 +49,8 @@ internal sealed class RefusedRecords
         }
     }
 
-    private bool Note(object record, bool isRefused) =>
-        isRefused ? _records.TryAdd(record, null) : !_records.Remove(record);
+    private bool Note(object record, bool isRejected) =>
+        isRejected ? _records.TryAdd(record, null) : !_records.Remove(record);
 
     /// <summary>Null for a removal, and for a check that is not sent yet.</summary>
     private static object? RecordOf(PendingSync item, LocalView view) =>

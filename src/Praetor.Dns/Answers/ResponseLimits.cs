@@ -5,7 +5,7 @@ namespace Praetor.Dns.Answers;
 /// <summary>The size limits of a DNS response.</summary>
 /// <param name="AnswersMax">The maximum number of records in the answer section.</param>
 /// <param name="SizeMax">The maximum length in bytes.</param>
-internal readonly record struct AnswerLimits(int AnswersMax, int SizeMax)
+internal readonly record struct ResponseLimits(int AnswersMax, int SizeMax)
 {
     /// <summary>The longest message over UDP without EDNS (RFC 1035 section 2.3.4).</summary>
     private const int UdpSizeDefault = 512;
@@ -23,15 +23,15 @@ internal readonly record struct AnswerLimits(int AnswersMax, int SizeMax)
     public bool IsDefaultSize => SizeMax == UdpSizeDefault - UdpReserve;
 
     /// <summary>Returns the limits for the query's transport and EDNS payload size.</summary>
-    public static AnswerLimits For(in QueryMessage query, Transport transport, DnsSettings settings)
+    public static ResponseLimits For(in QueryMessage query, Transport transport, DnsSettings settings)
     {
         if (transport == Transport.Tcp)
         {
-            return new AnswerLimits(query.Type == RecordType.Srv ? TcpServicesMax : TcpAnswersMax, TcpSizeMax);
+            return new ResponseLimits(query.Type == RecordType.Srv ? TcpServicesMax : TcpAnswersMax, TcpSizeMax);
         }
 
         var size = query.HasEdns ? Math.Clamp((int)query.UdpSize, UdpSizeDefault, UdpSizeMax) : UdpSizeDefault;
         var answersMax = size == UdpSizeDefault ? Math.Clamp(settings.UdpAnswerLimit, 1, UdpAnswersMax) : int.MaxValue;
-        return new AnswerLimits(answersMax, size - UdpReserve);
+        return new ResponseLimits(answersMax, size - UdpReserve);
     }
 }

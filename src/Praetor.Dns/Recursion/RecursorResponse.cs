@@ -6,7 +6,7 @@ namespace Praetor.Dns.Recursion;
 /// <summary>
 /// Encodes a recursor's response again, so that it follows <c>disable_compression</c>. Not thread-safe.
 /// </summary>
-internal sealed class RecursorAnswer(DnsSettings settings)
+internal sealed class RecursorResponse(DnsSettings settings)
 {
     private const ushort Truncated = 0x0200;
 

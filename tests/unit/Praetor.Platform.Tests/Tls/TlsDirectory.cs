@@ -3,7 +3,7 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Tests.Tls;
 
 /// <summary>A folder with the files of one agent.</summary>
-internal sealed class TlsFolder : IDisposable
+internal sealed class TlsDirectory : IDisposable
 {
     private readonly string _path = Directory.CreateTempSubdirectory("praetor-tls-").FullName;
 
@@ -22,7 +22,7 @@ internal sealed class TlsFolder : IDisposable
     public string PathOf(string name) => Path.Combine(_path, name);
 
     /// <summary>Writes certificate and key.</summary>
-    public TlsFolder With((string Certificate, string Key) pair)
+    public TlsDirectory With((string Certificate, string Key) pair)
     {
         File.WriteAllText(PathOf("cert.pem"), pair.Certificate);
         File.WriteAllText(PathOf("key.pem"), pair.Key);
@@ -30,7 +30,7 @@ internal sealed class TlsFolder : IDisposable
     }
 
     /// <summary>Writes the authority.</summary>
-    public TlsFolder Trusting(string ca)
+    public TlsDirectory Trusting(string ca)
     {
         File.WriteAllText(PathOf("ca.pem"), ca);
         return this;

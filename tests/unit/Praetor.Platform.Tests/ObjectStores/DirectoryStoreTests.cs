@@ -9,7 +9,7 @@ namespace Praetor.Platform.Tests.ObjectStores;
 /// for reading blocks in the kernel until the pipe has a writer, as every call does on a network mount whose server is
 /// down.
 /// </summary>
-public sealed class FolderStoreTests : IDisposable
+public sealed class DirectoryStoreTests : IDisposable
 {
     private const string Pipe = "pipe";
 
@@ -29,7 +29,7 @@ public sealed class FolderStoreTests : IDisposable
     public async Task Operation_that_hangs_fails_after_the_timeout_and_so_does_the_next_one()
     {
         await MakePipeAsync();
-        var store = new FolderStore(_directory.FullName) { ResponseTimeMax = TimeSpan.FromMilliseconds(50) };
+        var store = new DirectoryStore(_directory.FullName) { ResponseTimeMax = TimeSpan.FromMilliseconds(50) };
 
         var failure = await Assert.ThrowsAsync<IOException>(() => ReadPipeAsync(store, CancellationToken.None));
 
@@ -41,7 +41,7 @@ public sealed class FolderStoreTests : IDisposable
     public async Task Cancellation_does_not_wait_for_an_operation_that_hangs()
     {
         await MakePipeAsync();
-        var store = new FolderStore(_directory.FullName) { ResponseTimeMax = Timeout.InfiniteTimeSpan };
+        var store = new DirectoryStore(_directory.FullName) { ResponseTimeMax = Timeout.InfiniteTimeSpan };
         using var stopping = new CancellationTokenSource();
 
         var reading = ReadPipeAsync(store, stopping.Token);
@@ -50,7 +50,7 @@ public sealed class FolderStoreTests : IDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => reading);
     }
 
-    private static Task<int> ReadPipeAsync(FolderStore store, CancellationToken cancellationToken) =>
+    private static Task<int> ReadPipeAsync(DirectoryStore store, CancellationToken cancellationToken) =>
         store.ReadAsync(Pipe, static _ => Task.FromResult(0), cancellationToken);
 
     private async Task MakePipeAsync()

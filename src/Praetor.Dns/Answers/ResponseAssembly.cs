@@ -11,7 +11,7 @@ namespace Praetor.Dns.Answers;
 /// If step 1 has cut a 512-byte response, two or more records must also fit without compression, as in Consul. Some
 /// forwarders expand the names and still apply the size limit.
 /// </remarks>
-internal sealed class AnswerAssembly(DnsSettings settings)
+internal sealed class ResponseAssembly(DnsSettings settings)
 {
     private const ushort Response = 0x8000;
     private const ushort Authoritative = 0x0400;
@@ -29,7 +29,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
     /// <param name="plan">The records before truncation.</param>
     /// <param name="limits">The maximum record count and size.</param>
     /// <param name="buffer">Receives the response.</param>
-    public int Write(in QueryMessage query, AnswerPlan plan, AnswerLimits limits, Span<byte> buffer)
+    public int Write(in QueryMessage query, ResponsePlan plan, ResponseLimits limits, Span<byte> buffer)
     {
         buffer = buffer[..Math.Min(buffer.Length, limits.SizeMax)];
 
@@ -82,7 +82,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
     }
 
     /// <summary>Writes a header-only response to a malformed or unsupported query, and returns its length.</summary>
-    public static int WriteRefusal(in QueryMessage query, ResponseCode code, Span<byte> buffer)
+    public static int WriteRejection(in QueryMessage query, ResponseCode code, Span<byte> buffer)
     {
         var writer = new MessageWriter(buffer, null);
         writer.UInt16(query.Id);
@@ -92,7 +92,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         return writer.Length;
     }
 
-    private bool TryWrite(in QueryMessage query, AnswerPlan plan, in Part part, Span<byte> buffer, out int length) =>
+    private bool TryWrite(in QueryMessage query, ResponsePlan plan, in Part part, Span<byte> buffer, out int length) =>
         (
             part is not { MustFitInFull: true, Answers: > 1 }
             || TryWrite(query, plan, part, names: null, buffer, out length)
@@ -100,7 +100,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
 
     private bool TryWrite(
         in QueryMessage query,
-        AnswerPlan plan,
+        ResponsePlan plan,
         in Part part,
         NameTable? names,
         Span<byte> buffer,
@@ -134,7 +134,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         return !writer.IsOverflown;
     }
 
-    private void WriteHeader(in QueryMessage query, AnswerPlan plan, in Part part, ref MessageWriter writer)
+    private void WriteHeader(in QueryMessage query, ResponsePlan plan, in Part part, ref MessageWriter writer)
     {
         var flags =
             Response
@@ -151,7 +151,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         writer.UInt16(0);
     }
 
-    private static ushort WriteExtras(in QueryMessage query, AnswerPlan plan, in Part part, ref MessageWriter writer)
+    private static ushort WriteExtras(in QueryMessage query, ResponsePlan plan, in Part part, ref MessageWriter writer)
     {
         ushort count = 0;
         foreach (ref readonly var extra in plan.Extras)
@@ -176,9 +176,9 @@ internal sealed class AnswerAssembly(DnsSettings settings)
     /// Whether to write an additional record. A truncated response keeps only those for the targets of its remaining
     /// answer records.
     /// </summary>
-    private static bool IsWanted(in (Record Record, int Answer) extra, AnswerPlan plan, in Part part)
+    private static bool IsWanted(in (Record Record, int Answer) extra, ResponsePlan plan, in Part part)
     {
-        if (extra.Answer == AnswerPlan.AllAnswers)
+        if (extra.Answer == ResponsePlan.AllAnswers)
         {
             return part.HasFreeExtras;
         }

@@ -6,7 +6,7 @@ namespace Praetor.Dns.Listeners;
 /// Runs the UDP queries that wait for a server or a recursor. Their number is limited, because packets can arrive
 /// faster than a remote server replies.
 /// </summary>
-internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
+internal sealed partial class PendingResponses(ILogger<PendingResponses> logger)
 {
     // A packet and its state are about a kilobyte, so this is some megabytes when servers hang.
     private const int RunningMax = 4096;
@@ -18,7 +18,7 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
     private bool _isStopping;
 
     /// <summary>Starts the task. Returns false if the limit is reached or the server is stopping.</summary>
-    public bool TryRun(Func<Task> answer)
+    public bool TryRun(Func<Task> response)
     {
         lock (_gate)
         {
@@ -30,7 +30,7 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
             _running++;
         }
 
-        _ = RunAsync(answer);
+        _ = RunAsync(response);
         return true;
     }
 
@@ -49,16 +49,16 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
         return _idle.Task;
     }
 
-    private async Task RunAsync(Func<Task> answer)
+    private async Task RunAsync(Func<Task> response)
     {
         try
         {
-            await answer();
+            await response();
         }
         catch (Exception failure)
         {
             // A failure affects only this query. The client retries when it gets no response.
-            LogAnswerFailed(logger, failure);
+            LogResponseFailed(logger, failure);
         }
         finally
         {
@@ -74,5 +74,5 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
     }
 
     [LoggerMessage(EventId = 10003, Level = LogLevel.Debug, Message = "Answering a DNS query failed")]
-    private static partial void LogAnswerFailed(ILogger logger, Exception failure);
+    private static partial void LogResponseFailed(ILogger logger, Exception failure);
 }

@@ -4,7 +4,7 @@ namespace Praetor.Platform.Files;
 /// A directory whose files any HTTP client may read. No path can escape from it, not even through a symbolic link.
 /// </summary>
 /// <param name="root">The directory to serve.</param>
-public sealed class ServedFolder(string root)
+public sealed class ServedDirectory(string root)
 {
     // Far above any file of a web UI. It keeps a misplaced log or device from filling the memory.
     private const long SizeMax = 64 * 1024 * 1024;

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.AntiEntropy;
 
-public sealed class RefusedRecordsTests
+public sealed class RejectedRecordsTests
 {
     /// <summary>
     /// Bug: all were sent again every 15 to 30 seconds in one round, for whose end other changes waited.
@@ -15,9 +15,9 @@ public sealed class RefusedRecordsTests
     {
         var simulation = new AntiEntropySimulation(seed: 3);
         var catalog = simulation.Catalog;
-        catalog.RefusesWith = RpcErrorCode.Invalid;
-        catalog.Refused.UnionWith(Enumerable.Range(0, 300).Select(static n => $"a{n}"));
-        catalog.Refused.ToList().ForEach(Register);
+        catalog.RejectsWith = RpcErrorCode.Invalid;
+        catalog.Rejected.UnionWith(Enumerable.Range(0, 300).Select(static n => $"a{n}"));
+        catalog.Rejected.ToList().ForEach(Register);
         simulation.Run(
             async () =>
             {
@@ -36,7 +36,7 @@ public sealed class RefusedRecordsTests
                 await simulation.WaitAsync(TimeSpan.FromSeconds(55));
                 Assert.Equal(301, Sent().Count());
 
-                catalog.Refused.Clear();
+                catalog.Rejected.Clear();
                 await simulation.WaitAsync(TimeSpan.FromSeconds(70));
                 Assert.Equal("", simulation.Difference());
             },
