@@ -87,7 +87,7 @@ public abstract class DiskContract
     }
 
     [Fact]
-    public void Truncation_cuts_the_tail_and_appends_go_on_there()
+    public void Truncation_cuts_the_tail_and_appends_continue_there()
     {
         using var file = NewDisk().OpenAppend("a");
         file.Append("abcdef"u8);
@@ -107,14 +107,14 @@ public abstract class DiskContract
     }
 
     [Fact]
-    public void A_file_in_a_missing_folder_cannot_be_made()
+    public void A_file_in_a_missing_directory_cannot_be_made()
     {
         var disk = NewDisk();
         Assert.True(Assert.Throws<StorageException>(() => disk.OpenAppend("no/a")).IsMissing);
     }
 
     [Fact]
-    public void Folders_are_created_with_their_parents_and_listed_in_ordinal_order()
+    public void Directories_are_created_with_their_parents_and_listed_in_ordinal_order()
     {
         var disk = NewDisk();
         disk.CreateDirectory("x/y");
@@ -142,7 +142,7 @@ public abstract class DiskContract
     }
 
     [Fact]
-    public void Renaming_a_folder_takes_its_files_along()
+    public void Renaming_a_directory_takes_its_files_along()
     {
         var disk = NewDisk();
         disk.CreateDirectory("s/1.tmp");
@@ -163,7 +163,7 @@ public abstract class DiskContract
     }
 
     [Fact]
-    public void Deleting_is_idempotent_and_open_readers_read_on()
+    public void Deleting_is_idempotent_and_open_readers_can_continue()
     {
         var disk = NewDisk();
         Write(disk, "a", "still here");
@@ -176,7 +176,7 @@ public abstract class DiskContract
     }
 
     [Fact]
-    public void Deleting_a_folder_takes_everything_in_it()
+    public void Deleting_a_directory_takes_everything_in_it()
     {
         var disk = NewDisk();
         disk.CreateDirectory("f/g");

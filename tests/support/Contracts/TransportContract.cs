@@ -141,7 +141,7 @@ public abstract class TransportContract
         });
 
     [Fact]
-    public Task Transport_works_on_after_a_wait_was_cancelled() =>
+    public Task Transport_still_works_after_a_wait_was_cancelled() =>
         RunAsync(async bind =>
         {
             var (here, there) = (bind(), bind());

@@ -82,7 +82,7 @@ public sealed class ReloadTests
             """,
         "Failed reloading services: Failed to register service 's3': Invalid SidecarService: none left of the configured sidecar port range"
     )]
-    public void A_reload_that_is_refused_changes_nothing(string bad, string text) =>
+    public void A_reload_that_is_rejected_changes_nothing(string bad, string text) =>
         Live(async agent =>
         {
             agent.Local.Change(static view => view with { IsNodeInSync = true });

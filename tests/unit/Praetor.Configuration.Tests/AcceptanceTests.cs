@@ -38,7 +38,7 @@ public sealed class AcceptanceTests
         "The flag '-join' is deprecated. Use '-retry-join' instead.",
         "The flag '-non-voting-server' is deprecated. Use '-read-replica' instead."
     )]
-    public void Flags_are_accepted_with_these_warnings(string line, params string[] warnings)
+    public void Valid_flags_are_accepted_with_the_expected_warnings(string line, params string[] warnings)
     {
         var outcome = new ScriptedMachine().Load(line.Split(' '));
 
@@ -94,7 +94,7 @@ public sealed class AcceptanceTests
     )]
     [InlineData("a.hcl", "non_voting_server = false")]
     [InlineData("a.hcl", "ui_config { content_path = \"\" }")]
-    public void Files_are_accepted_with_these_warnings(string path, string text, params string[] warnings)
+    public void Valid_files_are_accepted_with_the_expected_warnings(string path, string text, params string[] warnings)
     {
         var outcome = new ScriptedMachine().With(path, text).Load("-config-file", path, "-data-dir=/d");
 
@@ -124,7 +124,7 @@ public sealed class AcceptanceTests
         """{"dns_config": {"service_ttl": {"*": "5"}}}""",
         "1 error occurred:\n\t* dns_config.service_ttl[\"*\"]: invalid duration: \"5\": time: missing unit in duration \"5\"\n\n"
     )]
-    public void Files_are_refused(string text, string error)
+    public void Invalid_files_are_rejected(string text, string error)
     {
         var outcome = new ScriptedMachine().With("a.json", text).Load("-config-file=a.json", "-data-dir=/d");
 
@@ -132,7 +132,7 @@ public sealed class AcceptanceTests
     }
 
     [Fact]
-    public void A_data_directory_that_is_a_file_is_refused()
+    public void A_data_directory_that_is_a_file_is_rejected()
     {
         Assert.Equal(
             "data_dir \"/d\" is not a directory",
@@ -141,7 +141,7 @@ public sealed class AcceptanceTests
     }
 
     [Fact]
-    public void A_data_directory_of_a_Consul_before_0_6_is_refused()
+    public void Data_directory_from_before_Consul_0_6_is_rejected()
     {
         Assert.Equal(
             """
@@ -171,13 +171,13 @@ public sealed class AcceptanceTests
         "ui_config { dashboard_url_templates { service = \"ftp://x/\" } }",
         "ui_config.dashboard_url_templates"
     )]
-    public void An_invalid_value_is_refused_under_its_key(string text, string key) =>
+    public void An_invalid_value_is_rejected_under_its_key(string text, string key) =>
         Assert.Equal(key, Assert.Single(new ScriptedMachine().Load("-data-dir=/d", "-hcl", text).Problems).Key);
 
     [Theory]
     [InlineData("", true)]
     [InlineData("internal_rpc { verify_server_hostname = false }", false)]
-    public void Names_of_servers_are_verified_as_the_defaults_say_unless_RPC_says_otherwise(string rpc, bool verifies)
+    public void TLS_defaults_decide_verify_server_hostname_unless_the_RPC_block_overrides_it(string rpc, bool verifies)
     {
         var tls = ScriptedMachine.Accept("a.hcl", $"tls {{ defaults {{ verify_server_hostname = true }}\n{rpc} }}").Tls;
 

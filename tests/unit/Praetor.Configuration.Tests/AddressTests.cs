@@ -86,7 +86,7 @@ public sealed class AddressTests
     [InlineData("{{ | }}")]
     [InlineData("{{ }}")]
     [InlineData("{{ range 2000 }}{{ range 2000 }}{{ end }}{{ end }}")]
-    public void Invalid_address_template_is_refused(string template)
+    public void Invalid_address_template_is_rejected(string template)
     {
         Assert.False(new AddressTemplates(Machine()).TryExpand(template, out _, out var error));
         Assert.StartsWith("unable to parse address template", error, StringComparison.Ordinal);
@@ -190,7 +190,7 @@ public sealed class AddressTests
     }
 
     [Fact]
-    public void An_optional_address_whose_template_finds_nothing_is_warned_of() =>
+    public void Optional_address_whose_template_has_no_result_causes_a_warning() =>
         Assert.Equal(
             ["advertise_addr = {{ GetPublicIP }} has no effect: the template finds no address on this host"],
             new ScriptedMachine().Load("-dev", "-advertise={{ GetPublicIP }}").Warnings
@@ -210,7 +210,7 @@ public sealed class AddressTests
     }
 
     [Fact]
-    public void The_private_address_is_advertised_when_all_are_bound()
+    public void Private_address_is_advertised_when_the_agent_binds_to_all_addresses()
     {
         var addresses = ScriptedMachine.Accept("a.json", "{}").Addresses;
 
@@ -233,7 +233,7 @@ public sealed class AddressTests
     }
 
     [Fact]
-    public void Agent_with_two_private_addresses_and_no_bind_address_is_refused()
+    public void Agent_with_two_private_addresses_and_no_bind_address_is_rejected()
     {
         Assert.Equal(
             "Multiple private IPv4 addresses found. Please configure one with 'bind' and/or 'advertise'.",
@@ -285,7 +285,7 @@ public sealed class AddressTests
         """{"ports": {"sidecar_min_port": 30000}}""",
         "sidecar_min_port must be less than sidecar_max_port. To disable, set both to zero."
     )]
-    public void Invalid_addresses_are_refused(string text, string error)
+    public void Invalid_addresses_are_rejected(string text, string error)
     {
         Assert.Equal(
             error,
@@ -294,7 +294,7 @@ public sealed class AddressTests
     }
 
     [Fact]
-    public void A_port_too_large_is_refused_rather_than_bound()
+    public void A_port_too_large_is_rejected_rather_than_bound()
     {
         var outcome = new ScriptedMachine().Load("-data-dir=/d", "-http-port=70000", "-server-port=70001", "-server");
 

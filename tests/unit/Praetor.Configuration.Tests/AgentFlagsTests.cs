@@ -31,7 +31,7 @@ public sealed class AgentFlagsTests
         "invalid boolean value \"maybe\" for -server: strconv.ParseBool: parsing \"maybe\": invalid syntax"
     )]
     [InlineData("-bogus", "flag provided but not defined: -bogus")]
-    public void Invalid_flag_values_are_refused_during_parsing(string argument, string error)
+    public void Invalid_flag_values_are_rejected_during_parsing(string argument, string error)
     {
         var flags = new AgentFlags();
 
@@ -40,7 +40,7 @@ public sealed class AgentFlagsTests
     }
 
     [Fact]
-    public void A_duration_is_refused_only_with_the_whole_configuration()
+    public void Invalid_duration_flag_is_rejected_only_when_the_configuration_is_built()
     {
         Assert.Equal(
             "1 error occurred:\n\t* retry_interval: invalid duration: \"x\": time: invalid duration \"x\"\n\n",

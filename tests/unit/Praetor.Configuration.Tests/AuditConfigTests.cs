@@ -38,7 +38,7 @@ public sealed class AuditConfigTests
     [InlineData("filter 'f' { }", "would exclude every event")]
     [InlineData("filter 'f' { endpoints = ['/v1/*/k'] }", "only at their end")]
     [InlineData("filter 'f' { operations = ['put'] }", "in upper case")]
-    public void Block_that_would_not_do_what_it_says_is_refused(string block, string expected) =>
+    public void Audit_block_with_an_ineffective_setting_is_rejected(string block, string expected) =>
         Assert.Contains(
             expected.Replace('\'', '"'),
             Load("a.hcl", $"audit {{ enabled = true {block} }}").ErrorText,

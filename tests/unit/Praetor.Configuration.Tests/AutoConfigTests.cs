@@ -32,7 +32,7 @@ public sealed class AutoConfigTests
     };
 
     [Fact]
-    public void Values_of_the_servers_fill_what_the_files_leave_open()
+    public void Auto_config_sets_only_the_values_that_local_files_omit()
     {
         var config = Load();
         Assert.Equal(("main", true, "secret"), (config.Node.PrimaryDatacenter, config.Acl.Enabled, config.Acl.Agent));
@@ -43,7 +43,7 @@ public sealed class AutoConfigTests
     }
 
     [Fact]
-    public void Files_win_also_by_the_defaults_of_TLS()
+    public void TLS_defaults_in_local_files_also_override_auto_config()
     {
         var config = Load(
             "acl { tokens { agent = \"own\" } }",

@@ -49,7 +49,7 @@ public sealed class BackupBuildTests
     [InlineData("""{"local_path": "/b", "interval": "0s"}""", "at least 1s")]
     [InlineData("""{"s3": {"bucket": "b", "access_key_id": "i"}}""", "both its ID and its secret")]
     [InlineData("""{"s3": {"bucket": "b", "endpoint": "ftp://e"}}""", "not an HTTP or HTTPS URL")]
-    public void Block_that_would_not_give_backups_is_refused(string block, string error) =>
+    public void Block_that_would_not_give_backups_is_rejected(string block, string error) =>
         Assert.Contains(Load(block).Problems, problem => problem.Text.Contains(error, StringComparison.Ordinal));
 
     private static ConfigOutcome Load(string block) =>

@@ -22,7 +22,7 @@ public sealed class ConfigDifferenceTests
     }
 
     [Fact]
-    public void Setting_a_key_to_its_default_is_no_difference()
+    public void Setting_a_key_to_its_default_is_not_a_difference()
     {
         var difference = ConfigDifference.Between(
             ScriptedMachine.Accept("a.json", "{}"),

@@ -37,7 +37,7 @@ public sealed class ConfigFuzzTests
     /// values of a good one are replaced by odd ones, and characters damaged, from fixed seeds.
     /// </summary>
     [Fact]
-    public void Odd_configurations_are_refused_with_a_reason_or_accepted()
+    public void Odd_configurations_are_rejected_with_a_reason_or_accepted()
     {
         for (var seed = 0; seed < 3000; seed++)
         {

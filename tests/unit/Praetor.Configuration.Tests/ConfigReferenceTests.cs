@@ -6,6 +6,6 @@ namespace Praetor.Configuration.Tests;
 public sealed class ConfigReferenceTests
 {
     [Fact]
-    public void The_reference_page_says_what_the_declarations_say() =>
+    public void Reference_page_matches_the_declared_keys() =>
         ReferencePage.Verify("config.md", ConfigReference.Page());
 }

@@ -13,7 +13,7 @@ public sealed class DebugConfigTests
     /// debug-config.json was recorded from <c>consul agent -dev -node n1</c>, version 1.16.4.
     /// </summary>
     [Fact]
-    public void All_names_of_Consul_are_there_with_its_values_unless_this_agent_differs()
+    public void Debug_config_has_all_fields_of_Consul_with_equal_values_except_for_known_differences()
     {
         using var stream = typeof(DebugConfigTests).Assembly.GetManifestResourceStream("debug-config.json")!;
         var recorded = JsonNode.Parse(stream)!.AsObject();

@@ -40,7 +40,7 @@ public sealed class DefinitionTests
     }
 
     [Fact]
-    public void Singular_and_plural_of_all_files_are_collected_in_order()
+    public void Singular_and_plural_definitions_of_all_files_are_collected_in_order()
     {
         var machine = new ScriptedMachine()
             .With(
@@ -160,7 +160,7 @@ public sealed class DefinitionTests
         "service \"w\": sidecar_service can't specify an ID"
     )]
     [InlineData("""{"check": {"ttl": "1h"}}""", "a check needs an id or a name")]
-    public void Invalid_definition_is_refused_with_its_reason(string text, string error)
+    public void Invalid_definition_is_rejected_with_its_reason(string text, string error)
     {
         var outcome = new ScriptedMachine().With("a.json", text).Load("-config-file=a.json", "-data-dir=/d");
 

@@ -17,7 +17,7 @@ public sealed class EveryKeyTests
 
     [Theory]
     [MemberData(nameof(Paths))]
-    public void Every_key_of_Consul_is_read_from_JSON_and_HCL_and_lands_somewhere(string path)
+    public void Every_config_key_of_Consul_is_read_from_JSON_and_HCL_into_the_configuration(string path)
     {
         var sample = Samples().Single(sample => sample.Path == path);
         var without = ConfigText.Of(Load("a.json", sample.Base()).Config!);
@@ -164,7 +164,7 @@ public sealed class EveryKeyTests
 
     /// <summary>Bug: Consul did not start after the operator had removed the keys that the guide named.</summary>
     [Fact]
-    public void Guide_for_the_way_back_names_every_key_that_Consul_rejects()
+    public void Rollback_guide_names_every_key_that_Consul_rejects()
     {
         // The table of keys is from Consul 1.20. Consul 1.16.4 has rejected these three.
         string[] newer = ["default_intention_policy", "acl.tokens.dns", "limits.grpc_max_conns_per_client"];

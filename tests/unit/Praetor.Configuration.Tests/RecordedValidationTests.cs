@@ -69,7 +69,7 @@ public sealed class RecordedValidationTests
     )]
     [InlineData("/t/empty", "data_dir cannot be empty")]
     [InlineData("/t/check.json", "check \"x\": TTL must be > 0 for TTL checks")]
-    public void Refuses_in_the_words_of_Consul(string path, string error)
+    public void Invalid_configuration_gets_the_error_text_of_Consul(string path, string error)
     {
         var validation = Validate(path);
 
@@ -112,7 +112,7 @@ public sealed class RecordedValidationTests
     }
 
     [Fact]
-    public void Nothing_to_validate_and_an_unknown_format_are_refused()
+    public void Nothing_to_validate_and_an_unknown_format_are_rejected()
     {
         Assert.Equal(
             ["Must specify at least one config file or directory"],

@@ -23,7 +23,7 @@ public sealed class SourceOrderTests
     }
 
     [Fact]
-    public void Paths_count_in_the_order_of_the_line_whichever_flag_names_them()
+    public void Config_files_and_directories_are_read_in_command_line_order()
     {
         var machine = new ScriptedMachine()
             .With("/1.json", """{"datacenter": "one"}""")
@@ -125,7 +125,7 @@ public sealed class SourceOrderTests
     }
 
     [Fact]
-    public void Files_of_other_kinds_in_a_folder_are_skipped_with_a_warning()
+    public void Files_of_other_kinds_in_a_directory_are_skipped_with_a_warning()
     {
         var outcome = new ScriptedMachine()
             .With("/c/a.json", """{"data_dir": "/d"}""")

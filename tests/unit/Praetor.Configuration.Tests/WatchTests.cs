@@ -109,7 +109,7 @@ public sealed class WatchTests
         """{"type": "nodes", "handler_type": "http", "http_handler_config": {"path": "http://h", "timeout": "x"}}""",
         "Failed to parse 'http_handler_config': time: invalid duration \"x\""
     )]
-    public void An_invalid_watch_is_refused(string watch, string error)
+    public void An_invalid_watch_is_rejected(string watch, string error)
     {
         var outcome = new ScriptedMachine()
             .With("a.json", $$"""{"data_dir": "/d", "watches": [{{watch}}]}""")
@@ -149,7 +149,7 @@ public sealed class WatchTests
         """type = "nodes", handler_type = "http", http_handler_config { path = "http://h", method = "P T" }""",
         "http_handler_config.method"
     )]
-    public void A_watch_that_cannot_call_its_handler_is_left_out_with_a_warning(string watch, string reason)
+    public void A_watch_that_cannot_call_its_handler_is_omitted_with_a_warning(string watch, string reason)
     {
         var config = ScriptedMachine.Accept("a.hcl", $"watches = [{{ {watch} }}]");
 

@@ -16,7 +16,7 @@ public sealed class QueryFollowerTests
     private readonly Jitter _jitter = new(new Random(1));
 
     [Fact]
-    public void New_answer_is_followed_at_once_by_a_query_for_its_index() =>
+    public void New_response_is_followed_at_once_by_a_query_for_its_index() =>
         Assert.Equal([(0UL, 0.0), (5, 0), (7, 0)], Follow(new(Retries, _jitter, _world), [5, 7]));
 
     [Fact]
@@ -26,11 +26,11 @@ public sealed class QueryFollowerTests
     [Theory]
     [InlineData(0, 1)]
     [InlineData(60, 120)]
-    public void Answer_without_news_is_followed_by_a_pause_unless_the_query_has_waited(int secondsEach, double third) =>
+    public void Unchanged_response_delays_the_next_query_unless_the_query_has_blocked(int secondsEach, double third) =>
         Assert.Equal(third, Follow(new(Retries, _jitter, _world), [5, 5], secondsEach)[2].At);
 
     [Fact]
-    public void Pause_grows_with_each_error_and_begins_anew_after_an_answer()
+    public void Pause_grows_with_each_error_and_begins_again_after_a_response()
     {
         var requested = Follow(new(Retries, _jitter, _world), [null, null, 5, null]);
 
@@ -72,7 +72,7 @@ public sealed class QueryFollowerTests
         Assert.Equal(0UL, Follow(new(Retries, _jitter, _world), [5, null])[2].Index);
 
     [Fact]
-    public void Answer_that_changes_all_the_time_is_asked_for_at_the_rate()
+    public void Constantly_changing_result_is_queried_at_the_rate_limit()
     {
         var follower = new QueryFollower(Retries, _jitter, _world)
         {

@@ -7,7 +7,7 @@ public sealed class QueryPaceTests
     private static readonly QueryRate Unlimited = new(double.PositiveInfinity, 2);
 
     [Fact]
-    public void Without_a_rate_only_the_pause_of_the_caller_counts() =>
+    public void Without_a_rate_limit_only_the_delay_of_the_caller_applies() =>
         Assert.Equal(TimeSpan.FromSeconds(4), new QueryPace().Next(TimeSpan.Zero, TimeSpan.FromSeconds(4), Unlimited));
 
     [Fact]

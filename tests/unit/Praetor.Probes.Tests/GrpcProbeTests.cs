@@ -12,7 +12,7 @@ public sealed class GrpcProbeTests
     private readonly GrpcProbe _probe = new(TimeProvider.System, static () => null);
 
     [Fact]
-    public async Task A_server_that_serves_passes_and_is_asked_for_the_service_named()
+    public async Task Check_requests_the_named_service_and_passes_if_it_is_serving()
     {
         await using var server = await HealthServer.StartAsync([0, 0, 0, 0, 2, 8, 1]);
         var type = new CheckType { Grpc = server.Address + "/web" };
@@ -37,7 +37,7 @@ public sealed class GrpcProbeTests
     }
 
     [Fact]
-    public async Task A_call_that_fails_is_told_with_its_code()
+    public async Task Output_of_a_failed_call_has_the_status_code()
     {
         await using var server = await HealthServer.StartAsync([], 12, "unknown service");
         Assert.Equal(
@@ -68,7 +68,7 @@ public sealed class GrpcProbeTests
     }
 
     [Fact]
-    public async Task A_refusal_is_told_in_grpcs_words()
+    public async Task Failed_connection_has_the_error_text_of_gRPC()
     {
         var address = Probing.ClosedAddress();
         Assert.Equal(
@@ -81,7 +81,7 @@ public sealed class GrpcProbeTests
     }
 
     [Fact]
-    public async Task A_server_that_does_not_answer_exceeds_the_deadline()
+    public async Task A_server_that_does_not_respond_exceeds_the_deadline()
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();

@@ -12,7 +12,7 @@ public sealed class H2PingProbeTests
     private readonly H2PingProbe _probe = new(TimeProvider.System, static () => null);
 
     [Fact]
-    public async Task A_server_that_answers_the_ping_passes()
+    public async Task A_server_that_responds_to_the_ping_passes()
     {
         await using var server = await HealthServer.StartAsync([]);
         var type = new CheckType { H2Ping = server.Address, H2PingUseTls = false };

@@ -15,7 +15,7 @@ public sealed class HttpProbeTests
     [InlineData("429 Too Many Requests", HealthStatus.Warning)]
     [InlineData("404 Not Found", HealthStatus.Critical)]
     [InlineData("500 Internal Server Error", HealthStatus.Critical)]
-    public async Task HTTP_status_decides_the_result_and_the_output_quotes_the_answer(string response, string status)
+    public async Task HTTP_status_decides_the_result_and_the_output_quotes_the_response(string response, string status)
     {
         await using var server = new LocalServer(_ =>
             LocalServer.Answer(response, response.StartsWith("204", StringComparison.Ordinal) ? "" : "fine")
@@ -84,7 +84,7 @@ public sealed class HttpProbeTests
     }
 
     [Fact]
-    public async Task Long_answer_is_cut_to_its_end()
+    public async Task Long_response_is_cut_to_its_end()
     {
         await using var server = new LocalServer(static _ =>
             LocalServer.Answer("200 OK", new string('a', 9_000) + "end")

@@ -29,7 +29,7 @@ public sealed class TlsTests
 
     [Theory]
     [MemberData(nameof(Rejections))]
-    public async Task A_certificate_that_is_not_accepted_is_explained_in_Gos_words(
+    public async Task A_certificate_that_is_not_accepted_is_explained_with_the_error_text_of_Go(
         string certified,
         string expected,
         string reason
@@ -90,7 +90,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task The_Host_header_says_nothing_about_the_certificate()
+    public async Task Host_header_does_not_affect_certificate_verification()
     {
         await using var server = new TlsServer("public.example", Valid);
         var type = new CheckType
@@ -111,7 +111,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task Probe_uses_the_authorities_and_server_name_of_the_agent_when_it_is_given_them()
+    public async Task Probe_uses_the_CAs_and_server_name_of_the_agent_when_it_is_given_them()
     {
         await using var server = new TlsServer("agent.internal", Valid);
         var agent = new AgentTls(

@@ -12,7 +12,7 @@ public sealed class UdpProbeTests
     private readonly UdpProbe _probe = new(TimeProvider.System);
 
     [Fact]
-    public async Task Check_passes_when_the_service_does_not_answer()
+    public async Task Check_passes_when_the_service_does_not_respond()
     {
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));

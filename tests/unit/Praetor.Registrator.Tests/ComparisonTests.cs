@@ -12,7 +12,7 @@ public sealed class ComparisonTests
     private static readonly Container Plain = Scene.ContainerOf("plain");
 
     [Fact]
-    public void Service_of_a_container_that_ended_meanwhile_is_removed_whatever_its_id_193()
+    public void Service_of_a_container_that_has_exited_is_removed_whatever_its_ID_issue_193()
     {
         var scene = new Scene();
         scene.Run(Scene.ContainerOf("named"));
@@ -25,7 +25,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void List_makes_up_for_a_missed_event_325()
+    public void Container_list_repairs_a_missed_event_issue_325()
     {
         var scene = Running(Plain);
 
@@ -35,7 +35,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void Lost_service_or_check_is_registered_again_81()
+    public void Lost_service_or_check_is_registered_again_issue_81()
     {
         var scene = Running(With(("check_tcp", "true")));
 
@@ -46,7 +46,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void Changed_service_keeps_the_status_of_its_check_153()
+    public void Changed_service_keeps_the_status_of_its_check_issue_153()
     {
         var scene = Running(With(("check_tcp", "true"), ("check_initial_status", "passing")));
         scene.Checks[$"service:{Id}"] = new() { Status = "warning" };
@@ -70,7 +70,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void Container_without_an_address_is_registered_when_it_has_one_710()
+    public void Container_is_registered_once_it_has_an_address_issue_710()
     {
         var scene = Running(Plain with { Addresses = [] }, "-internal");
         Assert.Empty(scene.Services);
@@ -84,7 +84,7 @@ public sealed class ComparisonTests
     [InlineData("0123456789ab", "192.0.2.10")]
     [InlineData("dock-1", "172.17.0.2")]
     [InlineData("dock-1", "")]
-    public void Doubtful_address_of_the_host_name_gives_way_to_that_of_the_node_228(string hostName, string resolved)
+    public void Node_address_replaces_a_doubtful_address_of_the_host_name_issue_228(string hostName, string resolved)
     {
         var scene = new Scene();
         scene.Machine = scene.Machine with { HostName = hostName, ResolvedAddress = resolved };
@@ -102,7 +102,7 @@ public sealed class ComparisonTests
     [InlineData("b", "", "10.0.0.2")]
     [InlineData("b", "c", "fd00::3")]
     [InlineData("absent", "", "10.0.0.1")]
-    public void Network_is_chosen_by_setting_and_then_by_flag_291(string flag, string setting, string address)
+    public void Network_is_chosen_by_setting_and_then_by_flag_issue_291(string flag, string setting, string address)
     {
         var container = With(("network", setting)) with
         {
@@ -131,7 +131,7 @@ public sealed class ComparisonTests
     [InlineData("on-stop", "", 1, false)]
     [InlineData("on-stop", "", 3, false)]
     [InlineData("always", "", 15, false)]
-    public void Signal_to_stop_removes_the_service_until_the_container_has_outlived_it_127_248(
+    public void Stop_signal_removes_the_service_until_the_container_has_survived_the_signal_issues_127_and_248(
         string when,
         string stopSignal,
         int signal,
@@ -153,7 +153,7 @@ public sealed class ComparisonTests
     [InlineData("on-success", 3, true)]
     [InlineData("on-success", 143, false)]
     [InlineData("never", 0, true)]
-    public void Exit_code_decides_until_the_cleanup_128(string when, int exitCode, bool keeps)
+    public void Exit_code_decides_whether_the_service_stays_until_the_cleanup_issue_128(string when, int exitCode, bool keeps)
     {
         var scene = Running(Plain, "-deregister", when, "-cleanup");
 
@@ -165,7 +165,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void Health_status_of_the_engine_is_reported_when_it_changes_578()
+    public void Health_status_of_the_engine_is_reported_when_it_changes_issue_578()
     {
         var scene = new Scene();
         var container = scene.Run(With(("check_docker", "true")) with { Health = "starting" });
@@ -202,7 +202,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void What_the_old_registrator_left_is_taken_over_and_nothing_else()
+    public void Only_the_services_of_the_old_registrator_are_taken_over()
     {
         var scene = new Scene();
         scene.Run(Plain);
@@ -246,7 +246,7 @@ public sealed class ComparisonTests
     [InlineData("a//b")]
     [InlineData("a/../b")]
     [InlineData("a\nb")]
-    public void Id_that_could_not_be_deregistered_is_refused(string id) =>
+    public void Id_that_could_not_be_deregistered_is_rejected(string id) =>
         Assert.Empty(Running(With(("id", id))).Services);
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class RegistratorFlagsTests
     [InlineData("consul://", "-ttl=10", "together")]
     [InlineData("consul://", "-ttl=2 -ttl-refresh=2", "greater")]
     [InlineData("consul://", "-retry-interval=0", "greater")]
-    public void Wrong_value_is_refused(string uri, string line, string words) =>
+    public void Wrong_value_is_rejected(string uri, string line, string words) =>
         Assert.Contains(
             words,
             Assert.Throws<FormatException>(() => Scene.SettingsOf(uri, line.Split(' '))).Message,

@@ -19,7 +19,7 @@ public sealed class TagTemplateTests
         Assert.Equal(tags, await ExecuteAsync(text));
 
     [Fact]
-    public Task Error_page_is_no_tag() =>
+    public Task HTTP_error_page_is_not_used_as_a_tag() =>
         Assert.ThrowsAsync<IOException>(() => ExecuteAsync("{{ httpGet `http://meta/other` }}"));
 
     [Theory]

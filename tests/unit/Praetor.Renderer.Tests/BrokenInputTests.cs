@@ -17,7 +17,7 @@ public sealed class BrokenInputTests
     [FuzzTarget(typeof(SettingFile))]
     [FuzzTarget(typeof(Setting))]
     [FuzzTarget(typeof(WaitRange))]
-    public void Damaged_settings_of_templates_are_refused() =>
+    public void Damaged_settings_of_templates_are_rejected() =>
         DecoderFuzz.Run<FormatException>(
             [
                 """kill_signal="SIGTERM" wait{min="1s" max="2s"} template{perms="0640" uid=1 command=["a"] wait="1s:2m"}"""u8.ToArray(),
@@ -29,7 +29,7 @@ public sealed class BrokenInputTests
     [Fact]
     [FuzzTarget(typeof(Query))]
     [FuzzTarget(typeof(JsonRecords))]
-    public void Damaged_answer_fails_its_query()
+    public void Damaged_response_fails_its_query()
     {
         var queries = new TemplateQueries(new QueryTable());
         Template
@@ -47,7 +47,7 @@ public sealed class BrokenInputTests
 
     [Fact]
     [FuzzTarget(typeof(SharedResponses))]
-    public void Damaged_shared_answers_are_none()
+    public void Damaged_shared_responses_are_treated_as_empty()
     {
         var query = new FileQuery("a", sandbox: "");
 

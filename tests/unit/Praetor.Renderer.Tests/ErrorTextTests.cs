@@ -16,7 +16,7 @@ public sealed class ErrorTextTests
     [InlineData("parsing \"HUNTER2\": no", "\"", "parsing [redacted]: no")]
     [InlineData("can't iterate over HUNTER2", "v", "can't iterate o[redacted]er [redacted]")]
     [InlineData("parsing \"public\": no", "", "parsing \"public\": no")]
-    public void Cause_shows_neither_a_secret_nor_a_value_made_of_one(string cause, string secret, string shown) =>
+    public void Error_shows_neither_a_secret_nor_a_value_derived_from_one(string cause, string secret, string shown) =>
         Assert.Equal(
             $"in: execute: at <f \"int\">: {shown}",
             ErrorText.Of("in", "execute", new TemplateException($"at <f \"int\">: {cause}"), [secret])

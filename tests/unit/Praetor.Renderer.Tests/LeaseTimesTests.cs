@@ -15,7 +15,7 @@ public sealed class LeaseTimesTests
     [InlineData("""{"data":{"secret_id":"s","secret_id_ttl":50}}""", 45)]
     [InlineData("""{"data":{"rotation_period":600,"ttl":30}}""", 31)]
     [InlineData("""{"auth":{"lease_duration":10}}""", 9)]
-    public void Secret_is_read_again_by_the_lease_of_its_kind(string secret, int seconds)
+    public void Kind_of_a_secret_decides_when_it_is_read_again(string secret, int seconds)
     {
         var times = new LeaseTimes(TimeSpan.FromMinutes(5), Threshold: 0.9);
 
@@ -34,6 +34,6 @@ public sealed class LeaseTimesTests
     [InlineData("kv/database", "kv/data/database")]
     [InlineData("kv/metadata/a", "kv/metadata/a")]
     [InlineData("kv/a?version=1", "kv/data/a?version=1")]
-    public void Path_of_a_versioned_store_gets_its_folder_once(string path, string expected) =>
+    public void Path_in_a_versioned_KV_store_gets_its_data_segment_only_once(string path, string expected) =>
         Assert.Equal(expected, SecretQuery.VersionedPath(path, "kv/", "data"));
 }

@@ -12,6 +12,6 @@ public sealed class LineDiffTests
     [InlineData("a\n", "a", "@@ -1,1 +1,1 @@\n-a\n+a\n\\ No newline at end of file\n")]
     [InlineData("a\n", "", "@@ -1,1 +0,0 @@\n-a\n")]
     [InlineData("a\rb\r\n", "a\rb\n", "@@ -1,1 +1,1 @@\n-a\rb\r\n+a\rb\n")]
-    public void Hunks_are_those_of_diff(string before, string after, string expected) =>
+    public void Hunks_match_the_output_of_diff(string before, string after, string expected) =>
         Assert.Equal(expected, LineDiff.Of(before, after));
 }

@@ -27,7 +27,7 @@ public sealed class LiveQueryTests
     }
 
     [Fact]
-    public void Unused_query_is_stopped_and_its_late_answer_is_not_taken_for_a_new_one()
+    public void Unused_query_is_stopped_and_its_late_response_is_not_taken_for_a_new_one()
     {
         var first = Assert.Single(Pass("a").Started);
         _table.Accept(first, "old", body: null);
@@ -52,7 +52,7 @@ public sealed class LiveQueryTests
     }
 
     [Fact]
-    public void Follower_waits_for_the_holder_and_asks_only_what_the_holder_lacks()
+    public void Follower_waits_for_the_lock_holder_and_runs_only_the_queries_that_the_holder_lacks()
     {
         _template.SharedSource = () => Named("lock");
         var source = Assert.Single(Pass("a", "b").Started);
@@ -69,7 +69,7 @@ public sealed class LiveQueryTests
     }
 
     [Fact]
-    public void Query_that_needs_final_arguments_starts_after_earlier_answers_and_then_stays()
+    public void Query_that_needs_final_arguments_starts_after_the_earlier_responses_and_keeps_running()
     {
         (List<Query> Started, List<Query> Stopped) PassAfter(string earlier)
         {
@@ -87,7 +87,7 @@ public sealed class LiveQueryTests
     }
 
     [Fact]
-    public void Notice_comes_once_for_each_wait_of_five_seconds()
+    public void Wait_of_five_seconds_is_logged_once()
     {
         var notices = new WaitNotices();
         bool[] DueAt(params int[] seconds) =>

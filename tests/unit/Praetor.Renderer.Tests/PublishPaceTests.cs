@@ -11,7 +11,7 @@ public sealed class PublishPaceTests
     private readonly PublishPace _pace = new();
 
     [Fact]
-    public void Pass_that_changes_none_of_the_answers_publishes_nothing()
+    public void Pass_that_changes_none_of_the_responses_publishes_nothing()
     {
         byte[] body = [1];
 

@@ -23,7 +23,7 @@ public sealed class WriteScheduleTests
     }
 
     [Fact]
-    public void Each_offer_restarts_the_minimum_and_only_the_last_is_written()
+    public void Each_new_output_restarts_the_minimum_wait_and_only_the_last_output_is_written()
     {
         _schedule.Confirm([_slow, _prompt]);
 
@@ -38,7 +38,7 @@ public sealed class WriteScheduleTests
     }
 
     [Fact]
-    public void Incomplete_output_withdraws_the_held_one_but_not_the_maximum()
+    public void Incomplete_output_discards_the_pending_output_but_keeps_the_maximum_wait()
     {
         _schedule.Confirm([_slow, _prompt]);
 
@@ -52,7 +52,7 @@ public sealed class WriteScheduleTests
     }
 
     [Fact]
-    public void Unwritten_output_is_due_again_after_a_pause_that_grows_until_it_is_written()
+    public void Failed_write_is_retried_with_a_growing_delay()
     {
         _schedule.Offer(_prompt, "a", At(10));
 

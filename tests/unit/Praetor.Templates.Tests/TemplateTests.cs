@@ -83,13 +83,13 @@ public sealed class TemplateTests
     )]
     [InlineData("""{{$s := "a"}}{{range 64}}{{$s = print $s $s}}{{end}}""", "exceeded maximum length")]
     [InlineData("""{{range 100}}{{printf "%1000000d" 1}}{{end}}""", "exceeded maximum length")]
-    public void Template_without_an_end_reaches_a_bound(string text, string error) =>
+    public void Endless_template_stops_at_a_limit(string text, string error) =>
         AssertFails(error, () => SampleData.Render(text));
 
     [Theory]
     [InlineData("{{if 1}}", "")]
     [InlineData("(", "{{")]
-    public void Deep_nesting_is_refused(string repeated, string start) =>
+    public void Deep_nesting_is_rejected(string repeated, string start) =>
         AssertFails(
             "exceeded maximum depth of nesting",
             () => SampleData.Render(start + string.Concat(Enumerable.Repeat(repeated, 100_000)))

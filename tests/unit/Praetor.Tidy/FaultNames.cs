@@ -9,7 +9,7 @@ namespace Praetor.Tidy;
 public sealed partial class FaultNames
 {
     [Fact]
-    public void Function_that_says_why_not_is_called_FaultOf()
+    public void Function_that_returns_a_validation_error_is_called_Validate()
     {
         var wrong =
             from line in Repository.Lines("src", ".cs")

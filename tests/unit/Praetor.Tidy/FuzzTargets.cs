@@ -40,7 +40,7 @@ public sealed partial class FuzzTargets
     /// DecoderFuzz finds kept messages by the name of the test, so it would not try those of a test that was renamed.
     /// </summary>
     [Fact]
-    public void Every_file_of_kept_messages_has_the_name_of_a_fuzz_test()
+    public void Every_file_of_saved_inputs_is_named_after_a_fuzz_test()
     {
         var expected = Repository
             .Files("tests", ".cs")

@@ -53,7 +53,7 @@ public sealed partial class RepositoryRules
     }
 
     [Fact]
-    public void Words_that_are_banned_do_not_stand_in_the_code()
+    public void Code_contains_no_banned_words()
     {
         var wrong =
             from line in Repository.Lines("src", ".cs").Concat(Repository.Lines("tests", ".cs"))
@@ -78,7 +78,7 @@ public sealed partial class RepositoryRules
     }
 
     [Fact]
-    public void Links_in_the_docs_lead_somewhere()
+    public void Links_in_the_docs_have_existing_targets()
     {
         var wrong =
             from line in Repository

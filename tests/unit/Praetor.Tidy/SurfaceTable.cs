@@ -16,7 +16,7 @@ public sealed partial class SurfaceTable
 
     // It takes the keys from a table. It shows that a key is refused, warned of or reaches the settings, and not what
     // it does there.
-    private const string TestOfAllKeys = "Every_key_of_Consul_is_read_from_JSON_and_HCL_and_lands_somewhere";
+    private const string TestOfAllKeys = "Every_config_key_of_Consul_is_read_from_JSON_and_HCL_into_the_configuration";
 
     // The text of a test's file, by the name of the test.
     private readonly ILookup<string, string> _tests = (
@@ -47,7 +47,7 @@ public sealed partial class SurfaceTable
     [Theory]
     [InlineData(Core, 1200)]
     [InlineData("tests/support/surface/mesh-security.tsv", 28)]
-    public void Every_row_is_driven_or_excused(string table, int rowsMin)
+    public void Every_row_has_a_test_or_a_reason_for_having_none(string table, int rowsMin)
     {
         var pages = string.Concat(Repository.Files("docs/compatibility", ".md").Select(static file => file.Text));
         var rows = Rows(table);
@@ -67,7 +67,7 @@ public sealed partial class SurfaceTable
 
     /// <summary>A test of a component that is handed its settings does not show that the key reaches them.</summary>
     [Fact]
-    public void Every_configuration_key_or_its_flag_is_in_the_file_of_one_of_its_drivers()
+    public void Every_config_key_or_its_flag_appears_in_one_of_its_listed_tests()
     {
         var flags = KeyWithFlag()
             .Matches(Read("docs/reference/config.md"))

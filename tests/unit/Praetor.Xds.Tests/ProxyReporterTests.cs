@@ -15,7 +15,7 @@ public sealed class ProxyReporterTests
     [InlineData(5000, 2, "", false)]
     [InlineData(5000, 26, "", true)]
     [InlineData(5000, 2, ProxyStatus.Rejecting, true)]
-    public void In_a_large_datacenter_traffic_waits_and_a_state_does_not(
+    public void Large_datacenter_delays_traffic_reports_but_not_state_reports(
         int agents,
         int seconds,
         string state,
@@ -27,7 +27,7 @@ public sealed class ProxyReporterTests
         );
 
     [Fact]
-    public void Traffic_is_bounded_in_sum_and_displaces_no_state()
+    public void Traffic_reports_have_a_total_limit_and_displace_no_state_report()
     {
         var report = ProxyReporter.Shortened(Enumerable.Repeat(Busy, 100));
 

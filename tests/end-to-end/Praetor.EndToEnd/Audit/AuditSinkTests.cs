@@ -6,7 +6,7 @@ namespace Praetor.EndToEnd.Audit;
 public sealed class AuditSinkTests
 {
     [Fact]
-    public async Task Without_access_control_a_token_does_not_hide_the_key_from_a_sink_on_standard_error()
+    public async Task Audit_sink_on_standard_error_records_the_KV_key_of_a_request_with_a_token_while_ACLs_are_disabled()
     {
         await using var agent = new AgentProcess(_ => Sink("/dev/stderr"));
         await agent.StartAsync("sh", "-c", $"exec \"$@\" 2>{agent.DirectoryPath}/errors", "sh");
@@ -24,7 +24,7 @@ public sealed class AuditSinkTests
     /// The agent itself holds the reading end of the pipe. The events are several times what a pipe takes.
     /// </summary>
     [Fact]
-    public async Task Unread_pipe_neither_ends_the_agent_nor_keeps_it_from_ending()
+    public async Task Unread_audit_pipe_neither_terminates_the_agent_nor_blocks_its_shutdown()
     {
         await using var agent = new AgentProcess(it => Sink($"{it.DirectoryPath}/pipe"));
         await agent.StartAsync("sh", "-c", "mkfifo $0; exec \"$@\" 9<>$0 >$0.out", $"{agent.DirectoryPath}/pipe");
@@ -43,7 +43,7 @@ public sealed class AuditSinkTests
     }
 
     [Fact]
-    public async Task Agent_ends_although_its_standard_output_is_not_read()
+    public async Task Agent_exits_although_its_standard_output_is_not_read()
     {
         await using var agent = new AgentProcess(_ => new JsonObject { ["log_level"] = "info" });
         var pipe = $"{agent.DirectoryPath}/pipe";

@@ -6,7 +6,7 @@ namespace Praetor.EndToEnd.Clients;
 public sealed class PythonTests
 {
     [Fact]
-    public async Task Workers_elect_a_leader_and_follow_a_setting_and_each_other()
+    public async Task Python_workers_elect_a_leader_watch_a_KV_setting_and_discover_each_other()
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();

@@ -12,7 +12,7 @@ public sealed class ClusterTests
 {
     [Fact]
     [Trait("Needs", "Nothing")]
-    public async Task Writes_go_on_after_kill_9_of_the_leader_and_none_is_lost()
+    public async Task Writes_continue_after_kill_9_of_the_leader_and_none_is_lost()
     {
         await using var first = Server("s1", null);
         await using var second = Server("s2", first);

@@ -49,7 +49,7 @@ public sealed class ConfigEntryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Conditions_decide_whether_an_entry_changes()
+    public async Task Check_and_set_index_decides_whether_a_config_entry_changes()
     {
         const string Entry = """{"Kind": "service-defaults", "Name": "fresh"}""";
 

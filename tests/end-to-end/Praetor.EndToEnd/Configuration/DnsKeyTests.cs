@@ -11,7 +11,7 @@ public sealed class DnsKeyTests
     [InlineData(true, "0s", "10.0.0.1")]
     [InlineData(true, "1h", "10.0.0.1")]
     [InlineData(true, "1us", "10.0.0.2")]
-    public async Task Prepared_query_is_answered_from_the_cache_up_to_its_age(bool useCache, string age, string address)
+    public async Task Prepared_query_is_served_from_the_cache_up_to_its_age(bool useCache, string age, string address)
     {
         await using var agent = new AgentProcess(_ => new JsonObject
         {
@@ -34,7 +34,7 @@ public sealed class DnsKeyTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Server_without_a_leader_answers_only_if_stale_answers_are_allowed(bool allowStale)
+    public async Task Server_without_a_leader_responds_only_if_stale_responses_are_allowed(bool allowStale)
     {
         await using var other = new AgentProcess(_ => new JsonObject
         {

@@ -9,7 +9,7 @@ namespace Praetor.EndToEnd.Configuration;
 public sealed class HttpKeyTests
 {
     [Fact]
-    public async Task Paths_writers_and_headers_are_limited()
+    public async Task Settings_for_blocked_endpoints_allowed_writers_and_HTTP_headers_take_effect()
     {
         await using var agent = new AgentProcess(static _ => new JsonObject
         {
@@ -43,7 +43,7 @@ public sealed class HttpKeyTests
     }
 
     [Fact]
-    public async Task Bodies_connections_and_odd_paths_are_limited()
+    public async Task Limits_on_body_size_connections_and_unprintable_paths_take_effect()
     {
         await using var agent = new AgentProcess(static _ => new JsonObject
         {
@@ -76,7 +76,7 @@ public sealed class HttpKeyTests
     }
 
     [Fact]
-    public async Task Socket_gets_the_owner_and_the_mode()
+    public async Task Unix_socket_gets_the_configured_owner_and_mode()
     {
         var group = (await Program.RunAsync("id", "-g")).Trim();
         await using var agent = new AgentProcess(

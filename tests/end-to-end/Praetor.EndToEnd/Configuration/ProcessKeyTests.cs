@@ -106,7 +106,7 @@ public sealed class ProcessKeyTests
 
     /// <summary>Bug: each loop that logged ended, and the agent went on without it.</summary>
     [Fact]
-    public async Task Checks_go_on_while_standard_output_is_full()
+    public async Task Checks_continue_while_standard_output_is_full()
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync("/bin/sh", "-c", "exec \"$0\" \"$@\" > /dev/full");
@@ -115,7 +115,7 @@ public sealed class ProcessKeyTests
     }
 
     [Fact]
-    public async Task Checks_go_on_while_the_log_file_may_not_be_replaced()
+    public async Task Checks_continue_while_the_log_file_may_not_be_replaced()
     {
         await using var agent = new AgentProcess(static agent => new JsonObject
         {

@@ -16,7 +16,7 @@ public sealed class TerminalTests
         Assert.Equal(shown, (await OnTerminalAsync(variable, $"kv get {pipe}")).TrimEnd());
 
     [Fact]
-    public async Task Result_has_no_escape_sequence_of_the_runtime() =>
+    public async Task Command_output_has_no_escape_sequence_from_the_runtime() =>
         Assert.Equal(await Program.RunAsync(Repository.Binary, "-help"), await OnTerminalAsync("", "-help"));
 
     [Fact]

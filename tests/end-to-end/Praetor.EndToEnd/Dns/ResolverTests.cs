@@ -14,10 +14,10 @@ public sealed class ResolverTests
     private const int InstanceCount = 60;
 
     [Fact]
-    public Task Unbound_and_the_agent_answer_for_each_other() => AnswerForEachOtherAsync(StartUnbound);
+    public Task Unbound_and_the_agent_forward_DNS_queries_to_each_other() => AnswerForEachOtherAsync(StartUnbound);
 
     [Fact]
-    public Task Dnsmasq_and_the_agent_answer_for_each_other() => AnswerForEachOtherAsync(StartDnsmasq);
+    public Task Dnsmasq_and_the_agent_forward_DNS_queries_to_each_other() => AnswerForEachOtherAsync(StartDnsmasq);
 
     private static async Task AnswerForEachOtherAsync(Func<AgentProcess, int, Program> start)
     {

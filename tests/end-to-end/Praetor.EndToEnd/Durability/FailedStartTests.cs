@@ -8,7 +8,7 @@ namespace Praetor.EndToEnd.Durability;
 public sealed class FailedStartTests
 {
     [Fact]
-    public async Task An_agent_whose_DNS_port_is_taken_for_UDP_only_ends_and_says_why()
+    public async Task Agent_exits_with_an_explanation_if_only_its_UDP_port_for_DNS_is_in_use()
     {
         await using var agent = new AgentProcess();
         using var other = new UdpClient(new IPEndPoint(IPAddress.Loopback, agent.DnsPort));

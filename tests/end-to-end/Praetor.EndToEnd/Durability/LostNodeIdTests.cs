@@ -9,7 +9,7 @@ public sealed class LostNodeIdTests
 {
     /// <summary>Follows the advice of each error text, until the server runs again with its data.</summary>
     [Fact]
-    public async Task A_server_that_lost_its_ID_starts_again_once_its_error_texts_are_followed()
+    public async Task Server_that_lost_its_ID_starts_again_if_the_operator_follows_the_error_messages()
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();

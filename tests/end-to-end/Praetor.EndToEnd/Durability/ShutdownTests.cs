@@ -14,7 +14,7 @@ public sealed class ShutdownTests
     private const int WatcherCount = 20;
 
     [Fact]
-    public async Task Waiting_clients_are_answered_when_the_agent_is_told_to_stop()
+    public async Task Waiting_clients_get_responses_when_the_agent_is_told_to_stop()
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();

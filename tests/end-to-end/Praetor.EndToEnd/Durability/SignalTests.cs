@@ -42,7 +42,7 @@ public sealed class SignalTests
     }
 
     [Fact]
-    public async Task Signals_that_the_shell_ignored_for_a_background_job_work()
+    public async Task Agent_handles_signals_that_the_shell_ignores_for_background_jobs()
     {
         await using var agent = new AgentProcess();
         // As a script does it: SIGINT and SIGHUP are ignored when the agent starts.

@@ -37,7 +37,7 @@ public sealed class AgentTokenTests(GuardedEstate estate)
     }
 
     [Fact]
-    public Task Configuration_entries_are_replicated_with_the_replication_token() =>
+    public Task Config_entries_are_replicated_with_the_replication_token() =>
         estate.Secondary.UntilAsync(
             Management,
             "GET /v1/config/service-defaults/billing",

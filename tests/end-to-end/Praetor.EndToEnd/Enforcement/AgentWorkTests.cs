@@ -19,7 +19,7 @@ public sealed class AgentWorkTests(AgentWorkTests.GuardedAgent guarded) : IClass
     }
 
     [Fact]
-    public async Task Exec_needs_the_right_to_fire_its_event_and_is_reported_with_the_token_of_the_agent()
+    public async Task Exec_needs_the_permission_to_fire_its_event_and_is_reported_with_the_token_of_the_agent()
     {
         string[] others = ["agent:read:alpha", "session:write:alpha", "key:write:_rexec*"];
         await using var denied = Exec(await Agent.IssueAsync(others));

@@ -55,7 +55,7 @@ public sealed class ChangedTokenTests(GuardedEstate estate)
     [Theory]
     [InlineData("monitor")]
     [InlineData("metrics/stream")]
-    public async Task Stream_ends_when_its_token_loses_the_right(string path)
+    public async Task Stream_ends_when_its_token_loses_the_permission(string path)
     {
         var token = await estate.Server.IssueAsync("agent:read:*");
         using var stream = await estate.Server.OpenAsync(token.Secret, $"GET /v1/agent/{path}");

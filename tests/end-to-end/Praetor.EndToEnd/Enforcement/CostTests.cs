@@ -30,7 +30,7 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
     private static readonly TimeSpan SumProcessorMax = TimeSpan.FromSeconds(40);
 
     [Fact]
-    public async Task Caller_without_rights_costs_little_and_leaves_nothing_behind()
+    public async Task Caller_without_permissions_costs_little_and_leaves_nothing_behind()
     {
         var (index, logged, waiting) = (await agents.LastIndexAsync(), agents.Logged, await agents.WaitingAsync());
         var costly = new List<string>();
@@ -59,7 +59,7 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
     /// connections.
     /// </summary>
     [Fact]
-    public async Task Callers_without_rights_together_cost_little_and_keep_no_other_from_being_served()
+    public async Task Many_unauthorized_clients_cost_little_and_do_not_block_other_clients()
     {
         var (before, logged, waiting) = (await agents.UsageAsync(), agents.Logged, await agents.WaitingAsync());
 

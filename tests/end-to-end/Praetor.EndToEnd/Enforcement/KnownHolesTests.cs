@@ -14,7 +14,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     private AgentProcess Server => estate.Server;
 
     [Fact]
-    public async Task Cached_leaf_is_refused_to_a_caller_without_the_right()
+    public async Task Cached_leaf_is_rejected_to_a_caller_without_the_permission()
     {
         const string Call = "GET /v1/agent/connect/ca/leaf/cached";
         await estate.Client.ManageAsync(Call);
@@ -81,7 +81,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Accessor_is_no_secret() =>
+    public async Task Accessor_ID_is_not_accepted_as_a_token() =>
         Assert.Equal(
             403,
             (await Server.SendAsync((await Server.IssueAsync("key:read:*")).Accessor, "GET /v1/kv/vault/key")).Status
@@ -133,11 +133,11 @@ public sealed class KnownHolesTests(GuardedEstate estate)
 
     /// <summary>
     /// This secondary datacenter replicates tokens. One that does not asks the primary for them and relies on a check
-    /// in TokenLookup, which TokenResolverTests.Policies_and_identities_limited_to_another_datacenter_give_no_rights
+    /// in TokenLookup, which TokenResolverTests.Policies_and_identities_limited_to_another_datacenter_give_no_permissions
     /// covers.
     /// </summary>
     [Fact]
-    public async Task Consul_CVE_2020_13170_local_token_has_no_rights_in_another_datacenter()
+    public async Task Consul_CVE_2020_13170_local_token_has_no_permissions_in_another_datacenter()
     {
         var local = await Server.ManageAsync(
             "PUT /v1/acl/token",
@@ -172,7 +172,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Consul_CVE_2022_29153_check_needs_a_right_and_follows_no_redirect_when_told_so()
+    public async Task Consul_CVE_2022_29153_check_needs_a_permission_and_follows_no_redirect_when_told_so()
     {
         // The agent redirects this path to /v1/agent/version.
         var check =
@@ -237,7 +237,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Script_check_is_refused_even_to_a_management_token() =>
+    public async Task Script_check_is_rejected_even_to_a_management_token() =>
         Assert.True(
             (
                 await Server.SendAsync(
@@ -380,7 +380,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Large_request_for_another_datacenter_is_decided_by_the_rights_there()
+    public async Task Large_request_for_another_datacenter_is_decided_by_the_permissions_there()
     {
         var none = await Server.IssueAsync();
         var there = (
@@ -411,7 +411,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [Theory]
     [InlineData(0, "")]
     [InlineData(200_000, Management)]
-    public async Task Allowed_body_in_chunks_arrives_whole_and_a_small_one_may_hold_its_token(int length, string token)
+    public async Task Authorized_chunked_body_arrives_whole_and_a_small_body_may_contain_its_token(int length, string token)
     {
         var body = $$"""{"Node":"absent",{{new string(' ', length)}}"Token":"{{Management}}"}""";
 
@@ -427,7 +427,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Template_without_a_name_answers_every_name_and_so_needs_a_right() =>
+    public async Task Unnamed_query_template_matches_every_name_and_therefore_needs_a_permission() =>
         Assert.Equal(
             403,
             (
@@ -451,7 +451,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         );
 
     [Fact]
-    public async Task Large_value_is_accepted_by_a_client_agent_as_soon_as_the_right_is_granted()
+    public async Task Large_value_is_accepted_by_a_client_agent_as_soon_as_the_permission_is_granted()
     {
         var (token, value) = (await Server.IssueAsync(), new string('v', 100_000));
         (await estate.Client.SendAsync(token.Secret, "PUT /v1/kv/large", value)).AssertLacks("key:write", "large");

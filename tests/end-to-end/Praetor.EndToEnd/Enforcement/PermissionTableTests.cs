@@ -65,14 +65,14 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
     }
 
     [Fact]
-    public Task HTTP_routes_of_a_server_need_exactly_their_rights() => CheckAsync(estate.Server, "alpha", isHttp: true);
+    public Task HTTP_routes_of_a_server_need_exactly_their_permissions() => CheckAsync(estate.Server, "alpha", isHttp: true);
 
     [Fact]
-    public Task HTTP_routes_of_a_client_agent_need_exactly_their_rights() =>
+    public Task HTTP_routes_of_a_client_agent_need_exactly_their_permissions() =>
         CheckAsync(estate.Client, "gamma", isHttp: true);
 
     [Fact]
-    public Task RPC_methods_need_exactly_their_rights() => CheckAsync(estate.Server, "alpha", isHttp: false);
+    public Task RPC_methods_need_exactly_their_permissions() => CheckAsync(estate.Server, "alpha", isHttp: false);
 
     private async Task CheckAsync(AgentProcess agent, string node, bool isHttp)
     {

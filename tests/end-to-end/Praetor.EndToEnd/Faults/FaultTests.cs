@@ -39,7 +39,7 @@ public sealed class FaultTests
     ];
 
     [Fact]
-    public async Task Clients_see_one_correct_machine_while_servers_disks_and_network_fail()
+    public async Task Operations_stay_linearizable_while_servers_disks_and_network_fail()
     {
         var seed = Setting("PRAETOR_FAULT_SEED", 1);
         await using var cluster = await FaultyCluster.CreateAsync();

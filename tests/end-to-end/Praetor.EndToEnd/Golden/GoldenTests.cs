@@ -27,11 +27,11 @@ public sealed class GoldenTests
     ];
 
     [Fact]
-    public async Task Recorded_answers_match_and_their_share_only_rises() =>
+    public async Task Responses_match_the_recordings_and_the_number_of_matches_never_falls() =>
         await ReplayAsync([.. Owners.SelectMany(owner => new[] { "--owner", owner })]);
 
     [Fact]
-    public async Task Recorded_answers_of_entries_and_intentions_match()
+    public async Task Recorded_responses_of_entries_and_intentions_match()
     {
         // A floor counts all scenarios of an owner, so a slice has none: no step of it may differ unless it is meant
         // to.

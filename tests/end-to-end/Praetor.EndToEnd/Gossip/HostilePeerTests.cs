@@ -20,7 +20,7 @@ public sealed class HostilePeerTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_pool_under_garbage_goes_on_and_holds_no_more_memory(bool isEncrypted)
+    public async Task Pool_that_receives_garbage_keeps_working_without_using_more_memory(bool isEncrypted)
     {
         // Whom the garbage makes up is not admitted: else the pool would talk to addresses that are not the test's.
         string[] flags =

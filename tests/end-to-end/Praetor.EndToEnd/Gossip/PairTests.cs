@@ -58,7 +58,7 @@ public sealed class PairTests
     [Theory]
     [InlineData(Kind.Own)]
     [InlineData(Kind.Serf)]
-    public async Task Query_is_acknowledged_and_answered_by_the_members_that_its_filters_match(Kind kind)
+    public async Task Query_is_acknowledged_and_served_by_the_members_that_its_filters_match(Kind kind)
     {
         await using var pool = new MixedPool();
         var (one, other) = await pool.StartPairAsync(kind, "-tag", "role=db");

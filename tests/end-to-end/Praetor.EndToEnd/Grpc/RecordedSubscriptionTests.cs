@@ -31,7 +31,7 @@ public sealed partial class RecordedSubscriptionTests
     private const char NoBreakSpace = '\u00a0';
 
     [Fact]
-    public async Task Recorded_subscriptions_replay_equal()
+    public async Task Subscriptions_send_the_recorded_events()
     {
         await using var agent = new AgentProcess(static _ => new JsonObject { ["log_level"] = "debug" });
         await agent.StartAsync();

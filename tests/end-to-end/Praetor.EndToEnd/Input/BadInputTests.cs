@@ -19,7 +19,7 @@ public sealed partial class BadInputTests
     private static readonly string[] AnyMethod = ["GET", "PUT", "POST", "DELETE"];
 
     [Fact]
-    public async Task Every_route_refuses_bad_input_and_changes_nothing()
+    public async Task Every_route_rejects_bad_input_and_changes_nothing()
     {
         await using var agent = new AgentProcess(static _ => new JsonObject { ["disable_coordinates"] = true });
         await agent.StartAsync();

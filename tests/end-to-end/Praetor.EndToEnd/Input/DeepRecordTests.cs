@@ -19,7 +19,7 @@ public sealed class DeepRecordTests
     )]
     [InlineData("/v1/agent/service/register", """{"Name":"p",""" + Proxy + "}", 45)]
     [InlineData("/v1/config", """{"Kind":"service-defaults","Name":"web","EnvoyExtensions":[""" + Lua + "]}", 44)]
-    public async Task A_record_that_could_not_be_read_back_is_refused(string path, string body, int depthMax)
+    public async Task A_record_that_could_not_be_read_back_is_rejected(string path, string body, int depthMax)
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();

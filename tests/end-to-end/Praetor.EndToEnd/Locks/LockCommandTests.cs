@@ -80,7 +80,7 @@ public sealed class LockCommandTests : IAsyncLifetime
 
     /// <summary>Bug: only the shell was waited for, and the program ran on beside the next holder.</summary>
     [Fact]
-    public async Task A_program_below_the_shell_that_ignores_the_request_to_end_is_killed()
+    public async Task Child_of_the_shell_that_ignores_SIGTERM_is_killed()
     {
         var file = Path.Combine(_agent.DirectoryPath, "in-use");
         await using var holder = Lock(

@@ -25,7 +25,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         Assert.Contains(outcome, await KubernetesLoginAsync(user, estate.CA), StringComparison.Ordinal);
 
     [Fact]
-    public async Task An_api_server_with_a_certificate_of_another_authority_is_not_trusted()
+    public async Task An_api_server_with_a_certificate_of_another_CA_is_not_trusted()
     {
         using var other = await CertificateFiles.CreateAsync();
         var outcome = await KubernetesLoginAsync(
@@ -143,7 +143,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
 
     /// <summary>Codes and texts are those of Consul 1.16.</summary>
     [Fact]
-    public async Task The_server_port_answers_login_and_logout_by_grpc()
+    public async Task Server_port_serves_login_and_logout_over_gRPC()
     {
         var (method, jwt) = await AddJwtMethodAsync();
         var (status, reply) = await CallAsync("Login", method, jwt);

@@ -10,7 +10,7 @@ namespace Praetor.EndToEnd.MainJob;
 public sealed class MainJobTests
 {
     [Fact]
-    public async Task Service_file_becomes_dns_and_http_and_health_follows_the_process()
+    public async Task Service_from_a_file_appears_in_DNS_and_HTTP_and_its_health_follows_the_process()
     {
         var webPort = Ports.Free();
         await using var agent = new AgentProcess(_ => ServiceFile(webPort));

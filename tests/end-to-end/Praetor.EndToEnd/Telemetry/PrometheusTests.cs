@@ -52,7 +52,7 @@ public sealed partial class PrometheusTests : IAsyncLifetime
     /// Names of Consul's that are listed without a measurement belong to features that this program does not have.
     /// </summary>
     [Fact]
-    public async Task Agents_measure_all_that_they_do()
+    public async Task Agents_report_metrics_for_their_activities()
     {
         string[] absent =
         [

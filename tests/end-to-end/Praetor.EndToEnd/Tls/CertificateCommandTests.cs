@@ -36,7 +36,7 @@ public sealed class CertificateCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Authority_that_the_flags_name_signs_the_certificate()
+    public async Task CA_that_the_flags_name_signs_the_certificate()
     {
         await _files.RunAsync("ca", "create");
         await _files.RunAsync("ca", "create", "-domain=other");
@@ -52,7 +52,7 @@ public sealed class CertificateCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Existing_authority_is_not_overwritten()
+    public async Task Existing_CA_is_not_overwritten()
     {
         await _files.RunAsync("ca", "create");
         var before = await File.ReadAllTextAsync(_files.PathOf("consul-agent-ca-key"));

@@ -39,7 +39,7 @@ public sealed class HttpsTests
     }
 
     [Fact]
-    public async Task Refused_client_and_the_log_learn_the_reason()
+    public async Task Rejected_client_and_the_log_learn_the_reason()
     {
         using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
@@ -111,7 +111,7 @@ public sealed class HttpsTests
     }
 
     [Fact]
-    public async Task Changed_files_are_taken_and_wrong_ones_are_not()
+    public async Task Changed_certificate_files_are_reloaded_unless_they_are_invalid()
     {
         using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");

@@ -10,7 +10,7 @@ namespace Praetor.EndToEnd.Tls;
 public sealed class MixedClusterTests
 {
     [Fact]
-    public async Task Server_in_Go_and_ours_lead_each_other_over_TLS()
+    public async Task Go_server_and_Praetor_server_can_each_lead_the_other_over_TLS()
     {
         var program = Environment.GetEnvironmentVariable("PRAETOR_PEER");
         Assert.SkipUnless(File.Exists(program), "PRAETOR_PEER does not name the test partner");

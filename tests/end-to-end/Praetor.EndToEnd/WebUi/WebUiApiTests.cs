@@ -15,7 +15,7 @@ public sealed partial class WebUiApiTests
     /// answer.
     /// </summary>
     [Fact]
-    public async Task Requests_of_Consuls_console_are_answered_in_the_recorded_form()
+    public async Task Requests_of_Consuls_web_UI_get_responses_in_the_recorded_form()
     {
         await using var agent = new AgentProcess();
         await StartWithMeshStateAsync(agent);
@@ -112,7 +112,7 @@ public sealed partial class WebUiApiTests
     }
 
     [Fact]
-    public async Task A_chain_takes_overrides_before_service_defaults_before_proxy_defaults()
+    public async Task Discovery_chain_prefers_overrides_then_service_defaults_then_proxy_defaults()
     {
         const string Chain = "/v1/discovery-chain/web?dc=dc1";
         await using var agent = new AgentProcess();

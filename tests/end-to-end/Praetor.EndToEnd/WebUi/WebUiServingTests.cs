@@ -10,7 +10,7 @@ public sealed partial class WebUiServingTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_embedded_console_has_deep_links_a_fresh_nonce_and_compressed_assets()
+    public async Task The_embedded_web_UI_has_deep_links_a_fresh_nonce_and_compressed_assets()
     {
         await using var agent = new AgentProcess(static _ =>
             JsonNode
@@ -41,7 +41,7 @@ public sealed partial class WebUiServingTests
     }
 
     [Fact]
-    public async Task Consuls_console_in_a_folder_gets_its_settings_and_scripts_and_no_policy()
+    public async Task Web_UI_of_Consul_from_a_directory_gets_its_settings_and_scripts_but_no_content_security_policy()
     {
         // With the last slash, no file of the folder was found.
         await using var agent = new AgentProcess(static it => new JsonObject

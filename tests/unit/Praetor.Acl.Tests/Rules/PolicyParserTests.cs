@@ -7,7 +7,7 @@ namespace Praetor.Acl.Tests.Rules;
 public sealed class PolicyParserTests
 {
     [Fact]
-    public void Cost_of_a_policy_grows_with_its_length_and_not_faster()
+    public void Cost_of_parsing_a_policy_grows_linearly_with_its_length()
     {
         Assert.InRange(AllocatedFor(4000), 0, 6 * AllocatedFor(1000));
 
@@ -34,7 +34,7 @@ public sealed class PolicyParserTests
     [InlineData("key { policy = 'deny' }", "Failed to parse ACL rules: ")]
     [InlineData("key = 'deny'", "Failed to parse ACL rules: ")]
     [InlineData("key 'a' { policy = ['deny'] }", "Failed to parse ACL rules: ")]
-    public void Rule_that_cannot_apply_is_refused(string text, string expected)
+    public void Rule_that_cannot_apply_is_rejected(string text, string expected)
     {
         Assert.False(PolicyParser.TryParse(text.Replace('\'', '"'), out _, out var error));
         Assert.StartsWith(expected.Replace('\'', '"'), error, StringComparison.Ordinal);
@@ -46,7 +46,7 @@ public sealed class PolicyParserTests
     [InlineData("acl = 'deny' acl = 'deny' acl = 'write' acl = 'write'", "acl")]
     [InlineData("key 'a' { policy = 'deny' policy = 'write' }", "policy")]
     [InlineData("{'service':{'a':{'policy':'read','intentions':'deny','intentions':null}}}", "intentions")]
-    public void Repeated_key_is_refused_in_a_new_policy_and_accepted_in_a_stored_one(string text, string key)
+    public void Repeated_key_is_rejected_in_a_new_policy_and_accepted_in_a_stored_one(string text, string key)
     {
         text = text.Replace('\'', '"');
         Assert.EndsWith(

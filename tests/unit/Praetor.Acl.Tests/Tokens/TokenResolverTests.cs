@@ -50,7 +50,7 @@ public sealed class TokenResolverTests
     [InlineData("extend-cache", "deny", "a", "")]
     [InlineData("extend-cache", "allow", "ac", "abc")]
     [InlineData("async-cache", "deny", "a", "")]
-    public void Down_policy_decides_while_no_server_answers(string down, string byDefault, string known, string unknown)
+    public void Down_policy_decides_while_no_server_responds(string down, string byDefault, string known, string unknown)
     {
         _settings = _settings with { DownPolicy = down, DefaultPolicy = byDefault };
         Run(async tokens =>
@@ -91,7 +91,7 @@ public sealed class TokenResolverTests
     }
 
     [Fact]
-    public void Cached_token_works_while_servers_hang_and_until_their_late_answer_refuses_it() =>
+    public void Cached_token_works_while_servers_hang_and_until_their_late_response_rejects_it() =>
         Run(async tokens =>
         {
             await ReadableAsync(tokens);
@@ -107,7 +107,7 @@ public sealed class TokenResolverTests
         });
 
     [Fact]
-    public void Client_cannot_reach_the_down_policy_with_a_rate_limit_or_a_huge_secret()
+    public void Client_cannot_trigger_the_down_policy_with_a_rate_limit_or_a_huge_secret()
     {
         _settings = _settings with { DownPolicy = "allow" };
         Run(async tokens =>
@@ -165,7 +165,7 @@ public sealed class TokenResolverTests
         });
 
     [Fact]
-    public void Client_forgets_an_unused_token_after_two_generations_of_others()
+    public void Client_agent_evicts_an_unused_token_after_two_cache_generations()
     {
         _settings = _settings with { TokenTtl = TimeSpan.FromHours(1) };
         Run(async tokens =>
@@ -189,7 +189,7 @@ public sealed class TokenResolverTests
         });
 
     [Fact]
-    public void Token_is_read_again_when_a_server_refuses_its_cached_role()
+    public void Token_is_read_again_when_a_server_rejects_its_cached_role()
     {
         _settings = _settings with { RoleTtl = TimeSpan.Zero };
         Run(async tokens =>
@@ -201,7 +201,7 @@ public sealed class TokenResolverTests
     }
 
     [Fact]
-    public void Policies_and_identities_limited_to_another_datacenter_give_no_rights() =>
+    public void Policies_and_identities_limited_to_another_datacenter_give_no_permissions() =>
         Run(async tokens =>
         {
             _servers.Policy = _servers.Policy with { Datacenters = ["dc2"] };
@@ -242,7 +242,7 @@ public sealed class TokenResolverTests
     [InlineData("service")]
     [InlineData("node")]
     [InlineData("template")]
-    public void Token_has_other_rights_once_anything_limits_it_to_a_datacenter(string limited) =>
+    public void Permissions_count_as_changed_once_the_token_is_limited_to_a_datacenter(string limited) =>
         Run(async tokens =>
         {
             var before = (await tokens.ResolveAsync(ScriptedServers.Secret, default)).Value;
@@ -263,7 +263,7 @@ public sealed class TokenResolverTests
         });
 
     [Fact]
-    public void Rights_under_default_allow_are_not_assumed_for_other_datacenters()
+    public void Permissions_under_default_allow_are_not_assumed_for_other_datacenters()
     {
         _settings = _settings with { DefaultPolicy = "allow" };
         Run(async tokens =>
@@ -272,7 +272,7 @@ public sealed class TokenResolverTests
     }
 
     [Fact]
-    public void Policy_that_cannot_be_parsed_gives_no_rights() =>
+    public void Policy_that_cannot_be_parsed_gives_no_permissions() =>
         Run(async tokens =>
         {
             _servers.Policy = _servers.Policy with { Rules = "key {" };

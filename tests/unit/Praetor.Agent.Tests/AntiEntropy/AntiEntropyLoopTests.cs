@@ -79,7 +79,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void A_service_goes_together_with_its_checks()
+    public void Service_is_synced_together_with_its_checks()
     {
         _simulation.Run(
             async () =>
@@ -131,7 +131,7 @@ public sealed class AntiEntropyLoopTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Changes_are_written_without_a_comparison_only_if_an_earlier_one_has_succeeded(bool hasCompared)
+    public void Changes_are_written_without_a_full_sync_only_if_an_earlier_full_sync_has_succeeded(bool hasCompared)
     {
         _simulation.Catalog.LimitsReads = !hasCompared;
         _simulation.Run(
@@ -170,7 +170,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void Requested_comparison_soon_restores_a_lost_node_also_after_a_failed_one()
+    public void Requested_full_sync_soon_restores_a_lost_node_even_after_a_failed_sync()
     {
         _simulation.Run(
             async () =>
@@ -219,7 +219,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void A_change_of_output_alone_waits_and_a_change_of_status_does_not()
+    public void Changed_output_is_synced_later_and_a_changed_status_at_once()
     {
         _simulation.Local.Change(static view =>
             view.With(
@@ -246,7 +246,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void Nothing_is_sent_while_changes_are_made_together()
+    public void Nothing_is_synced_during_a_batch_of_local_changes()
     {
         _simulation.Run(
             async () =>
@@ -288,7 +288,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void Service_that_the_catalog_refuses_does_not_block_other_services()
+    public void Service_that_the_catalog_rejects_does_not_block_other_services()
     {
         _simulation.Catalog.Rejected.Add("a");
         _simulation.Local.Change(static view =>
@@ -414,7 +414,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void A_service_that_is_gone_takes_its_checks_along_in_one_request()
+    public void Removed_service_and_its_checks_are_deregistered_in_one_request()
     {
         _simulation.Local.Change(static view =>
             view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })

@@ -11,7 +11,7 @@ public sealed class RejectedRecordsTests
     /// Bug: all were sent again every 15 to 30 seconds in one round, for whose end other changes waited.
     /// </summary>
     [Fact]
-    public void Refused_services_are_sent_again_seldom_and_behind_other_changes()
+    public void Rejected_services_are_retried_rarely_and_after_other_changes()
     {
         var simulation = new AntiEntropySimulation(seed: 3);
         var catalog = simulation.Catalog;

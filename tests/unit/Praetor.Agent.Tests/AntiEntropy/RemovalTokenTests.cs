@@ -14,7 +14,7 @@ public sealed class RemovalTokenTests
     [InlineData("other", "", "agent", "agent")]
     [InlineData("\u212aafka", "client", "client", "client")]
     [InlineData("KAFKA", "", "default", "default")]
-    public void Token_of_the_agent_removes_no_ID_that_a_live_service_has_too(
+    public void Agent_token_does_not_deregister_an_ID_that_a_live_service_also_uses(
         string id,
         string token,
         string first,

@@ -17,7 +17,7 @@ public sealed class SyncTimingTests
         Assert.Equal(scale, SyncTiming.ScaleOf(members));
 
     [Fact]
-    public void Waiting_for_a_leader_grows_up_to_the_usual_pause()
+    public void Backoff_without_a_leader_grows_up_to_the_usual_retry_interval()
     {
         var usual = TimeSpan.FromSeconds(20);
         Assert.True(SyncTiming.RetryWithoutLeader(0, usual) <= TimeSpan.FromMilliseconds(100));

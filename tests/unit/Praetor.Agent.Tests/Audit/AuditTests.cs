@@ -96,7 +96,7 @@ public sealed class AuditTests : IDisposable
     [Theory]
     [InlineData(AuditWriter.QueueMax / 2, 0)]
     [InlineData(0, 10)]
-    public async Task Unresolved_token_holds_up_neither_many_events_nor_for_long(int later, int seconds)
+    public async Task Unresolved_token_delays_only_a_bounded_number_of_events_for_a_bounded_time(int later, int seconds)
     {
         using var stopping = new CancellationTokenSource();
         var writer = new AuditWriter("main", _ => stopping.Cancel(), _clock, _log.CreateLogger<AuditWriter>());

@@ -45,7 +45,7 @@ public sealed class EnrollmentTests : IServerLink
     private CertificateDetails Shown => _issuer.GetDetails(_shown);
 
     [Fact]
-    public void Start_waits_for_a_server_and_keeps_nothing_with_auto_encrypt() =>
+    public void With_auto_encrypt_the_start_waits_for_a_server_and_persists_nothing() =>
         Run(async () =>
         {
             _isAway = true;
@@ -77,7 +77,7 @@ public sealed class EnrollmentTests : IServerLink
         });
 
     [Fact]
-    public void Agent_whose_certificate_is_refused_asks_once_without_it() =>
+    public void Agent_whose_certificate_is_rejected_asks_once_without_it() =>
         Run(async () =>
         {
             await StartAsync(Encrypts);

@@ -75,7 +75,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     /// gone.
     /// </summary>
     [Fact]
-    public async Task An_answer_without_news_is_followed_by_a_pause()
+    public async Task Unchanged_response_delays_the_next_query()
     {
         var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
@@ -94,7 +94,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Reply_grows_old_while_the_servers_are_down()
+    public async Task Age_of_a_cached_reply_grows_while_the_servers_are_down()
     {
         var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
@@ -111,7 +111,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
     /// <summary>A token that was revoked must not read from the cache for as long as the cache is used.</summary>
     [Fact]
-    public async Task Reply_is_dropped_when_the_token_loses_its_rights()
+    public async Task Reply_is_dropped_when_the_token_loses_its_permissions()
     {
         var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
@@ -132,7 +132,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Failure_is_not_kept()
+    public async Task Errors_are_not_cached()
     {
         var failing = RequestAsync("web");
         (await _servers.NextAsync()).Answer(RpcError.NoLeader);
@@ -159,7 +159,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Kept_reply_is_fetched_again_when_the_client_wants_it_newer()
+    public async Task Cached_reply_is_fetched_again_when_it_exceeds_the_maximum_age_of_the_client()
     {
         var first = NamesAsync();
         (await _servers.NextAsync()).Answer(OneDatacenter);
@@ -179,7 +179,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
     /// <summary>Bug: a hundred of them kept 145 MB for three days.</summary>
     [Fact]
-    public async Task Reply_to_a_huge_request_is_not_kept()
+    public async Task Reply_to_a_huge_request_is_not_cached()
     {
         for (var round = 0; round < 2; round++)
         {
@@ -191,7 +191,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
     /// <summary>Bug: each anonymous request left a blocking query at a server for three days.</summary>
     [Fact]
-    public async Task Empty_reply_is_followed_only_briefly_after_its_last_use()
+    public async Task Empty_reply_is_refreshed_only_briefly_after_its_last_use()
     {
         await FillAsync("hidden", Services(5));
         await FillAsync("web", Services(5) with { ServiceNodes = [new ServiceNode()] });
@@ -221,7 +221,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
     /// <summary>Bug: the disposed entry stayed, and every later request for it was an internal error.</summary>
     [Fact]
-    public async Task Reply_is_fetched_anew_after_an_unexpected_exception()
+    public async Task Reply_is_fetched_again_after_an_unexpected_exception()
     {
         var logged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _log.Logged = logged.SetResult;

@@ -95,7 +95,7 @@ public sealed class AliasChecksTests
     }
 
     [Fact]
-    public void An_alias_of_a_service_with_an_alias_is_critical_when_the_service_behind_both_is_missing()
+    public void Chain_of_alias_checks_is_critical_when_the_service_at_its_end_is_missing()
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
         view = WithAlias(view, "inner", "web", "gone");
@@ -135,7 +135,7 @@ public sealed class AliasChecksTests
     }
 
     [Fact]
-    public void An_alias_among_many_of_the_node_finds_the_failing_service_of_the_last()
+    public void Alias_check_finds_a_failing_service_through_the_last_of_many_alias_checks_of_the_node()
     {
         var view = LocalView
             .Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })

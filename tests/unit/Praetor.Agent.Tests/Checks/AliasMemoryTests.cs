@@ -8,7 +8,7 @@ namespace Praetor.Agent.Tests.Checks;
 public sealed class AliasMemoryTests
 {
     [Fact]
-    public void A_long_name_of_a_check_is_not_repeated()
+    public void Alias_checks_do_not_copy_a_long_check_name()
     {
         var check = new HealthCheck
         {
@@ -24,6 +24,6 @@ public sealed class AliasMemoryTests
     }
 
     [Fact]
-    public void The_spellings_of_a_node_share_a_query_for_each_token() =>
+    public void Node_names_that_differ_in_case_share_one_query_for_each_token() =>
         Assert.Equal(2, new HashSet<RemoteNode> { new("db", "t"), new("DB", "t"), new("db", "T") }.Count);
 }

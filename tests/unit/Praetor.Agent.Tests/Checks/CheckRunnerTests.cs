@@ -107,7 +107,7 @@ public sealed class CheckRunnerTests : IDisposable
     }
 
     [Fact]
-    public void No_more_probes_are_under_way_than_allowed_and_all_get_their_turn()
+    public void Probes_obey_the_concurrency_limit_and_all_of_them_run()
     {
         Run(async () =>
         {
@@ -143,7 +143,7 @@ public sealed class CheckRunnerTests : IDisposable
     }
 
     [Fact]
-    public void Reports_expire_in_time_while_probes_that_hang_leave_no_room_for_others()
+    public void TTL_checks_expire_on_time_while_hanging_probes_use_all_slots()
     {
         Run(async () =>
         {
@@ -204,7 +204,7 @@ public sealed class CheckRunnerTests : IDisposable
     }
 
     [Fact]
-    public void A_report_on_a_check_with_a_probe_is_refused()
+    public void TTL_update_of_a_check_with_a_probe_is_rejected()
     {
         Run(() =>
         {
@@ -232,7 +232,7 @@ public sealed class CheckRunnerTests : IDisposable
     [InlineData("short", 4096, "short")]
     [InlineData("abcdef", 3, "abc ... (captured 3 of 6 bytes)")]
     [InlineData("aé", 2, "a ... (captured 2 of 3 bytes)")]
-    public void Long_reports_are_cut_with_a_note(string output, int max, string kept) =>
+    public void Long_output_of_a_TTL_update_is_truncated_with_a_note(string output, int max, string kept) =>
         Assert.Equal(kept, CheckOutput.Shorten(output, max));
 
     /// <summary>Bug: probes of a service that hung took all descriptors, and the API refused connections.</summary>
@@ -255,7 +255,7 @@ public sealed class CheckRunnerTests : IDisposable
     /// Bug: the expiry was published after the report, and the check was critical until the next one.
     /// </summary>
     [Fact]
-    public void A_report_that_arrives_while_the_expiry_is_logged_is_kept() =>
+    public void TTL_update_that_arrives_while_the_expiry_is_logged_is_kept() =>
         Run(async () =>
         {
             _log.Logged = () => _runner.TryReport("c", HealthStatus.Passing, "alive");

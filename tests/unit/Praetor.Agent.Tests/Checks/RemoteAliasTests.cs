@@ -110,7 +110,7 @@ public sealed class RemoteAliasTests : IServerLink
         });
 
     [Fact]
-    public void An_alias_keeps_its_state_while_no_server_answers_and_follows_again_afterwards() =>
+    public void An_alias_keeps_its_state_while_no_server_responds_and_follows_again_afterwards() =>
         Run(async () =>
         {
             Set("node", "", HealthStatus.Passing);
@@ -130,7 +130,7 @@ public sealed class RemoteAliasTests : IServerLink
 
     /// <summary>Bug: the service of the other node was looked for on this one.</summary>
     [Fact]
-    public void An_alias_of_this_node_follows_an_alias_of_another_among_its_checks() =>
+    public void Alias_of_the_local_node_follows_a_node_check_that_is_an_alias_of_a_remote_node() =>
         Run(async () =>
         {
             Set("web-check", "web", HealthStatus.Passing);

@@ -38,7 +38,7 @@ public sealed class CoordinateSyncTests : IServerLink
     }
 
     [Fact]
-    public void The_servers_never_get_more_than_the_rate_whatever_the_size() =>
+    public void Coordinate_updates_stay_below_the_target_rate_for_any_cluster_size() =>
         Gen.Select(Gen.Int[0, 1_000_000], Gen.Double[0.1, 1000], Gen.Int[0, 60])
             .Sample(
                 (members, perSecond, least) =>

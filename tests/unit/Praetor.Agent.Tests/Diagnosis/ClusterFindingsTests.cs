@@ -36,7 +36,7 @@ public sealed class ClusterFindingsTests
     /// Bug: the status of a cluster from <c>init</c> said "2 of 2" once autopilot had removed a server.
     /// </summary>
     [Fact]
-    public void Outage_ranks_above_a_risk_and_a_lost_server_counts_for_the_size()
+    public void Outage_ranks_above_a_risk_and_a_lost_server_counts_toward_the_cluster_size()
     {
         var status = Cluster(2, static (it, _) => it with { Report = new() { DiskBytes = it.Leader ? 1 : 0 } });
         Finding[] surveyed =
@@ -118,7 +118,7 @@ public sealed class ClusterFindingsTests
     [InlineData(999, 10_000, "warning disk")]
     [InlineData(1000, 10_000, "")]
     [InlineData(20_000, 1_000_000, "")]
-    public void Disk_is_judged_by_share_and_by_size(long freeMebibytes, long mebibytes, string kinds) =>
+    public void Free_disk_space_is_evaluated_as_a_percentage_and_as_a_size(long freeMebibytes, long mebibytes, string kinds) =>
         Assert.Equal(
             kinds,
             KindsOf(WithLeaderReport(new() { DiskBytes = mebibytes << 20, DiskBytesFree = freeMebibytes << 20 }))
@@ -187,7 +187,7 @@ public sealed class ClusterFindingsTests
 
     /// <summary>Bug: a cluster was called healthy while the disk of a follower hung.</summary>
     [Fact]
-    public void Server_that_answers_but_falls_behind_does_not_count_for_the_quorum() =>
+    public void Server_that_responds_but_falls_behind_does_not_count_for_the_quorum() =>
         Assert.Equal(
             "warning quorum, warning server-behind",
             KindsOf(Cluster(3, static (it, place) => place == 2 ? it with { EntriesBehind = 1500 } : it))
@@ -225,7 +225,7 @@ public sealed class ClusterFindingsTests
     }
 
     [Fact]
-    public void Asking_agent_is_named_if_all_other_clocks_agree()
+    public void Local_agent_is_reported_for_clock_skew_if_all_other_clocks_agree()
     {
         var status = Cluster(
             3,
@@ -240,7 +240,7 @@ public sealed class ClusterFindingsTests
     [InlineData(4, 0)]
     [InlineData(14, 10)]
     [InlineData(-10, -10)]
-    public void Time_on_the_network_is_not_taken_for_an_offset(int beganSecond, int offsetSeconds)
+    public void Network_latency_is_not_mistaken_for_clock_skew(int beganSecond, int offsetSeconds)
     {
         var began = Now.AddSeconds(beganSecond);
         var report = new AgentReport { Began = GoTime.From(began), Ended = GoTime.From(began.AddSeconds(1)) };

@@ -171,7 +171,7 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
         "*bad",
         "Invalid tag filter: error parsing regexp: missing argument to repetition operator: `*`"
     )]
-    public void Invalid_filters_are_refused_before_a_server_is_called(
+    public void Invalid_filters_are_rejected_before_a_server_is_called(
         string node,
         string service,
         string tag,

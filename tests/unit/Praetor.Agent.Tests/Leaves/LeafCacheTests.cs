@@ -51,7 +51,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     [Theory]
     [InlineData(7, true)]
     [InlineData(8, false)]
-    public void Agent_keeps_eight_leaves_for_each_MiB(int others, bool isKept) =>
+    public void Leaf_cache_holds_eight_certificates_for_each_MiB_of_memory(int others, bool isKept) =>
         Run(async () =>
         {
             var first = await IndexAsync();
@@ -64,7 +64,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Callers_who_come_together_share_one_leaf() =>
+    public void Concurrent_callers_share_one_leaf_certificate() =>
         Run(async () =>
         {
             var (first, second) = (IndexAsync(), IndexAsync());
@@ -72,7 +72,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Waiting_caller_gets_a_new_leaf_between_60_and_90_percent_of_the_life() =>
+    public void Waiting_caller_gets_a_new_leaf_certificate_between_60_and_90_percent_of_the_life() =>
         Run(async () =>
         {
             var first = await IndexAsync();
@@ -82,7 +82,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Leaf_is_not_renewed_without_a_caller() =>
+    public void Leaf_certificate_is_not_renewed_without_a_caller() =>
         Run(async () =>
         {
             await IndexAsync();
@@ -107,7 +107,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     [Theory]
     [InlineData("restored", true)]
     [InlineData("second first", false)]
-    public void Leaves_are_replaced_at_once_only_if_their_root_is_gone(string rootIds, bool isAtOnce) =>
+    public void Leaf_certificates_are_replaced_at_once_only_if_their_root_is_gone(string rootIds, bool isAtOnce) =>
         Run(async () =>
         {
             string[] services = ["a", "b", "c", "d", "e"];
@@ -123,7 +123,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Leaf_whose_root_is_gone_is_requested_again_within_seconds_at_the_signing_limit() =>
+    public void Leaf_certificate_whose_root_is_gone_is_requested_again_within_seconds_at_the_signing_limit() =>
         Run(async () =>
         {
             var waiting = IndexAsync(await IndexAsync());
@@ -138,7 +138,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Restored_roots_with_the_same_index_replace_the_leaf() =>
+    public void Restored_roots_with_the_same_index_replace_the_leaf_certificate() =>
         Run(async () =>
         {
             var waiting = IndexAsync(await IndexAsync());
@@ -147,7 +147,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Leaf_with_further_names_is_another_than_that_of_the_service() =>
+    public void Leaf_certificate_with_additional_names_is_cached_separately() =>
         Run(async () =>
         {
             var query = new LeafQuery
@@ -168,7 +168,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Other_change_of_the_roots_keeps_the_leaf() =>
+    public void Other_change_of_the_roots_keeps_the_leaf_certificate() =>
         Run(async () =>
         {
             var waiting = IndexAsync(await IndexAsync());
@@ -177,7 +177,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Leaf_is_served_through_an_outage_until_it_expires() =>
+    public void Leaf_certificate_is_served_through_an_outage_until_it_expires() =>
         Run(async () =>
         {
             await IndexAsync();
@@ -220,7 +220,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     [InlineData(RpcErrorCode.NotReady, true)]
     [InlineData(RpcErrorCode.Invalid, false)]
     [InlineData(RpcErrorCode.PermissionDenied, false)]
-    public void Bad_request_of_a_client_is_no_problem_of_the_CA(RpcErrorCode code, bool isProblem) =>
+    public void Bad_request_of_a_client_is_not_a_problem_of_the_CA(RpcErrorCode code, bool isProblem) =>
         Run(async () =>
         {
             _rejection = new RpcError(code, "rejected");
@@ -231,7 +231,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     [Theory]
     [InlineData(-120)]
     [InlineData(120)]
-    public void Clocks_that_differ_are_logged_and_cause_no_signing_without_a_pause(int leaderAheadMinutes) =>
+    public void Clock_skew_is_logged_and_causes_no_tight_loop_of_signing_requests(int leaderAheadMinutes) =>
         Run(async () =>
         {
             _leaderAhead = TimeSpan.FromMinutes(leaderAheadMinutes);
@@ -241,7 +241,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Leaf_is_kept_until_it_becomes_valid_while_the_leaders_clock_stays_ahead() =>
+    public void Leaf_certificate_is_kept_until_it_becomes_valid_while_the_leaders_clock_stays_ahead() =>
         Run(async () =>
         {
             _leaderAhead = TimeSpan.FromMinutes(5);
@@ -257,7 +257,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     /// Bug: a leaf that was signed while the leader's clock was an hour ahead was served until its renewal.
     /// </summary>
     [Fact]
-    public void Leaf_that_is_not_valid_yet_is_replaced_after_30_seconds() =>
+    public void Leaf_certificate_that_is_not_valid_yet_is_replaced_after_30_seconds() =>
         Run(async () =>
         {
             _leaderAhead = TimeSpan.FromHours(1);

@@ -18,7 +18,7 @@ public sealed class LeafTests
     [InlineData(1, 2, false)]
     // The leader's clock is ahead, so a new leaf would be as early.
     [InlineData(-60, -59, false)]
-    public void Leaf_is_replaced_when_the_clock_is_set_back_before_its_beginning(
+    public void Leaf_certificate_is_replaced_when_the_clock_is_set_back_before_its_beginning(
         int fetchedMinute,
         int minute,
         bool isEarly

@@ -13,7 +13,7 @@ public sealed class QueryWatchTests
     /// a call completes without waiting where the server is in the process, the agent did not end.
     /// </summary>
     [Fact]
-    public async Task An_answer_without_news_is_followed_by_a_pause()
+    public async Task Unchanged_response_delays_the_next_query()
     {
         using var stopping = new CancellationTokenSource();
         var calls = 0;

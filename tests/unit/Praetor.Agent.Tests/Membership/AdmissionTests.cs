@@ -21,11 +21,11 @@ public sealed class AdmissionTests
     }
 
     [Fact]
-    public void Member_that_is_no_agent_of_Consul_is_admitted() =>
+    public void Member_that_is_not_an_agent_of_Consul_is_admitted() =>
         Assert.True(Lan.Admits(Members.Of("serf", new SortedList<string, string> { ["dc"] = "dc2" })));
 
     [Fact]
-    public void Other_member_with_the_ID_of_this_agent_is_refused()
+    public void Other_member_with_the_ID_of_this_agent_is_rejected()
     {
         Assert.Equal(
             "Member 'a' has conflicting node ID 'ID-SELF' with this agent's ID",
@@ -35,7 +35,7 @@ public sealed class AdmissionTests
     }
 
     [Fact]
-    public void Two_members_with_the_same_ID_are_refused() =>
+    public void Two_members_with_the_same_ID_are_rejected() =>
         Assert.Equal(
             "Member 'b' has conflicting node ID 'id' with member 'a'",
             Lan.Validate([Members.Of("a", Members.Agent("id")), Members.Of("b", Members.Agent("id"))])

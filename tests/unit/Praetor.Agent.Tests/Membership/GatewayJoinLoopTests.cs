@@ -24,7 +24,7 @@ public sealed class GatewayJoinLoopTests
         Assert.Equal(expected, GatewayJoinLoop.AddressOf(text) is { } it ? $"{it.Host} {it.Port}" : null);
 
     [Fact]
-    public void Secondary_joins_the_primary_when_that_is_reached_and_then_each_datacenter_with_known_gateways() =>
+    public void Secondary_joins_the_primary_once_it_is_reachable_and_then_each_datacenter_with_known_gateways() =>
         new PoolWorld().Run(async world =>
         {
             var tunnels = new MemoryTunnels(world) { IsDown = true };

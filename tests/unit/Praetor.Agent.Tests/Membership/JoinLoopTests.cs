@@ -19,7 +19,7 @@ public sealed class JoinLoopTests : IDisposable
     private readonly List<string> _gaveUp = [];
 
     [Fact]
-    public void Join_succeeds_when_one_of_several_addresses_answers() =>
+    public void Join_succeeds_when_one_of_several_addresses_responds() =>
         _world.Run(async world =>
         {
             var (one, other) = (world.Start(1), world.Start(2));
@@ -47,7 +47,7 @@ public sealed class JoinLoopTests : IDisposable
         });
 
     [Fact]
-    public void A_name_is_asked_for_anew_each_time() =>
+    public void Host_name_is_resolved_again_for_each_attempt() =>
         _world.Run(async world =>
         {
             var (one, other) = (world.Start(1), world.Start(2));

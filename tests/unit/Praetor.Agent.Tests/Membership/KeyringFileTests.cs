@@ -42,7 +42,7 @@ public sealed class KeyringFileTests
     [InlineData("", 0)]
     [InlineData(First, 0)]
     [InlineData(Second, 1)]
-    public void Configured_key_outside_the_keyring_is_warned_of_without_showing_it(string configured, int warnings)
+    public void Configured_key_that_is_not_in_the_keyring_causes_a_warning_that_omits_the_key(string configured, int warnings)
     {
         using var log = new LogRecorder();
         var (ring, _) = Keyring.Create(Bytes(First), []);
@@ -93,7 +93,7 @@ public sealed class KeyringFileTests
     [InlineData("[\"no base64\"]")]
     [InlineData("[\"c2hvcnQ=\"]")]
     [InlineData("[\"AQIDBAUGBwgJCgsMDQ4PEA==\"")]
-    public async Task Invalid_keyring_file_is_refused_with_its_path(string text)
+    public async Task Invalid_keyring_file_is_rejected_with_its_path(string text)
     {
         _disk.CreateDirectory("serf");
         using (var file = _disk.OpenAppend(Path))

@@ -43,7 +43,7 @@ public sealed class ServerPresenceTests
     [InlineData("[]")]
     [InlineData("""{"last_seen_unix": "yesterday"}""")]
     [InlineData("""{"last_seen_unix": -9223372036854775808}""")]
-    public void Metadata_file_without_a_valid_time_is_refused_with_its_path(string text) =>
+    public void Metadata_file_without_a_valid_time_is_rejected_with_its_path(string text) =>
         Live(
             (presence, _) =>
             {

@@ -38,14 +38,14 @@ public sealed class ProxyConfigLoopTests : IServerLink
         );
 
     [Fact]
-    public void A_service_that_is_no_proxy_does_not_have_the_proxies_merged_again()
+    public void Registering_an_ordinary_service_does_not_merge_the_proxy_configurations_again()
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
         Assert.Equal(LocalView.Empty.ProxyVersion, view.WithoutService("web").ProxyVersion);
     }
 
     [Fact]
-    public void A_proxy_follows_the_configuration_entries() =>
+    public void A_proxy_follows_the_config_entries() =>
         Run(async () =>
         {
             Add("web-sidecar", "web");
@@ -82,7 +82,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
     /// would show.
     /// </summary>
     [Fact]
-    public void A_new_proxy_does_not_have_the_others_merged_again() =>
+    public void Registering_a_proxy_does_not_merge_the_configurations_of_other_proxies_again() =>
         Run(async () =>
         {
             var config = new SortedList<string, object?>();
@@ -108,7 +108,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
     }
 
     [Fact]
-    public void Without_a_leader_a_proxy_waits_and_its_client_does_not_wait_for_ever() =>
+    public void Without_a_leader_a_proxy_waits_and_its_client_does_not_wait_forever() =>
         Run(async () =>
         {
             _error = RpcError.NoLeader;
@@ -133,7 +133,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
         });
 
     [Fact]
-    public void A_proxy_that_waits_is_not_written_to_the_catalog_not_even_with_a_check()
+    public void Proxy_that_waits_for_its_configuration_is_not_synced_even_with_a_check()
     {
         Add("web-sidecar", "web");
         var view = _local.Change(static view =>

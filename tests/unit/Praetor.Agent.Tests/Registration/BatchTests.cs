@@ -16,7 +16,7 @@ public sealed class BatchTests
     private readonly SimDisk _disk = new(new Random(1));
 
     [Fact]
-    public void Registrations_that_wait_together_share_the_syncs_of_their_folders()
+    public void Registrations_that_wait_together_share_the_syncs_of_their_directories()
     {
         var synced = new List<string>();
         new RegistrarWorld(_disk).Live(async registrar =>
@@ -30,7 +30,7 @@ public sealed class BatchTests
     }
 
     [Fact]
-    public void Requests_at_once_have_the_outcome_of_one_after_another()
+    public void Concurrent_requests_have_the_same_outcome_as_sequential_requests()
     {
         for (var seed = 0; seed < 100; seed++)
         {
@@ -63,7 +63,7 @@ public sealed class BatchTests
     }
 
     [Fact]
-    public void Full_disk_refuses_registrations_but_allows_deregistration_and_start()
+    public void Full_disk_rejects_registrations_but_allows_deregistration_and_start()
     {
         new RegistrarWorld(_disk).Live(async registrar =>
         {
@@ -80,7 +80,7 @@ public sealed class BatchTests
     }
 
     [Fact]
-    public void Failed_sync_of_a_folder_leaves_only_the_registrations_that_succeed_alone()
+    public void Failed_sync_of_a_directory_leaves_only_the_registrations_that_succeed_alone()
     {
         var world = new RegistrarWorld(_disk);
         world.Live(async registrar =>

@@ -41,7 +41,7 @@ public sealed class CatalogBeforeResponseTests
     public CatalogBeforeResponseTests() => _catalog = new FakeCatalog(_world.Random, _world);
 
     [Fact]
-    public void Every_change_of_a_client_is_in_the_catalog_when_it_is_answered() =>
+    public void Every_change_of_a_client_is_in_the_catalog_when_it_gets_a_response() =>
         Live(async registrar =>
         {
             Assert.Null(await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));
@@ -76,7 +76,7 @@ public sealed class CatalogBeforeResponseTests
         });
 
     [Fact]
-    public void Without_a_leader_the_answer_comes_after_the_hold_time_and_the_change_later() =>
+    public void Without_a_leader_the_response_comes_after_the_hold_timeout_and_the_sync_follows_later() =>
         Live(async registrar =>
         {
             _catalog.FailsWith = RpcErrorCode.NoLeader;

@@ -114,7 +114,7 @@ public sealed class RegistrarTests
 
     /// <summary>The catalog kept the old output until the next full comparison.</summary>
     [Fact]
-    public void Changed_output_is_still_due_after_the_check_is_registered_again() =>
+    public void Changed_output_still_needs_a_sync_after_the_check_is_registered_again() =>
         _world.Live(async registrar =>
         {
             const string Web = """{"Name":"web","Check":{"TTL":"10m"}}""";
@@ -167,7 +167,7 @@ public sealed class RegistrarTests
         "Invalid check: TTL must be > 0 for TTL checks"
     )]
     [InlineData("""{"Name":"w","Check":{"OSService":"s","Interval":"1s"}}""", "not implemented")]
-    public void Invalid_service_is_refused_and_registers_nothing(string definition, string text) =>
+    public void Invalid_service_is_rejected_and_registers_nothing(string definition, string text) =>
         _world.Live(async registrar =>
         {
             var fault = await registrar.RegisterServiceAsync(

@@ -45,7 +45,7 @@ public sealed class RemoteServerLinkTests
 
     /// <summary>Bug: an agent that every server refused wrote the same warning five times a second.</summary>
     [Fact]
-    public void Servers_that_refuse_every_call_cost_one_log_line_in_ten_seconds()
+    public void Servers_that_reject_every_call_cost_one_log_line_in_ten_seconds()
     {
         var world = new PoolWorld(seed: 7);
         world.Run(async pools =>
@@ -144,7 +144,7 @@ public sealed class RemoteServerLinkTests
     }
 
     [Fact]
-    public void Calls_move_over_all_servers_and_stay_with_each_for_two_minutes_at_least()
+    public void Agent_rotates_through_all_servers_and_uses_each_for_at_least_two_minutes()
     {
         var world = new PoolWorld(seed: 7);
         world.Run(async pools =>

@@ -26,7 +26,7 @@ public sealed class ServerFailoverTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void Request_goes_on_to_a_server_that_has_a_leader(int leaderless) =>
+    public void Request_continues_to_a_server_that_has_a_leader(int leaderless) =>
         Run(
             async (link, servers, log) =>
             {

@@ -75,7 +75,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Each_blocking_query_waits_for_its_own_time() =>
+    public void Each_shared_blocking_query_keeps_its_own_timeout() =>
         Run(async () =>
         {
             var (first, brief, patient) = (ReadAsync(4), ReadAsync(4, seconds: 10), ReadAsync(4, seconds: 100));
@@ -90,7 +90,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Restore_ends_the_wait_of_all() =>
+    public void Restore_ends_all_shared_blocking_queries() =>
         Run(async () =>
         {
             Task[] reads = [ReadAsync(4), ReadAsync(4)];

@@ -16,7 +16,7 @@ public sealed class StalenessLimitTests : IServerLink
     [InlineData(0, 1)]
     [InlineData(49, 2)]
     [InlineData(50, 1)]
-    public async Task Leader_is_asked_when_the_answer_is_staler_than_the_caller_accepts(long staleMax, int calls)
+    public async Task Leader_is_asked_when_the_response_is_staler_than_the_caller_accepts(long staleMax, int calls)
     {
         var request = new DCSpecificRequest
         {

@@ -109,7 +109,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Wait_that_is_over_is_answered_with_what_is_there()
+    public async Task Query_that_times_out_gets_the_current_state_of_the_view()
     {
         var first = Ask(1);
         var subscription = await _servers.SubscribedAsync();

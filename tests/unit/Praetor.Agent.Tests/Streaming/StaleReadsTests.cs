@@ -42,7 +42,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     }
 
     [Fact]
-    public void Frequent_reads_are_answered_from_a_subscription_that_ends_with_them() =>
+    public void Frequent_reads_are_served_from_a_subscription_that_ends_with_them() =>
         Run(async link =>
         {
             var reply = await ReadOftenAsync(link, Web);
@@ -60,7 +60,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     [InlineData(4, 1, null)]
     [InlineData(5, 2, null)]
     [InlineData(5, 1, "ACL not found")]
-    public void View_that_is_not_confirmed_does_not_answer(ulong index, int instances, string? error) =>
+    public void View_that_is_not_confirmed_does_not_respond(ulong index, int instances, string? error) =>
         Run(async link =>
         {
             await ReadOftenAsync(link, Web);

@@ -96,7 +96,7 @@ public sealed class AgentTelemetryTests
     [Theory]
     [InlineData(0, "consul.runtime.threads")]
     [InlineData(30, "consul.machine.runtime.threads")]
-    public void Gauges_name_the_machine_where_others_collect_them(int retention, string name) =>
+    public void Gauges_include_the_host_name_when_they_are_sent_to_a_sink(int retention, string name) =>
         Run(
             TelemetryConfig.Default with
             {

@@ -56,7 +56,7 @@ public sealed class MetricSenderTests
         });
 
     [Fact]
-    public void Many_samples_are_sent_as_a_few_with_their_rate() =>
+    public void Many_samples_are_reduced_to_a_few_with_a_sample_rate() =>
         Run(async meter =>
         {
             var durations = meter.CreateHistogram<double>("api.http", "s");

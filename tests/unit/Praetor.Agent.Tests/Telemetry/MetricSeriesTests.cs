@@ -44,7 +44,7 @@ public sealed class MetricSeriesTests
     [InlineData(1)]
     [InlineData(123.4)]
     [InlineData(1e6)]
-    public void A_distribution_knows_values_to_four_percent(double value)
+    public void Distribution_is_accurate_to_four_percent(double value)
     {
         var distribution = new ValueDistribution();
         distribution.Count(value);

@@ -19,7 +19,7 @@ public sealed class ClusterDnsTokenTests : IServerLink
     [Theory]
     [InlineData(AgentTokenKind.Dns, "local")]
     [InlineData(AgentTokenKind.Default, "cluster")]
-    public async Task Only_the_own_DNS_token_takes_precedence(AgentTokenKind kind, string expected)
+    public async Task Only_a_locally_configured_DNS_token_overrides_the_token_of_the_cluster(AgentTokenKind kind, string expected)
     {
         var tokens = new AgentTokens();
         tokens.Set(kind, "local");

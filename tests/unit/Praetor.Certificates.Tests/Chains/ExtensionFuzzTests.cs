@@ -20,7 +20,7 @@ public sealed class ExtensionFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(GeneralName))]
-    public void Broken_alternative_names_are_refused_as_such()
+    public void Malformed_alternative_names_cause_only_the_expected_exception()
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
@@ -37,7 +37,7 @@ public sealed class ExtensionFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(NameConstraints))]
-    public void Broken_name_constraints_are_refused_as_such() =>
+    public void Malformed_name_constraints_cause_only_the_expected_exception() =>
         DecoderFuzz.Run<CryptographicException>(
             [Constraints()],
             static bytes => NameConstraints.Decode(bytes).Validate(Names)

@@ -18,7 +18,7 @@ public sealed class AgentCATests
     }
 
     [Fact]
-    public void Authority_has_the_subject_of_Consul()
+    public void CA_has_the_subject_of_Consul()
     {
         using var ca = AgentCA.Create(new CAOptions { Days = 1, HasConsulSubject = true }, Now);
 
@@ -30,7 +30,7 @@ public sealed class AgentCATests
     }
 
     [Fact]
-    public void Certificate_is_signed_by_its_authority()
+    public void Certificate_is_signed_by_its_CA()
     {
         using var ca = AgentCA.Create(new CAOptions { Days = 1 }, Now);
         using var stranger = AgentCA.Create(new CAOptions { Days = 1 }, Now);
@@ -42,7 +42,7 @@ public sealed class AgentCATests
     }
 
     [Fact]
-    public void Authority_with_name_constraints_vouches_for_no_other_names()
+    public void CA_with_name_constraints_is_not_trusted_for_other_names()
     {
         var wish = new CAOptions { Days = 1, PermittedNames = ["consul"] };
         using var ca = AgentCA.Create(wish, Now);

@@ -42,7 +42,7 @@ public sealed class PemFileTests : IDisposable
     }
 
     [Fact]
-    public void Key_of_another_certificate_is_refused()
+    public void Key_of_another_certificate_is_rejected()
     {
         var certificate = _root.Issue("a").Certificate;
 
@@ -67,7 +67,7 @@ public sealed class PemFileTests : IDisposable
     }
 
     [Fact]
-    public void Path_of_authorities_is_a_file_or_a_tree_whose_links_to_folders_are_not_followed()
+    public void CA_path_is_a_file_or_a_directory_tree_without_following_directory_links()
     {
         var below = Path.Combine(Directory.CreateDirectory(Path.Combine(_directory, "..2026")).FullName, "ca.pem");
         File.WriteAllText(below, _root.Pem);

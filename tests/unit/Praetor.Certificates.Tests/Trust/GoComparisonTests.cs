@@ -20,7 +20,7 @@ public sealed class GoComparisonTests
     private static readonly int Scale = Effort.IsFull ? 15 : 1;
 
     [Fact]
-    public async Task Verdicts_are_those_of_Go()
+    public async Task Certificate_verification_agrees_with_Go()
     {
         var chains = await GoChain.GenerateAsync(seed: 1, count: 2_000 * Scale);
 
@@ -28,7 +28,7 @@ public sealed class GoComparisonTests
     }
 
     [Fact]
-    public async Task Accepted_certificate_is_refused_once_its_signature_is_changed()
+    public async Task Accepted_certificate_is_rejected_once_its_signature_is_changed()
     {
         var accepted = (await GoChain.GenerateAsync(seed: 3, count: 400 * Scale)).FindAll(static it => it.Error == "");
         var algorithms = new HashSet<string?>(StringComparer.Ordinal);
@@ -55,7 +55,7 @@ public sealed class GoComparisonTests
     }
 
     [Fact]
-    public async Task First_and_second_handshake_have_the_verdict_of_Go()
+    public async Task First_and_second_handshake_accept_the_same_certificates_as_Go()
     {
         var chains = await GoChain.GenerateAsync(seed: 2, count: 200 * Scale);
         var (usable, faults) = (new List<GoChain>(), new List<string?>());

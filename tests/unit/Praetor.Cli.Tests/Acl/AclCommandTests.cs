@@ -61,7 +61,7 @@ public sealed class AclCommandTests
     [InlineData("role update -name=stored", "Cannot update a role without specifying the -id parameter")]
     [InlineData("role delete", "Must specify the -id or -name parameters")]
     [InlineData("binding-rule create -method=m -bind-type=", "Missing required '-bind-type' flag")]
-    public async Task Wrong_flags_are_refused(string line, string error)
+    public async Task Wrong_flags_are_rejected(string line, string error)
     {
         var run = await StoreAsync("acl " + line);
 

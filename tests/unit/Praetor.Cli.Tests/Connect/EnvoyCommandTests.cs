@@ -57,7 +57,7 @@ public sealed class EnvoyCommandTests
     [Theory]
     [InlineData("")]
     [InlineData("""{"stats_flush_interval":"{{.StatsFlushInterval}}"}""")]
-    public async Task Value_of_a_key_cannot_add_members(string template)
+    public async Task Config_value_cannot_inject_JSON_members_into_the_bootstrap(string template)
     {
         const string Value = "1s\",\"tracing\":\"x";
         var config = new JsonObject { ["envoy_stats_flush_interval"] = Value, ["envoy_bootstrap_json_tpl"] = template };
@@ -73,7 +73,7 @@ public sealed class EnvoyCommandTests
         Assert.NotNull((await BootstrapAsync("""{"Envoy_Tracing_JSON":"{}"}"""))["tracing"]);
 
     [Fact]
-    public async Task Template_gets_the_parts_that_the_keys_make()
+    public async Task Custom_template_gets_the_parts_that_the_config_keys_generate()
     {
         var config = new JsonObject
         {
@@ -101,7 +101,7 @@ public sealed class EnvoyCommandTests
     [InlineData("envoy_extra_static_listeners_json", "null")]
     [InlineData("envoy_bootstrap_json_tpl", "{{.Missing}}")]
     [InlineData("envoy_bootstrap_json_tpl", "{")]
-    public async Task Wrong_key_is_named_and_the_token_is_not(string key, string value)
+    public async Task Error_names_the_invalid_config_key_and_omits_the_token(string key, string value)
     {
         var run = await RunAsync(new JsonObject { [key] = value }.ToJsonString());
 
@@ -119,7 +119,7 @@ public sealed class EnvoyCommandTests
     [InlineData("-envoy-ready-bind-address=127.0.0.1", "-envoy-ready-bind-port")]
     [InlineData("-prometheus-cert-file=a", "-prometheus-key-file")]
     [InlineData("-grpc-addr=https://127.0.0.1:1 -grpc-ca-file=/dev/null", "has no certificate")]
-    public async Task Wrong_flags_are_refused_before_any_request(string flags, string expected)
+    public async Task Wrong_flags_are_rejected_before_any_request(string flags, string expected)
     {
         var run = await RunAsync("{}", flags.Split(' '));
 
@@ -131,7 +131,7 @@ public sealed class EnvoyCommandTests
     [InlineData("-sidecar-for=WEB", "IDs: a, b")]
     [InlineData("-gateway=mesh", "IDs: c, d")]
     [InlineData("-gateway=ingress", "No ingress-gateway registered")]
-    public async Task Choice_must_name_one_proxy(string flag, string expected)
+    public async Task Flags_must_select_exactly_one_proxy(string flag, string expected)
     {
         const string Services = """
             {"a":{"ID":"a","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"web"}},"c":{"ID":"c","Kind":"mesh-gateway"},

@@ -66,7 +66,7 @@ public sealed class RedirectTrafficTests
     [InlineData("-exclude-outbound-cidr=::/0", "invalid value")]
     [InlineData("-consul-dns-ip=example.com", "invalid value")]
     [InlineData("-firewall=pf", "-firewall must be")]
-    public async Task Wrong_value_reaches_no_firewall(string flag, string expected)
+    public async Task Invalid_value_is_rejected_before_the_firewall_is_changed(string flag, string expected)
     {
         // The namespace does not exist, so a failure of this test changes no rules.
         var run = await CliRun.OfAsync([

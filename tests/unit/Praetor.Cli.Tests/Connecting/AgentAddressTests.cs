@@ -31,7 +31,7 @@ public sealed class AgentAddressTests
     }
 
     [Fact]
-    public void An_unknown_scheme_is_refused()
+    public void An_unknown_scheme_is_rejected()
     {
         var rejected = Assert.Throws<ApiException>(() => AgentAddress.Parse("ftp://agent", useTls: false));
 

@@ -32,7 +32,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task An_agent_whose_authority_a_file_names_is_trusted()
+    public async Task Agent_is_trusted_if_its_CA_is_in_the_CA_file()
     {
         var tls = new ClientTlsSettings { CAFile = _caFile, ServerName = "server.dc1.consul" };
 
@@ -40,7 +40,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task An_agent_of_an_unknown_authority_is_refused()
+    public async Task An_agent_of_an_unknown_CA_is_rejected()
     {
         var rejected = await Assert.ThrowsAsync<ApiException>(() =>
             RequestAsync(new ClientTlsSettings { ServerName = "server.dc1.consul" })
@@ -54,7 +54,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task An_agent_with_a_certificate_for_another_name_is_refused()
+    public async Task An_agent_with_a_certificate_for_another_name_is_rejected()
     {
         var tls = new ClientTlsSettings { CAFile = _caFile, ServerName = "server.dc2.consul" };
 
@@ -62,13 +62,13 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task Any_agent_is_trusted_where_nothing_is_to_be_verified()
+    public async Task Any_agent_is_trusted_if_verification_is_disabled()
     {
         Assert.Equal("leader", await RequestAsync(new ClientTlsSettings { Verify = false }));
     }
 
     [Fact]
-    public async Task An_agent_without_TLS_is_not_called_a_fault_of_a_certificate()
+    public async Task Agent_without_TLS_is_not_reported_as_a_certificate_error()
     {
         using var client = new ApiClient(new ClientSettings { Address = $"https://{_listener.LocalEndpoint}" });
         var requesting = client.Status.LeaderAsync(TestContext.Current.CancellationToken);
@@ -81,7 +81,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public void Error_for_a_missing_authority_file_names_its_path()
+    public void Error_for_a_missing_CA_file_names_its_path()
     {
         var settings = new ClientSettings
         {

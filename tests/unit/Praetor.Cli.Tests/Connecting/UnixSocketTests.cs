@@ -15,7 +15,7 @@ public sealed class UnixSocketTests : IDisposable
     public void Dispose() => File.Delete(_path);
 
     [Fact]
-    public async Task An_agent_is_asked_by_its_Unix_socket()
+    public async Task Command_reaches_an_agent_through_its_Unix_socket()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);

@@ -12,7 +12,7 @@ public sealed class DebugCommandTests
     [InlineData("-duration=20s", "duration (20s) must be longer than interval (30s)")]
     [InlineData("-capture=bogus", "unknown target \"bogus\"")]
     [InlineData("-output=/tmp", "output directory already exists: /tmp")]
-    public async Task Invalid_flags_are_refused_before_anything_is_recorded(string flag, string error)
+    public async Task Invalid_flags_are_rejected_before_anything_is_recorded(string flag, string error)
     {
         var run = await CliRun.OfAsync(["debug", flag]);
 
@@ -20,7 +20,7 @@ public sealed class DebugCommandTests
     }
 
     [Fact]
-    public void Targets_may_have_their_old_name()
+    public void Capture_targets_may_use_their_old_names()
     {
         Assert.Equal(["members", "logs"], DebugTargets.Of(["cluster", "members", "logs"], out var unknown));
         Assert.Null(unknown);

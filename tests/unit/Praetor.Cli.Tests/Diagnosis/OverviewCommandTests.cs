@@ -47,7 +47,7 @@ public sealed class OverviewCommandTests
     }
 
     [Fact]
-    public async Task Lock_is_listed_also_if_its_session_may_not_be_read()
+    public async Task Lock_is_listed_even_if_its_session_may_not_be_read()
     {
         var run = await CliRun.OfAsync(
             ["locks", "-format=json"],

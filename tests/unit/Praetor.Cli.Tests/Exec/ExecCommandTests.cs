@@ -32,7 +32,7 @@ public sealed class ExecCommandTests
     [InlineData("-node=[ x", "Failed to compile node filter regexp: error parsing regexp: missing closing ]: `[`\n")]
     [InlineData("-tag=x x", "Cannot provide tag filter without service filter.\n")]
     [InlineData("", "Must specify a command to execute\n\n<usage>")]
-    public async Task Wrong_arguments_are_refused(string line, string error)
+    public async Task Wrong_arguments_are_rejected(string line, string error)
     {
         var run = await CliRun.OfAsync(["exec", .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
 

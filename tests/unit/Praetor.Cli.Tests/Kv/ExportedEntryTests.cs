@@ -55,7 +55,7 @@ public sealed class ExportedEntryTests
     [InlineData("""{"key":"a"}""")]
     [InlineData("""[{"key":1}]""")]
     [InlineData("""[{"flags":-1}]""")]
-    public void JSON_that_is_not_an_export_is_refused(string json)
+    public void JSON_that_is_not_an_export_is_rejected(string json)
     {
         Assert.Throws<JsonFormatException>(() => ExportedEntry.Read(ByteString.From(json).Span));
     }

@@ -7,7 +7,7 @@ namespace Praetor.Cli.Tests.Kv;
 public sealed class KvImportTests
 {
     [Fact]
-    public async Task Refused_transaction_is_repeated_key_by_key_up_to_the_key_that_fails()
+    public async Task Rejected_transaction_is_repeated_key_by_key_up_to_the_key_that_fails()
     {
         var run = await CliRun.OfAsync(
             ["kv", "import", Export(128)],
@@ -29,7 +29,7 @@ public sealed class KvImportTests
     [InlineData("a//")]
     [InlineData("a/../")]
     [InlineData("\t")]
-    public async Task Key_that_a_path_would_refuse_is_not_written_by_a_transaction(string prefix)
+    public async Task Key_that_the_KV_endpoint_would_reject_is_not_imported_by_a_transaction(string prefix)
     {
         var run = await CliRun.OfAsync(["kv", "import", "-prefix", prefix, Export(64)]);
 

@@ -9,7 +9,7 @@ namespace Praetor.Cli.Tests.Kv;
 public sealed class KvRawOutputTests
 {
     [Fact]
-    public async Task A_value_that_is_no_text_comes_out_byte_by_byte()
+    public async Task Binary_value_is_printed_unchanged()
     {
         // /wCA is FF 00 80.
         const string Body = """[{"LockIndex":0,"Key":"a","Flags":0,"Value":"/wCA","CreateIndex":1,"ModifyIndex":1}]""";

@@ -26,7 +26,7 @@ public sealed class HangingAgentTests
 
     /// <summary>Bug: neither the timeout nor a signal ended the wait for the answer to the acquiring write.</summary>
     [Fact]
-    public async Task An_acquiring_write_that_hangs_is_given_up()
+    public async Task An_acquiring_write_that_hangs_times_out()
     {
         var clock = new TimerClock();
         using var agent = new HangingAgent { GivesLock = false };

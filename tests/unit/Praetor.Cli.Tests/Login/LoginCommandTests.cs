@@ -25,7 +25,7 @@ public sealed class LoginCommandTests
     [InlineData("mkfifo", false, true)]
     [InlineData("touch", false, false)]
     [InlineData("touch", true, true)]
-    public async Task A_token_is_destroyed_if_its_sink_is_no_regular_file_or_not_durable(
+    public async Task A_token_is_destroyed_if_its_sink_is_not_a_regular_file_or_not_durable(
         string createSink,
         bool syncFails,
         bool isDestroyed

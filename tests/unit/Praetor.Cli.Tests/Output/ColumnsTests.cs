@@ -31,7 +31,7 @@ public sealed class ColumnsTests
     }
 
     [Fact]
-    public void Every_column_begins_at_one_place_in_all_rows()
+    public void Every_column_starts_at_the_same_position_in_all_rows()
     {
         var cell = Gen.String[Gen.Char['a', 'z'], 1, 12];
         var table = Gen.Select(cell, cell, cell).Select((a, b, c) => (string[])[a, b, c]).Array[1, 8];

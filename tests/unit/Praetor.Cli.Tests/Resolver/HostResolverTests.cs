@@ -61,7 +61,7 @@ public sealed class HostResolverTests : IDisposable
     }
 
     [Fact]
-    public async Task Resolved_with_another_global_server_is_not_changed()
+    public async Task Systemd_resolved_is_not_changed_if_it_has_another_global_DNS_server()
     {
         _host.Output = "Global: 127.0.0.1:8600 9.9.9.9\nLink 2 (eth0): 10.0.0.2\n";
 

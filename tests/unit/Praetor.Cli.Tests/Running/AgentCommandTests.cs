@@ -53,7 +53,7 @@ public sealed class AgentCommandTests
     }
 
     [Fact]
-    public async Task Every_key_is_new_and_fits_the_strongest_cipher()
+    public async Task Keygen_creates_a_new_256_bit_key_each_time()
     {
         var one = (await CliRun.OfAsync(["keygen"])).Output;
         var other = (await CliRun.OfAsync(["keygen", "extra"])).Output;
@@ -63,7 +63,7 @@ public sealed class AgentCommandTests
     }
 
     [Fact]
-    public async Task The_time_between_two_nodes_is_their_distance_heights_and_adjustments()
+    public async Task Round_trip_time_is_the_sum_of_distance_heights_and_adjustments()
     {
         const string Nodes = """
             [{"Node":"a","Segment":"","Coord":{"Vec":[0.003,0],"Error":1,"Adjustment":0.001,"Height":0.0005}},
@@ -98,7 +98,7 @@ public sealed class AgentCommandTests
     }
 
     [Fact]
-    public async Task An_answer_that_is_no_JSON_is_a_failure()
+    public async Task A_response_that_is_not_JSON_is_a_failure()
     {
         var run = await CliRun.OfAsync(["info"], [new Exchange("GET /v1/agent/self", HttpStatusCode.OK, "<html>")]);
 

@@ -56,7 +56,7 @@ public sealed class CommandRunnerTests
     [InlineData(0, "kv", "get", "key", "-h")]
     [InlineData(0, "-h", "kv", "get")]
     [InlineData(0, "kv", "-help")]
-    public async Task Help_is_given_wherever_the_line_asks_for_it(int exit, params string[] line)
+    public async Task Help_flag_works_at_any_position_in_the_command_line(int exit, params string[] line)
     {
         var run = await CliRun.OfAsync(line);
 
@@ -64,7 +64,7 @@ public sealed class CommandRunnerTests
     }
 
     [Fact]
-    public async Task Help_is_not_asked_for_behind_two_dashes()
+    public async Task Help_flag_after_two_dashes_is_an_ordinary_argument()
     {
         var run = await CliRun.OfAsync(
             ["kv", "put", "--", "key", "-h"],
@@ -76,7 +76,7 @@ public sealed class CommandRunnerTests
     }
 
     [Fact]
-    public async Task Flags_before_the_command_are_refused()
+    public async Task Flags_before_the_command_are_rejected()
     {
         var run = await CliRun.OfAsync(["-token=x", "kv", "get", "key"]);
 

@@ -11,7 +11,7 @@ public sealed class DowngradeCheckCommandTests
     [InlineData("""[{"Kind":"mesh","Name":"mesh","Uses":"HTTP.Incoming"}]""", 2, "mesh  mesh  HTTP.Incoming")]
     [InlineData("""[{"Name":"db","Unenforced":true}]""", 3, "db")]
     [InlineData("""[{"Name":"mesh"},{"Name":"db","Unenforced":true}]""", 2, "db")]
-    public async Task Exit_code_says_whether_anything_is_in_the_way(string response, int exit, string words)
+    public async Task Exit_code_says_whether_anything_prevents_a_downgrade(string response, int exit, string words)
     {
         var run = await CliRun.OfAsync(
             ["operator", "downgrade-check"],

@@ -98,7 +98,7 @@ public sealed class KeyringCommandTests
     [InlineData("Only a single action is allowed\n", "-list", "-use", Key)]
     [InlineData("Only a single action is allowed\n", "-install", Key, "-remove", Key)]
     [InlineData("Error parsing relay factor: Relay factor must be in range: [0, 5]\n", "-list", "-relay-factor=9")]
-    public async Task Invalid_flags_are_refused_without_a_request(string words, params string[] flags)
+    public async Task Invalid_flags_are_rejected_without_a_request(string words, params string[] flags)
     {
         var run = await CliRun.OfAsync(["keyring", .. flags]);
 

@@ -19,7 +19,7 @@ public sealed class StateHashCommandTests
         2,
         "No hash from n2 (10.0.0.2:8300): the state there is unknown. The servers that responded have the same state\n"
     )]
-    public async Task Different_state_and_a_server_that_does_not_answer_have_exit_codes_of_their_own(
+    public async Task Different_state_and_a_server_that_does_not_respond_have_exit_codes_of_their_own(
         string hash,
         string error,
         int exit,
@@ -48,7 +48,7 @@ public sealed class StateHashCommandTests
     }
 
     [Fact]
-    public async Task Servers_that_differ_are_reported_also_where_another_does_not_answer()
+    public async Task Servers_that_differ_are_reported_also_where_another_does_not_respond()
     {
         var run = await RunAsync(
             """{"ID":"3","Node":"n3","Address":"10.0.0.3:8300","Hash":"","Error":"connection refused"}""",

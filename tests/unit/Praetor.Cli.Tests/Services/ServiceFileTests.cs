@@ -53,7 +53,7 @@ public sealed class ServiceFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Every_service_of_a_folder_is_removed_by_ID_or_else_by_name()
+    public async Task Every_service_of_a_directory_is_removed_by_ID_or_else_by_name()
     {
         Write("1.hcl", "services { name = \"h1\" }\nservices { name = \"h2\" id = \"two\" }\n");
         Write("2.json", """{"service":{"name":"h3"}}""");

@@ -24,7 +24,7 @@ public sealed class ServiceFlagTests
     }
 
     [Fact]
-    public async Task Files_and_an_ID_together_are_refused()
+    public async Task Files_and_an_ID_together_are_rejected()
     {
         var run = await CliRun.OfAsync(["services", "deregister", "-id=a", "b.json"]);
 
@@ -33,7 +33,7 @@ public sealed class ServiceFlagTests
 
     /// <summary>Bug: <c>-name</c> was ignored beside a file, and the service registered under another name.</summary>
     [Fact]
-    public async Task Files_and_flags_that_define_a_service_are_refused_together()
+    public async Task Files_and_flags_that_define_a_service_are_rejected_together()
     {
         var run = await CliRun.OfAsync(["services", "register", "-name=a", "b.json"]);
 

@@ -67,7 +67,7 @@ public sealed class SnapshotCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Inspect_counts_keys_by_their_beginning()
+    public async Task Inspect_counts_keys_by_prefix()
     {
         var run = await CliRun.OfAsync([
             "snapshot",
@@ -149,7 +149,7 @@ public sealed class SnapshotCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Save_leaves_nothing_behind_when_the_agent_refuses()
+    public async Task Save_leaves_nothing_behind_when_the_agent_rejects()
     {
         var run = await CliRun.OfAsync(
             ["snapshot", "save", Path.Combine(_directory.FullName, "a.snap")],

@@ -38,7 +38,7 @@ public sealed class WatchHandlerTests
     }
 
     [Fact]
-    public async Task A_command_that_does_not_exist_is_a_failure()
+    public async Task Missing_command_is_a_failure_of_the_handler()
     {
         var handler = new CommandHandler(["/no/such"], usesShell: false, recordsOutput: true);
 
@@ -49,7 +49,7 @@ public sealed class WatchHandlerTests
 
     /// <summary>`consul watch` left its handler running when it was interrupted.</summary>
     [Fact]
-    public async Task A_command_is_asked_to_end_when_its_run_is_cancelled()
+    public async Task Command_is_signalled_to_exit_when_its_run_is_cancelled()
     {
         using var interrupted = new CancellationTokenSource();
         var started = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);

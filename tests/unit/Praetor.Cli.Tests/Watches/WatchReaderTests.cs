@@ -12,7 +12,7 @@ namespace Praetor.Cli.Tests.Watches;
 public sealed class WatchReaderTests
 {
     [Fact]
-    public async Task A_handler_gets_the_first_state_and_each_that_differs()
+    public async Task Handler_gets_the_first_state_and_each_changed_state()
     {
         var changes = await ChangesAsync(
             Query("services"),

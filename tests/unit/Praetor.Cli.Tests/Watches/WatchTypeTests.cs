@@ -109,7 +109,7 @@ public sealed class WatchTypeTests
     [InlineData("agent_service", null, "Type agent_service is not supported in the CLI tool")]
     [InlineData("connect_roots", null, "Type connect_roots is not supported in the CLI tool")]
     [InlineData("bogus", null, "Unsupported watch type: bogus")]
-    public async Task Flags_that_do_not_fit_the_type_are_refused(string type, string? flags, string error)
+    public async Task Flags_that_do_not_fit_the_type_are_rejected(string type, string? flags, string error)
     {
         var run = await CliRun.OfAsync(["watch", $"-type={type}", .. flags?.Split(' ') ?? []]);
 

@@ -15,7 +15,7 @@ public sealed class ConsulFollowerTests
     /// Bug: steps that doubled skipped the entries that matched, into the follower's snapshot, and it never caught up.
     /// </summary>
     [Fact]
-    public void Leader_goes_back_one_entry_for_each_refusal_without_waiting_for_a_tick()
+    public void Leader_goes_back_one_entry_for_each_rejection_without_waiting_for_a_tick()
     {
         var bench = new CoreBench(term: 3, entryTerms: [1, .. Enumerable.Repeat(3UL, 99)]).Lead();
         for (var previous = 100UL; previous > 50; previous--)
@@ -30,7 +30,7 @@ public sealed class ConsulFollowerTests
     /// end.
     /// </summary>
     [Fact]
-    public void Leader_probes_at_the_last_entry_of_a_follower_that_refuses_the_end_of_its_snapshot()
+    public void Leader_probes_at_the_last_entry_of_a_follower_that_rejects_the_end_of_its_snapshot()
     {
         var bench = SendingSnapshot().Step(Delivered).Reject("b", previous: 10, lastLog: 11);
 

@@ -20,7 +20,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact] // 5.1: If a candidate or leader discovers that its term is out of date, it immediately reverts to follower state.
-    public void Leader_steps_down_before_a_higher_term()
+    public void Leader_steps_down_when_it_sees_a_higher_term()
     {
         var bench = new CoreBench().Lead();
         bench.Receive(
@@ -48,7 +48,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact] // 5.2, with the pre-vote of 9.6: it asks first, and its term stays.
-    public void Follower_that_hears_nothing_asks_whether_it_would_be_elected()
+    public void Follower_without_heartbeats_starts_a_pre_vote()
     {
         var bench = new CoreBench(term: 3);
         bench.Tick(0.9);
@@ -72,7 +72,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact] // 5.2: To begin an election, a follower increments its current term and votes for itself; that is durable first.
-    public void Candidate_asks_only_when_its_own_vote_is_on_disk()
+    public void Candidate_requests_votes_only_after_its_own_vote_is_on_disk()
     {
         var bench = new CoreBench(term: 3).Tick(2.5).Receive(Vote("b", 4, isPreVote: true));
         Assert.Equal((RaftRole.Candidate, new Term(4)), (bench.Core.Role.Kind, bench.Core.Term));
@@ -130,7 +130,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Vote_on_disk_binds_after_a_restart()
+    public void Stored_vote_still_applies_after_a_restart()
     {
         var bench = new CoreBench(term: 2, vote: "c").Tick(1.0);
         bench.Receive(AskedBy("b", 2, 1, 1));
@@ -158,7 +158,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact] // 4.2.3: A server that hears from a leader does not update its term or grant its vote.
-    public void Follower_with_a_live_leader_refuses_a_vote_and_keeps_its_term()
+    public void Follower_with_a_live_leader_rejects_a_vote_and_keeps_its_term()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, 1)).Persist();
         bench.Tick(0.5).Receive(AskedBy("c", 7, 9, 6));
@@ -249,7 +249,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Reloaded_lease_applies_and_a_shorter_one_counts_from_the_reload()
+    public void Reloaded_lease_timeout_applies_and_a_shorter_timeout_starts_at_the_reload()
     {
         var bench = new CoreBench().Lead();
         var usual = bench.Core.Options;
@@ -276,7 +276,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact] // 5.2: At most one candidate can win the election for a particular term.
-    public void Second_leader_of_a_term_is_refused()
+    public void Second_leader_of_a_term_is_rejected()
     {
         var bench = new CoreBench().Lead();
         bench.Receive(Entries("c", 2, 1, 1, 1));
@@ -297,7 +297,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Server_outside_the_group_does_not_campaign()
+    public void Server_outside_the_cluster_does_not_campaign()
     {
         var bench = new CoreBench(voters: "bc").Tick(60);
         Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);

@@ -45,7 +45,7 @@ public sealed class FollowerAgeTests
     }
 
     [Fact]
-    public void Follower_that_gets_entries_too_slowly_is_as_old_as_the_last_commit_index_that_it_has_reached()
+    public void Age_of_a_slow_follower_is_the_age_of_the_last_commit_index_that_it_has_reached()
     {
         _bench.Tick(1).Receive(Entries("b", term: 1, previous: 1, previousTerm: 1, commit: 3, 1)).Persist();
         ReceiveForFiveSeconds(Entries("b", term: 1, previous: 2, previousTerm: 1, commit: 50));

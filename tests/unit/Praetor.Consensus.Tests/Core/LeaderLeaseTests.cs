@@ -11,7 +11,7 @@ public sealed class LeaderLeaseTests
 
     /// <summary>Bug: it stepped down, and the group had no leader until the followers' election timeout.</summary>
     [Fact]
-    public void Leader_goes_on_after_a_stall_when_a_majority_answers_a_new_heartbeat()
+    public void Leader_continues_after_a_stall_when_a_majority_responds_to_a_new_heartbeat()
     {
         var round = _bench.Tick(0.8).Sent.OfType<RaftMessage.Heartbeat>().Last().Round;
         Assert.True(IsInDoubt);
@@ -24,7 +24,7 @@ public sealed class LeaderLeaseTests
     }
 
     [Fact]
-    public void Leader_that_stalls_again_and_again_without_answers_steps_down() =>
+    public void Leader_that_stalls_again_and_again_without_responses_steps_down() =>
         Assert.Equal(RaftRole.Follower, _bench.Tick(0.8).Tick(0.3).Tick(0.3).Core.Role.Kind);
 
     [Fact]

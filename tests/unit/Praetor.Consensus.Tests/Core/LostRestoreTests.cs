@@ -19,7 +19,7 @@ public sealed class LostRestoreTests
     [InlineData(7, 3, new ulong[0])]
     [InlineData(500, 3, new ulong[] { 3, 3 })]
     [InlineData(501, 3, new ulong[] { 3 })]
-    public void Entries_of_a_later_term_below_the_snapshot_are_refused(ulong previous, ulong term, ulong[] entries)
+    public void Entries_of_a_later_term_below_the_snapshot_are_rejected(ulong previous, ulong term, ulong[] entries)
     {
         var reply = Restored().Receive(Entries("b", 3, previous, term, 0, entries)).Only<RaftMessage.AppendReply>();
 
@@ -89,7 +89,7 @@ public sealed class LostRestoreTests
     }
 
     [Fact]
-    public void Leader_that_steps_down_does_not_name_a_follower_that_no_longer_answers()
+    public void Leader_that_steps_down_does_not_name_a_follower_that_no_longer_responds()
     {
         var bench = new CoreBench().Lead();
         bench.Receive(Contradiction(bench));
@@ -103,7 +103,7 @@ public sealed class LostRestoreTests
     }
 
     [Fact]
-    public void Consistent_read_waits_for_the_entry_behind_the_restored_state() =>
+    public void Consistent_read_waits_for_the_first_entry_after_the_restore() =>
         Assert.Equal(new LogIndex(502), Assert.Single(Restored().Step(new ReadRequest()).Beat("b", 1).Ended).Index);
 
     /// <summary>

@@ -13,7 +13,7 @@ public sealed class MessageCheckTests
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
-    public void Leader_refuses_a_leader_that_is_not_in_the_configuration(ulong term)
+    public void Leader_rejects_a_leader_that_is_not_in_the_configuration(ulong term)
     {
         var bench = new CoreBench().Lead().Receive(Entries("stranger", term, 0, 0, 0));
         Assert.False(bench.Only<RaftMessage.AppendReply>("stranger").IsSuccess);
@@ -57,7 +57,7 @@ public sealed class MessageCheckTests
     }
 
     [Fact]
-    public void Term_that_would_leave_no_room_for_elections_is_refused()
+    public void Term_that_would_leave_no_room_for_elections_is_rejected()
     {
         var bench = new CoreBench().Receive(AskedBy("b", ulong.MaxValue, 9, 9, isTransfer: true));
         Assert.False(bench.Only<RaftMessage.VoteReply>("b").IsGranted);

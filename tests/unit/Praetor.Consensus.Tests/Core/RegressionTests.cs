@@ -15,7 +15,7 @@ public sealed class RegressionTests
     /// and the gap was never found: the pipeline stayed full for ever.
     /// </summary>
     [Fact]
-    public void Follower_whose_flight_was_lost_before_a_compaction_gets_a_snapshot()
+    public void Follower_whose_entries_in_flight_were_lost_before_a_compaction_gets_a_snapshot()
     {
         var bench = new CoreBench(trailing: 0).Lead().Match("b", 2).Match("c", 2);
         for (var n = 0; n < 20; n++)
@@ -111,7 +111,7 @@ public sealed class RegressionTests
     /// as it was down.
     /// </summary>
     [Fact]
-    public void Snapshot_that_cannot_be_delivered_is_retried_later_each_time()
+    public void Failed_snapshot_transfer_is_retried_with_a_growing_delay()
     {
         var bench = new CoreBench(trailing: 0).Lead().Match("c", 2);
         bench.Propose("x").Persist().Match("c", 3);
@@ -160,7 +160,7 @@ public sealed class RegressionTests
     /// copies took minutes, and the entries behind them waited.
     /// </summary>
     [Fact]
-    public void Retry_of_a_probe_has_no_entries_until_the_follower_answers()
+    public void Retry_of_a_probe_has_no_entries_until_the_follower_responds()
     {
         var bench = new CoreBench().Lead().Match("c", 2);
         for (var retry = 0; retry < 3; retry++)
@@ -176,7 +176,7 @@ public sealed class RegressionTests
     /// sent.
     /// </summary>
     [Fact]
-    public void Follower_that_answers_its_first_batch_late_is_sent_the_commit_index()
+    public void Follower_that_responds_its_first_batch_late_is_sent_the_commit_index()
     {
         var bench = new CoreBench().Lead().Match("c", 2).Tick(0.11).Match("b", 2);
 
@@ -190,7 +190,7 @@ public sealed class RegressionTests
     /// its data got none.
     /// </summary>
     [Fact]
-    public void Followers_of_an_idle_group_are_sent_the_commit_index_once_a_second()
+    public void Followers_of_an_idle_cluster_are_sent_the_commit_index_once_a_second()
     {
         var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2).Tick(0.01);
         var probes = new List<RaftMessage.AppendEntries>();

@@ -25,7 +25,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact] // An idle agent must sleep: a leader alone is only woken to notice a disk that does not complete a write.
-    public void Leader_alone_has_nothing_to_do_until_its_disk_may_have_stalled()
+    public void Single_leader_needs_no_tick_until_its_disk_stall_deadline()
     {
         var bench = new CoreBench(voters: "a").Lead();
         Assert.Equal(TimeSpan.MaxValue, bench.Core.Role.TickAt);
@@ -56,7 +56,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact] // raft.md, rule 2: the leader counts itself at its durable index.
-    public void Leader_of_one_commits_only_what_is_on_its_disk()
+    public void Leader_without_followers_commits_only_what_is_on_its_disk()
     {
         var bench = new CoreBench(voters: "a").Lead().Propose("x");
         Assert.Empty(bench.Committed);
@@ -99,7 +99,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact] // 5.3: If the follower does not find an entry with the same index and term, it refuses the new entries.
-    public void Follower_refuses_entries_behind_a_gap_and_says_where_it_ends()
+    public void Follower_rejects_entries_after_a_gap_and_reports_its_last_index()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, previous: 5, previousTerm: 1, commit: 5, 1));
         var reply = bench.Only<RaftMessage.AppendReply>();
@@ -108,7 +108,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact] // 5.3, with the one hint that HashiCorp Raft's answer has: where the leader can go on.
-    public void Follower_refuses_a_conflict_with_the_last_index_that_can_match()
+    public void Follower_rejects_a_conflict_with_the_last_index_that_can_match()
     {
         var bench = new CoreBench(term: 5, entryTerms: [1, 2, 4, 4]).Receive(Entries("b", 5, 4, 3, 0, 5));
         var reply = bench.Only<RaftMessage.AppendReply>();
@@ -159,7 +159,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact]
-    public void Acknowledgement_to_a_deposed_leader_becomes_a_refusal_with_the_new_term()
+    public void Acknowledgement_to_a_deposed_leader_becomes_a_rejection_with_the_new_term()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, 1, 1)).Tick(1.0);
         bench.Receive(AskedBy("c", 2, 2, 1)).Persist();
@@ -187,7 +187,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact] // 6.4: A read is confirmed by answers to messages that were sent after it was asked.
-    public void Read_is_not_confirmed_by_an_older_answer()
+    public void Read_is_not_confirmed_by_an_older_response()
     {
         var bench = new CoreBench().Lead().Match("b", 2);
         bench.Step(new ReadRequest());
@@ -208,7 +208,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact] // Bug: each read after a commit sent one more message to a follower that had stopped, until its connection was full.
-    public void Reads_send_nothing_more_to_a_follower_that_does_not_answer()
+    public void Reads_send_nothing_more_to_a_follower_that_does_not_respond()
     {
         var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2);
         for (var index = 3UL; index < 10; index++)
@@ -238,7 +238,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact]
-    public void Truncated_configuration_entry_no_longer_applies()
+    public void Truncated_config_entry_no_longer_applies()
     {
         var bench = new CoreBench(term: 1);
         var add = new ServerConfiguration([
@@ -265,7 +265,7 @@ public sealed class ReplicationPaperTests
     }
 
     [Fact]
-    public void Entries_of_a_leader_that_contradict_a_committed_entry_are_refused()
+    public void Entries_of_a_leader_that_contradict_a_committed_entry_are_rejected()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, commit: 2, 1));
         Assert.Equal(new LogIndex(2), bench.Core.Commit);
@@ -285,7 +285,7 @@ public sealed class ReplicationPaperTests
     /// be compared with it.
     /// </summary>
     [Fact]
-    public void Entries_that_contradict_the_last_entry_of_the_snapshot_are_refused()
+    public void Entries_that_contradict_the_last_entry_of_the_snapshot_are_rejected()
     {
         var bench = new CoreBench(trailing: 0).Receive(Entries("b", 1, 1, 1, commit: 5, 1, 1, 1, 1)).Persist();
         bench.Step(

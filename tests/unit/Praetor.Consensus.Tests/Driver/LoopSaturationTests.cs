@@ -7,7 +7,7 @@ namespace Praetor.Consensus.Tests.Driver;
 public sealed class LoopSaturationTests
 {
     [Fact]
-    public void Each_period_of_at_least_a_second_reports_its_own_fraction()
+    public void Saturation_is_reported_for_each_period_of_at_least_one_second()
     {
         var clock = new ManualClock();
         var reported = new List<double>();

@@ -249,7 +249,7 @@ public sealed class RaftNodeFaultTests
     }
 
     [Fact]
-    public void A_server_that_is_not_in_its_group_starts_and_says_so()
+    public void A_server_that_is_not_in_its_cluster_starts_and_says_so()
     {
         var world = new SimWorld(1);
         using var log = new LogRecorder();
@@ -271,7 +271,7 @@ public sealed class RaftNodeFaultTests
 
     /// <summary>Issue 13.20: the advice to remove node-id ended in an unhandled exception.</summary>
     [Fact]
-    public void A_server_with_another_id_is_refused_and_its_own_is_named()
+    public void Server_with_the_wrong_ID_is_rejected_and_the_error_names_the_stored_ID()
     {
         var world = new SimWorld(1);
         var group = new ServerConfiguration([new RaftServer(new ServerId("before"), "127.0.0.1:8300", Suffrage.Voter)]);

@@ -31,7 +31,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void First_start_that_ends_at_any_change_of_the_disk_is_repeated(bool isPowerLost)
+    public void First_start_succeeds_after_an_interruption_at_any_disk_operation(bool isPowerLost)
     {
         for (var changes = 0; changes < 60; changes++)
         {
@@ -68,7 +68,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
     /// <summary>Issue 13.10: 9,800 entries were gone, and the log spoke of 143 bytes.</summary>
     [Fact]
-    public void Log_whose_end_is_cut_off_is_refused_with_the_missing_entries_until_the_operator_accepts()
+    public void Log_whose_end_is_cut_off_is_rejected_with_the_missing_entries_until_the_operator_accepts()
     {
         Live(Commands(1, 200));
         var segments = _disk.List("raft/log");
@@ -90,7 +90,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Log_without_any_segment_is_refused_and_bootstraps_again_when_the_operator_says_that_the_server_is_alone()
+    public void Log_without_any_segment_is_rejected_and_bootstraps_again_when_the_operator_says_that_the_server_is_alone()
     {
         Live(Commands(1, 10));
         foreach (var name in _disk.List("raft/log"))
@@ -172,7 +172,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Log_whose_segments_and_durable_index_are_gone_is_refused_by_its_term()
+    public void Stored_term_reveals_that_the_segments_and_the_durable_index_are_missing()
     {
         Live(Commands(1, 10));
         _disk.Delete("raft/durable");
@@ -182,7 +182,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
     /// <summary>614 entries were in the snapshot, and the 286 behind it were gone without a line in the log.</summary>
     [Fact]
-    public void Log_and_durable_index_that_are_gone_behind_a_snapshot_are_refused()
+    public void Start_fails_if_the_log_and_the_durable_index_after_a_snapshot_are_missing()
     {
         Live(Commands(1, 10), takeSnapshot: true);
         Live(["after"]);
@@ -199,7 +199,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     /// too.
     /// </summary>
     [Fact]
-    public void Member_of_a_group_does_not_start_with_a_shortened_log_unless_no_other_server_is_left()
+    public void Member_of_a_cluster_does_not_start_with_a_shortened_log_unless_no_other_server_is_left()
     {
         Live(Commands(1, 200), joining: new RaftServer(new ServerId("two"), "127.0.0.2:8300", Suffrage.NonVoter));
         _disk.Delete($"raft/log/{_disk.List("raft/log")[^1]}");
@@ -217,7 +217,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Member_of_a_group_does_not_start_without_its_term()
+    public void Member_of_a_cluster_does_not_start_without_its_term()
     {
         Live(["a"], joining: new RaftServer(new ServerId("two"), "127.0.0.2:8300", Suffrage.NonVoter));
         _disk.Delete("raft/term");
@@ -245,7 +245,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Missing_term_is_refused_and_taken_from_the_log_when_accepted()
+    public void Missing_term_file_fails_the_start_and_is_rebuilt_from_the_log_if_the_operator_accepts()
     {
         Live(["a"]);
         _disk.Delete("raft/term");
@@ -257,7 +257,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
     /// <summary>Issue 13.10: a corrupt entry in the middle is refused; accepting cuts the log there.</summary>
     [Fact]
-    public void Corrupt_entry_is_refused_and_accepting_continues_with_the_entry_before()
+    public void Corrupt_entry_fails_the_start_and_the_log_is_truncated_if_the_operator_accepts()
     {
         Live(Commands(1, 10));
         _disk.Corrupt(FirstSegment(), (int)(LengthOf(FirstSegment()) / 2));
@@ -290,7 +290,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Damaged_older_snapshot_and_strays_are_skipped_with_a_warning()
+    public void Damaged_older_snapshot_and_stray_files_are_skipped_with_a_warning()
     {
         Live(["a"], takeSnapshot: true);
         Live(["b"], takeSnapshot: true);
@@ -324,7 +324,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     /// Where the log does not reach back, the damaged snapshot is named: putting it back is the repair.
     /// </summary>
     [Fact]
-    public void Damaged_newest_snapshot_is_refused_by_name_where_the_log_begins_behind_it()
+    public void Damaged_newest_snapshot_fails_the_start_if_the_log_lacks_its_entries()
     {
         Live(Commands(1, 100), takeSnapshot: true);
         var newest = _disk.List("raft/snapshots")[^1];

@@ -21,7 +21,7 @@ public sealed class RaftNodeTests
     private ListMachine _machine = new();
 
     [Fact]
-    public void A_group_of_one_leads_at_once()
+    public void Single_server_becomes_the_leader_at_once()
     {
         Run(async node =>
         {
@@ -35,7 +35,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void Proposal_is_answered_with_its_index_and_the_result_of_the_state_machine()
+    public void Proposal_gets_its_index_and_the_result_of_the_state_machine()
     {
         Run(async node =>
         {
@@ -162,7 +162,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void Snapshots_are_taken_when_due_and_the_log_before_them_goes()
+    public void Snapshots_are_taken_when_due_and_the_log_is_compacted()
     {
         Run(
             async node =>
@@ -200,7 +200,7 @@ public sealed class RaftNodeTests
     /// small.
     /// </summary>
     [Fact]
-    public void Few_large_entries_cause_a_snapshot_and_stay_only_until_the_next()
+    public void Few_large_entries_cause_a_snapshot_and_are_compacted_at_the_next_snapshot()
     {
         Run(
             async node =>
@@ -247,7 +247,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void Folder_with_the_store_of_Consul_is_refused_with_advice_for_migration()
+    public void Directory_with_the_store_of_Consul_is_rejected_with_advice_for_migration()
     {
         _disk.CreateDirectory("raft");
         _disk.OpenAppend("raft/raft.db").Dispose();
@@ -256,7 +256,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void An_entry_that_is_too_large_is_refused()
+    public void An_entry_that_is_too_large_is_rejected()
     {
         Run(async node =>
         {
@@ -271,7 +271,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void A_server_that_was_never_added_to_a_group_refuses_proposals()
+    public void A_server_that_was_never_added_to_a_cluster_rejects_proposals()
     {
         Run(
             async node =>
@@ -422,7 +422,7 @@ public sealed class RaftNodeTests
         node.ProposeAsync(Encoding.UTF8.GetBytes(command), LogEntryType.Command, CancellationToken.None);
 
     [Fact]
-    public void Restore_on_a_stopped_node_ends()
+    public void Restore_on_a_stopped_node_does_not_hang()
     {
         RaftNode? stopped = null;
         StateUpload? upload = null;

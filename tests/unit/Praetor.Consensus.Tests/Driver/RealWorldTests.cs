@@ -18,7 +18,7 @@ public sealed class RealWorldTests : IDisposable
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]
-    public async Task Many_callers_are_answered_and_a_restart_finds_everything()
+    public async Task Concurrent_proposals_are_acknowledged_and_survive_a_restart()
     {
         const int Callers = 16;
         const int Each = 100;
@@ -47,7 +47,7 @@ public sealed class RealWorldTests : IDisposable
     }
 
     [Fact]
-    public async Task A_second_server_in_the_same_folder_is_refused() =>
+    public async Task A_second_server_in_the_same_directory_is_rejected() =>
         await RunAsync(
             new ListMachine(),
             async _ =>

@@ -44,7 +44,7 @@ public sealed class LogEntryCodecTests
 
     [Fact]
     [FuzzTarget(typeof(LogEntryCodec))]
-    public void Broken_entries_are_read_or_refused() =>
+    public void Broken_entries_are_read_or_rejected() =>
         DecoderFuzz.Run<WireFormatException>(
             [.. Capture.LogEntries().Select(static entry => entry.Stored).Where(static bytes => bytes.Length < 500)],
             static bytes =>
@@ -56,7 +56,7 @@ public sealed class LogEntryCodecTests
 
     [Fact]
     [FuzzTarget(typeof(ConfigurationCodec))]
-    public void Broken_configurations_are_read_or_refused() =>
+    public void Broken_configurations_are_read_or_rejected() =>
         DecoderFuzz.Run<WireFormatException>(
             [Capture.LogEntries().Single(static entry => entry.Type == 5).Data],
             static bytes => ConfigurationCodec.Decode(bytes)

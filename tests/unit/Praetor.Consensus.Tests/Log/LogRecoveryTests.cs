@@ -100,7 +100,7 @@ public sealed class LogRecoveryTests
     }
 
     [Fact]
-    public async Task A_hole_in_a_write_that_was_never_confirmed_is_cut_there()
+    public async Task Log_is_truncated_at_a_hole_in_an_unacknowledged_write()
     {
         // One write of three records, of which the middle did not reach the disk.
         var disk = new SimDisk(new Random(1));
@@ -116,7 +116,7 @@ public sealed class LogRecoveryTests
     }
 
     [Fact]
-    public async Task A_corrupt_middle_is_refused_with_file_and_offset_whatever_byte_it_is() =>
+    public async Task Corruption_of_any_byte_inside_the_log_is_reported_with_file_and_offset() =>
         await Gen.Int[LogSegment.HeadBytes, LogSegment.HeadBytes + 8 * RecordBytes - 1]
             .SampleAsync(
                 async offset =>
@@ -136,7 +136,7 @@ public sealed class LogRecoveryTests
             );
 
     [Fact]
-    public async Task Damage_in_a_segment_that_is_not_the_last_is_refused()
+    public async Task Damage_in_a_segment_that_is_not_the_last_is_rejected()
     {
         var disk = await WrittenAsync(segmentBytes: 300, entries: 20);
         using (var file = disk.OpenAppend(First))
@@ -245,7 +245,7 @@ public sealed class LogRecoveryTests
     /// and acknowledged it. A power failure then took it away.
     /// </summary>
     [Fact]
-    public async Task What_a_killed_process_left_unsynced_is_made_durable_before_it_counts()
+    public async Task Recovery_syncs_the_data_that_a_killed_process_left_unsynced()
     {
         for (var seed = 0; seed < 50; seed++)
         {

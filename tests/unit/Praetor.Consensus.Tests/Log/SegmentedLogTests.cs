@@ -129,7 +129,7 @@ public sealed class SegmentedLogTests
     }
 
     [Fact]
-    public async Task A_log_that_begins_behind_the_newest_snapshot_is_refused()
+    public async Task Log_with_a_gap_after_the_newest_snapshot_is_rejected()
     {
         using (var open = await OpenAsync(_disk))
         {
@@ -143,7 +143,7 @@ public sealed class SegmentedLogTests
     }
 
     [Fact]
-    public async Task A_missing_segment_in_the_middle_is_refused()
+    public async Task A_missing_segment_in_the_middle_is_rejected()
     {
         using (var open = await OpenAsync(_disk))
         {
@@ -155,7 +155,7 @@ public sealed class SegmentedLogTests
     }
 
     [Fact]
-    public async Task Term_and_vote_survive_and_a_damaged_file_is_refused()
+    public async Task Term_and_vote_survive_and_a_damaged_file_is_rejected()
     {
         using (var open = await OpenAsync(_disk))
         {
@@ -174,7 +174,7 @@ public sealed class SegmentedLogTests
     }
 
     [Fact]
-    public async Task Two_servers_cannot_share_a_folder()
+    public async Task Two_servers_cannot_share_a_directory()
     {
         using var open = await OpenAsync(_disk);
         await Assert.ThrowsAsync<StorageException>(() => OpenAsync(_disk).AsTask());

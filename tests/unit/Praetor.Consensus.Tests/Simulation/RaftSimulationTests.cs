@@ -11,7 +11,7 @@ namespace Praetor.Consensus.Tests.Simulation;
 public sealed class RaftSimulationTests
 {
     [Fact]
-    public void A_hundred_seeds_of_faults_break_no_property_and_leave_a_group_that_works()
+    public void A_hundred_seeds_of_faults_break_no_property_and_leave_a_cluster_that_works()
     {
         var reports = Enumerable.Range(1, 100).AsParallel().Select(RaftScenario.Raft).ToList();
 
@@ -46,5 +46,5 @@ public sealed class RaftSimulationTests
         Assert.True(RaftScenario.Raft(848).Acknowledged > 0);
 
     [Fact]
-    public void A_run_is_a_function_of_its_seed() => Assert.Equal(RaftScenario.Raft(3), RaftScenario.Raft(3));
+    public void Same_seed_gives_the_same_run() => Assert.Equal(RaftScenario.Raft(3), RaftScenario.Raft(3));
 }

@@ -31,7 +31,7 @@ public sealed class SnapshotArchiveTests
     }
 
     [Fact]
-    public async Task What_is_written_again_has_the_same_members_in_the_same_order()
+    public async Task Rewritten_archive_has_the_same_files_in_the_same_order()
     {
         var (meta, state) = await ReadAsync(Real);
         var written = await WriteAsync(meta, state);
@@ -64,7 +64,7 @@ public sealed class SnapshotArchiveTests
     [Theory]
     [InlineData("state.bin", "hash check failed for \"state.bin\"")]
     [InlineData("meta.json", "hash check failed for \"meta.json\"")]
-    public async Task A_member_that_is_not_what_its_sum_says_is_refused(string name, string because)
+    public async Task File_with_a_wrong_checksum_is_rejected(string name, string because)
     {
         var members = await MembersAsync(Real);
         var content = members.Single(member => member.Name == name).Content;
@@ -73,7 +73,7 @@ public sealed class SnapshotArchiveTests
     }
 
     [Fact]
-    public async Task Archive_with_an_extra_file_is_refused()
+    public async Task Archive_with_an_extra_file_is_rejected()
     {
         var members = await MembersAsync(Real);
         await RejectedAsync(
@@ -87,7 +87,7 @@ public sealed class SnapshotArchiveTests
     [InlineData(0, "file missing for \"meta.json\"")]
     [InlineData(1, "file missing for \"state.bin\"")]
     [InlineData(2, "file missing for \"meta.json\"")]
-    public async Task Archive_with_a_missing_file_is_refused(int missing, string because)
+    public async Task Archive_with_a_missing_file_is_rejected(int missing, string because)
     {
         var members = await MembersAsync(Real);
         members.RemoveAt(missing);
@@ -95,7 +95,7 @@ public sealed class SnapshotArchiveTests
     }
 
     [Fact]
-    public async Task A_sum_for_an_unknown_file_is_refused()
+    public async Task A_sum_for_an_unknown_file_is_rejected()
     {
         var members = await MembersAsync(Real);
         members[2] = members[2] with { Content = [.. members[2].Content, .. "00  other\n"u8] };
@@ -103,7 +103,7 @@ public sealed class SnapshotArchiveTests
     }
 
     [Fact]
-    public async Task Data_behind_the_end_is_refused()
+    public async Task Data_after_the_end_of_the_archive_is_rejected()
     {
         var unpacked = new MemoryStream();
         await using (var gzip = new GZipStream(new MemoryStream(Real), CompressionMode.Decompress))
@@ -119,7 +119,7 @@ public sealed class SnapshotArchiveTests
     /// Bug: the leader adopted such an archive, followers refused its snapshot, and no write was committed any more.
     /// </summary>
     [Fact]
-    public async Task An_index_behind_which_no_log_can_continue_is_refused()
+    public async Task Index_that_leaves_no_room_for_further_entries_is_rejected()
     {
         var (meta, state) = await ReadAsync(Real);
         var archive = await WriteAsync(meta with { Index = new LogIndex(1UL << 62) }, state);
@@ -136,22 +136,22 @@ public sealed class SnapshotArchiveTests
     [InlineData(8)]
     [InlineData(9)]
     [InlineData(10_000)]
-    public async Task An_archive_without_its_last_bytes_is_refused(int missing) =>
+    public async Task An_archive_without_its_last_bytes_is_rejected(int missing) =>
         await RejectedAsync(Real[..^missing], "unexpected EOF");
 
     [Fact]
-    public async Task A_wrong_checksum_of_gzip_is_refused() =>
+    public async Task A_wrong_checksum_of_gzip_is_rejected() =>
         await RejectedAsync([.. Real[..^8], (byte)(Real[^8] ^ 1), .. Real[^7..]], "failed to decompress snapshot");
 
     [Fact]
-    public async Task Bytes_that_are_not_an_archive_are_refused()
+    public async Task Bytes_that_are_not_an_archive_are_rejected()
     {
         await RejectedAsync("not a snapshot at all"u8.ToArray(), "failed to decompress snapshot");
         await RejectedAsync([], "failed");
     }
 
     [Fact]
-    public async Task A_state_larger_than_allowed_is_refused_before_it_is_unpacked()
+    public async Task A_state_larger_than_allowed_is_rejected_before_it_is_unpacked()
     {
         var failure = await Assert.ThrowsAsync<SnapshotArchiveException>(() =>
             SnapshotArchive.ReadAsync(new MemoryStream(Real), Stream.Null, 1000, CancellationToken.None)
@@ -160,7 +160,7 @@ public sealed class SnapshotArchiveTests
     }
 
     [Fact]
-    public async Task A_state_of_another_size_than_described_is_not_written()
+    public async Task State_whose_size_differs_from_the_metadata_is_not_written()
     {
         var (meta, state) = await ReadAsync(Real);
         await Assert.ThrowsAsync<InvalidDataException>(() => WriteAsync(meta, state[..^1]));
@@ -169,12 +169,12 @@ public sealed class SnapshotArchiveTests
 
     [Fact]
     [FuzzTarget(typeof(SnapshotArchive))]
-    public async Task Broken_compression_is_refused() => Fuzz([Gzip(await ShortTarAsync())], static archive => archive);
+    public async Task Broken_compression_is_rejected() => Fuzz([Gzip(await ShortTarAsync())], static archive => archive);
 
     /// <summary>The layers below the compression, whose checksum lets nothing through that is broken.</summary>
     [Fact]
     [FuzzTarget(typeof(SnapshotArchive))]
-    public async Task Broken_archive_is_read_whole_or_refused() => Fuzz([await ShortTarAsync()], Gzip);
+    public async Task Broken_archive_is_read_whole_or_rejected() => Fuzz([await ShortTarAsync()], Gzip);
 
     /// <summary>
     /// Consul's archive with only the beginning of its state: 100,000 rounds over the whole one take minutes.

@@ -163,7 +163,7 @@ public sealed class SnapshotStoreTests
 
     [Fact]
     [FuzzTarget(typeof(SnapshotMeta))]
-    public void Broken_meta_is_read_or_refused() =>
+    public void Broken_meta_is_read_or_rejected() =>
         DecoderFuzz.Run<JsonException>(
             [Capture.Bytes("disk-meta.json")],
             static bytes => Assert.NotNull(SnapshotMeta.FromJson(bytes))

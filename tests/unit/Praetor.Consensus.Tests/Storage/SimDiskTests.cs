@@ -49,7 +49,7 @@ public sealed class SimDiskTests : DiskContract
             .AssertOnly("lost", "kept", "cut", "holed");
 
     [Fact]
-    public void A_name_that_was_not_synced_may_be_lost() =>
+    public void Unsynced_directory_entry_may_be_lost() =>
         ForSeeds(seed =>
             {
                 var disk = new SimDisk(new Random(seed));
@@ -100,7 +100,7 @@ public sealed class SimDiskTests : DiskContract
     }
 
     [Fact]
-    public void A_killed_process_leaves_what_it_wrote_and_a_later_power_failure_may_take_it() =>
+    public void Unsynced_writes_survive_a_killed_process_but_may_not_survive_a_power_failure() =>
         ForSeeds(seed =>
             {
                 var disk = new SimDisk(new Random(seed));

@@ -17,7 +17,7 @@ public sealed class LeaderProbeTests : IRaftDialer
     private int _dialled;
 
     [Fact]
-    public void Process_that_no_longer_listens_has_ended()
+    public void Leader_that_no_longer_listens_counts_as_exited()
     {
         _dial = static _ => throw new ConnectionRefusedException("connection refused");
         Assert.Equal([new RaftInput.LeaderEnded(new ServerId("b"), new Term(3))], Run());
@@ -27,7 +27,7 @@ public sealed class LeaderProbeTests : IRaftDialer
     /// Bug: with TLS the first broken handshake ended the probe, and each stop of a leader cost an election timeout.
     /// </summary>
     [Fact]
-    public void Process_that_breaks_off_handshakes_while_it_stops_is_asked_until_it_has_ended()
+    public void Leader_that_aborts_handshakes_while_it_stops_is_probed_until_it_has_exited()
     {
         _dial = static attempt =>
             throw (attempt < 20 ? new IOException("handshake failed") : new ConnectionRefusedException("refused"));
@@ -37,10 +37,10 @@ public sealed class LeaderProbeTests : IRaftDialer
 
     /// <summary>It may still lead for others, and rely on this server not to vote.</summary>
     [Fact]
-    public void Leader_that_cannot_be_reached_has_not_ended() => Assert.Empty(Run());
+    public void Unreachable_leader_does_not_count_as_exited() => Assert.Empty(Run());
 
     [Fact]
-    public void Leader_that_keeps_the_new_connection_has_not_ended()
+    public void Leader_that_keeps_the_new_connection_does_not_count_as_exited()
     {
         _dial = static _ => new SilentStream();
         Assert.Empty(Run());

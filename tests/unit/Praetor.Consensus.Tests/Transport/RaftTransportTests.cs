@@ -119,7 +119,7 @@ public sealed class RaftTransportTests
     }
 
     [Fact]
-    public async Task Snapshot_folder_that_cannot_be_read_costs_the_transfer_only()
+    public async Task Unreadable_snapshot_directory_fails_only_the_transfer()
     {
         var sender = NewSender(new BrokenDialer(), new UnreadableDisk());
         await sender.SendAsync(

@@ -46,7 +46,7 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task The_log_continues_behind_the_index_of_the_archive()
+    public async Task Log_continues_after_the_index_of_the_archive()
     {
         await using var group = await TcpGroup.StartAsync(18430, 1);
         var leader = await group.LeaderAsync();
@@ -63,7 +63,7 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task A_follower_refuses_and_keeps_its_state()
+    public async Task Follower_rejects_a_restore_and_keeps_its_state()
     {
         await using var group = await TcpGroup.StartAsync(18440, 3);
         var leader = await group.LeaderAsync();

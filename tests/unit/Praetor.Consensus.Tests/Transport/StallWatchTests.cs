@@ -12,7 +12,7 @@ public sealed class StallWatchTests
     /// raft.md, F8: one timeout that bounds a whole backlog or snapshot means that a slow link never catches up.
     /// </summary>
     [Fact]
-    public void Connection_is_given_up_after_ten_seconds_without_progress_and_not_before()
+    public void Connection_times_out_after_ten_seconds_without_progress_and_not_before()
     {
         var world = new SimWorld(1);
         var pending = Channel.CreateUnbounded<RaftMessage>();

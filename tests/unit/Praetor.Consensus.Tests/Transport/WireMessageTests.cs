@@ -50,7 +50,7 @@ public sealed class WireMessageTests
     /// <summary>The first byte says which message is read, so that the bytes of a failure say all.</summary>
     [Fact]
     [FuzzTarget(typeof(MessageCodec))]
-    public void Broken_messages_are_read_or_refused() =>
+    public void Broken_messages_are_read_or_rejected() =>
         DecoderFuzz.Run<WireFormatException>(
             [
                 .. RaftRpcCapture

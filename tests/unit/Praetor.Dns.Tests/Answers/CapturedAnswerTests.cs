@@ -30,7 +30,7 @@ public sealed class CapturedAnswerTests
 
     [Theory]
     [MemberData(nameof(Captured))]
-    public void Answers_have_the_bytes_of_Consul(string id, long now)
+    public void Responses_have_the_bytes_of_Consul(string id, long now)
     {
         var catalog = new FakeCatalog();
         catalog.Add(

@@ -16,7 +16,7 @@ public sealed class ResponderTests
     private readonly FakeCatalog _catalog = new();
 
     [Fact]
-    public void Node_is_answered_with_its_address_and_its_metadata()
+    public void Node_gets_its_address_and_its_metadata()
     {
         _catalog.AddNode("foo", "10.1.0.1", ("empty", ""), ("key", "value"), ("rfc1035-x", "plain text"));
 
@@ -69,7 +69,7 @@ public sealed class ResponderTests
     [InlineData("dc2", true, "10.9.0.1", "10.9.0.2", 9080, "0a090002.addr.dc1.consul")]
     [InlineData("dc1", true, "10.1.0.1", "10.1.0.2", 80, "0a010002.addr.dc1.consul")]
     [InlineData("dc2", false, "10.1.0.1", "10.1.0.2", 80, "0a010002.addr.dc1.consul")]
-    public void Other_datacenters_have_their_addresses_for_the_WAN_where_that_is_configured(
+    public void Other_datacenters_get_WAN_addresses_if_translation_is_configured(
         string own,
         bool translates,
         string nodeAddress,
@@ -107,7 +107,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Meta_data_is_left_out_of_addresses_where_that_is_configured()
+    public void Node_metadata_is_omitted_from_address_responses_if_configured()
     {
         _catalog.AddNode("foo", "10.1.0.1", ("key", "value"));
         var settings = Client.Settings with { NodeMetaTxt = false };
@@ -121,7 +121,7 @@ public sealed class ResponderTests
     [InlineData(" a ", "v", "` a` =v")]
     [InlineData("a`", "v", "a``=v")]
     [InlineData("RFC1035-a", "a=b", "a=b")]
-    public void Meta_data_is_written_as_RFC_1464_has_it(string key, string value, string text)
+    public void Node_metadata_is_encoded_as_in_RFC_1464(string key, string value, string text)
     {
         _catalog.AddNode("foo", "10.1.0.1", (key, value));
 
@@ -129,7 +129,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Node_without_a_record_of_the_asked_type_gets_an_empty_answer_without_SOA()
+    public void Node_without_a_record_of_the_asked_type_gets_an_empty_response_without_SOA()
     {
         _catalog.AddNode("foo", "10.1.0.1");
         _catalog.AddNode("six", "2001:db8::1");
@@ -145,7 +145,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Node_whose_address_is_an_external_host_name_is_answered_with_a_CNAME()
+    public void Node_whose_address_is_an_external_host_name_gets_a_CNAME()
     {
         _catalog.AddNode("ext", "www.example.org");
 
@@ -263,7 +263,7 @@ public sealed class ResponderTests
     [InlineData("web.service.dc2.consul")]
     [InlineData("foo.node.dc2.consul")]
     [InlineData("consul")]
-    public void Unknown_name_is_answered_with_NXDOMAIN(string name)
+    public void Unknown_name_gets_NXDOMAIN(string name)
     {
         _catalog.Add("foo", "10.1.0.1", "web", 80);
 
@@ -275,7 +275,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Service_is_answered_with_each_address_of_its_instances_once()
+    public void Service_gets_each_address_of_its_instances_once()
     {
         _catalog.Add("a", "10.1.0.1", "web", 80);
         _catalog.Add("b", "10.1.0.2", "web", 81, HealthStatus.Warning);
@@ -294,7 +294,7 @@ public sealed class ResponderTests
 
     /// <summary>A service that has only IPv4 addresses is answered by a loop of its own.</summary>
     [Fact]
-    public void An_IPv4_address_that_two_instances_share_is_answered_once()
+    public void An_IPv4_address_that_two_instances_share_gets_a_response_once()
     {
         _catalog.Add("a", "10.1.0.1", "web", 80);
         _catalog.Add("b", "10.1.0.2", "web", 80);
@@ -325,7 +325,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Services_name_their_nodes_or_their_own_addresses()
+    public void SRV_targets_name_the_node_or_the_address_of_the_service()
     {
         var node = _catalog.AddNode("a", "10.1.0.1", ("k", "v"));
         var weights = new Weights { Passing = 5, Warning = 2 };
@@ -441,7 +441,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void SOA_and_NS_answers_name_the_servers()
+    public void SOA_and_NS_responses_name_the_servers()
     {
         _catalog.Add("alpha", "127.0.0.1", "consul", 8300);
         _catalog.Add("under_score", "127.0.0.2", "consul", 8300);
@@ -459,7 +459,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Query_in_the_alternative_domain_is_answered_with_names_of_that_domain()
+    public void Query_in_the_alternative_domain_gets_names_of_that_domain()
     {
         _catalog.Add("a", "10.1.0.1", "web", 80);
         var settings = Client.Settings with { AltDomain = "alt.test." };
@@ -474,7 +474,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Addr_name_is_answered_with_the_address_that_it_encodes()
+    public void Addr_name_gets_the_address_that_it_encodes()
     {
         var a = Ask("0a010001.addr.consul", RecordType.A);
         Assert.Equal(["0a010001.addr.consul. 0 A 10.1.0.1"], a.Answers);
@@ -491,7 +491,7 @@ public sealed class ResponderTests
 
     /// <summary>Bug: the agent relied on the server to leave them out.</summary>
     [Fact]
-    public void Critical_instances_that_a_server_of_Consul_sends_are_left_out()
+    public void Critical_instances_that_a_server_of_Consul_sends_are_omitted()
     {
         _catalog.IsConsul = true;
         _catalog.Add("a", "10.1.0.1", "web", 80, HealthStatus.Passing);
@@ -535,7 +535,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Domain_is_answered_in_lower_case()
+    public void Domain_gets_a_response_in_lower_case()
     {
         _catalog.AddNode("foo", "10.1.0.1");
         var client = new Client(_catalog, Client.Settings with { Domain = "Corp.EXAMPLE." });
@@ -547,7 +547,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Names_outside_our_zones_are_refused_without_recursors()
+    public void Names_outside_our_zones_are_rejected_without_recursors()
     {
         var response = Ask("example.com", RecordType.A, edns: 4096);
 
@@ -556,7 +556,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Zone_transfers_and_other_opcodes_are_answered_as_not_implemented()
+    public void Zone_transfers_and_other_opcodes_get_NOTIMP()
     {
         Assert.Equal((4, "qr aa rd"), (Ask("consul", RecordType.Axfr).Code, Ask("consul", RecordType.Axfr).Flags));
 
@@ -567,7 +567,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Error_of_a_server_is_answered_with_SERVFAIL()
+    public void Error_of_a_server_gets_SERVFAIL()
     {
         _catalog.Error = new RpcError(RpcErrorCode.NoLeader, WellKnownErrors.NoLeader);
 
@@ -580,7 +580,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void An_answer_that_is_too_old_is_asked_for_again_from_the_leader()
+    public void Stale_result_that_is_too_old_is_read_again_from_the_leader()
     {
         _catalog.Add("a", "10.1.0.1", "web", 80);
         _catalog.LastContact = TimeSpan.FromMinutes(2);
@@ -606,7 +606,7 @@ public sealed class ResponderTests
     [InlineData("", "10.0.0.9", "")]
     [InlineData("0007000118000a0102", "10.1.2.0", " 00080007000118180a0102")]
     [InlineData("000a00023000200100000db8", "2001:0:db8::", " 0008000a00023030200100000db8")]
-    public void A_prepared_query_is_answered_for_its_client(string subnet, string client, string returned)
+    public void Prepared_query_is_executed_with_the_address_of_the_DNS_client(string subnet, string client, string returned)
     {
         var instance = _catalog.Add("a", "10.1.0.1", "web", 80);
         _catalog.Queries["near"] = new PreparedQueryExecuteResponse { Service = "web", Nodes = [instance] };
@@ -624,7 +624,7 @@ public sealed class ResponderTests
     [Theory]
     [InlineData("9s", 9)]
     [InlineData("", 30)]
-    public void The_answer_of_a_prepared_query_keeps_its_order_and_has_its_TTL(string configured, int ttl)
+    public void The_response_of_a_prepared_query_keeps_its_order_and_has_its_TTL(string configured, int ttl)
     {
         var nodes = Enumerable
             .Range(0, 5)
@@ -649,7 +649,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Prepared_query_without_results_is_answered_with_NXDOMAIN()
+    public void Prepared_query_without_results_gets_NXDOMAIN()
     {
         _catalog.Queries["none"] = new PreparedQueryExecuteResponse { Service = "web" };
 
@@ -662,7 +662,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Virtual_name_is_answered_with_an_A_record_for_any_query_type()
+    public void Virtual_name_gets_an_A_record_for_any_query_type()
     {
         _catalog.VirtualIPs["web"] = "240.0.0.1";
         var settings = Client.Settings with { NodeTtl = 5 };
@@ -681,7 +681,7 @@ public sealed class ResponderTests
     [InlineData(0x0100, 0x8500)]
     [InlineData(0x0110, 0x8510)]
     [InlineData(0x0120, 0x8500)]
-    public void Answer_copies_the_RD_and_CD_flags_of_the_query(int asked, int answered)
+    public void Response_copies_the_RD_and_CD_flags_of_the_query(int asked, int answered)
     {
         _catalog.AddNode("foo", "10.1.0.1");
         var query = Client.Query("foo.node.consul", RecordType.A);
@@ -693,7 +693,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Every_order_of_instances_comes_up()
+    public void Shuffling_produces_every_order_of_the_instances()
     {
         for (var i = 0; i < 3; i++)
         {
@@ -710,7 +710,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void An_answer_costs_no_allocation_for_its_records()
+    public void A_response_costs_no_allocation_for_its_records()
     {
         // Goal: nothing of ours on the heap. Method: a server that always gives the same complete answer. A debug build
         // has the state of an async method there, once a question.

@@ -23,7 +23,7 @@ public sealed class TrimmingTests
     );
 
     [Fact]
-    public void No_answer_is_longer_than_the_client_takes() =>
+    public void Response_never_exceeds_the_size_that_the_client_accepts() =>
         Cases.Sample(
             it =>
             {
@@ -47,7 +47,7 @@ public sealed class TrimmingTests
         );
 
     [Fact]
-    public void Trimmed_answer_keeps_only_the_extra_records_of_its_remaining_targets() =>
+    public void Trimmed_response_keeps_only_the_extra_records_of_its_remaining_targets() =>
         Cases
             .Where(it => it.Type == RecordType.Srv)
             .Sample(
@@ -98,7 +98,7 @@ public sealed class TrimmingTests
     [Theory]
     [InlineData(0, 2)]
     [InlineData(4096, 2)]
-    public void Addresses_have_a_limit_of_their_own(int edns, int count)
+    public void Address_records_have_their_own_limit(int edns, int count)
     {
         var it = new Case(20, 5, 0, edns, RecordType.A, 5, false, false);
         var settings = it.Settings with { ARecordLimit = 2 };
@@ -110,7 +110,7 @@ public sealed class TrimmingTests
     }
 
     [Fact]
-    public void Answer_is_trimmed_to_512_bytes_by_its_uncompressed_size()
+    public void Response_is_trimmed_to_512_bytes_by_its_uncompressed_size()
     {
         var it = new Case(
             Instances: 9,
@@ -130,7 +130,7 @@ public sealed class TrimmingTests
     }
 
     [Fact]
-    public void A_large_answer_fits_into_a_TCP_message()
+    public void A_large_response_fits_into_a_TCP_message()
     {
         // Names of this length do not fit for 1024 services, so it is the size that limits.
         var it = new Case(1500, 50, 0, 0, RecordType.Srv, 3, EnableTruncate: true, DisableCompression: true);
@@ -189,7 +189,7 @@ public sealed class TrimmingTests
     /// RFC 6891 section 6.1.1: a server that understands EDNS answers it with an OPT record. Consul leaves it out here.
     /// </summary>
     [Fact]
-    public void Trimmed_answer_keeps_its_OPT_record()
+    public void Trimmed_response_keeps_its_OPT_record()
     {
         var catalog = new FakeCatalog();
         for (var i = 0; i < 100; i++)

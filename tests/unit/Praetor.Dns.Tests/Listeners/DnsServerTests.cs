@@ -38,7 +38,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Questions_over_UDP_are_answered()
+    public async Task Queries_over_UDP_get_responses()
     {
         using var client = Connect(SocketType.Dgram);
         for (ushort id = 1; id <= 20; id++)
@@ -89,7 +89,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     [Theory]
     [InlineData("0.0.0.0")]
     [InlineData("::")]
-    public async Task A_listener_on_all_addresses_answers_from_the_one_that_was_asked(string wildcard)
+    public async Task Wildcard_listener_responds_from_the_address_that_received_the_query(string wildcard)
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux is asked for the address.");
         await using var server = Create(new IPEndPoint(IPAddress.Parse(wildcard), 0));
@@ -104,7 +104,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Many_questions_on_one_TCP_connection_are_answered_in_order()
+    public async Task Many_queries_on_one_TCP_connection_get_responses_in_order()
     {
         using var client = Connect(SocketType.Stream);
         for (ushort id = 1; id <= 3; id++)
@@ -144,7 +144,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_question_in_pieces_is_answered_when_it_is_whole()
+    public async Task A_query_in_pieces_gets_a_response_when_it_is_whole()
     {
         using var client = Connect(SocketType.Stream);
         foreach (var piece in Prefixed(Client.Query("web.service.consul", RecordType.A)).Chunk(5))
@@ -156,7 +156,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Slow_answer_of_a_server_delays_no_other_question()
+    public async Task Slow_response_of_a_server_delays_no_other_query()
     {
         using var waiting = Connect(SocketType.Dgram);
         using var other = Connect(SocketType.Dgram);
@@ -174,7 +174,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Changed_settings_apply_to_the_next_question()
+    public async Task Changed_settings_apply_to_the_next_query()
     {
         using var udp = Connect(SocketType.Dgram);
         using var tcp = Connect(SocketType.Stream);
@@ -191,7 +191,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Server_stops_without_waiting_for_pending_questions()
+    public async Task Server_stops_without_waiting_for_pending_queries()
     {
         using var client = Connect(SocketType.Stream);
         _catalog.Delay = new TaskCompletionSource();

@@ -18,7 +18,7 @@ public sealed class DnsFuzzTests
     [Fact]
     [FuzzTarget(typeof(QueryMessage))]
     [FuzzTarget(typeof(Zones))]
-    public void Decoder_survives_broken_questions() =>
+    public void Decoder_survives_broken_queries() =>
         DecoderFuzz.Run(
             [.. Capture.All.Select(static it => it.Question)],
             static bytes =>
@@ -35,7 +35,7 @@ public sealed class DnsFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(ReplyMessage))]
-    public void Decoder_survives_broken_answers()
+    public void Decoder_survives_broken_responses()
     {
         var captures = Capture.All.ToList();
         var compressed = new RecursorResponse(Client.Settings);

@@ -107,7 +107,7 @@ public sealed class MessageWriterTests
     [InlineData("a..b")]
     [InlineData(".a")]
     [InlineData("0123456789012345678901234567890123456789012345678901234567890123.b")]
-    public void Name_with_an_empty_or_overlong_label_is_refused(string text) => Assert.Null(DnsName.FromText(text));
+    public void Name_with_an_empty_or_overlong_label_is_rejected(string text) => Assert.Null(DnsName.FromText(text));
 
     [Fact]
     public void A_name_has_255_bytes_at_most()

@@ -10,7 +10,7 @@ namespace Praetor.Dns.Tests.Messages;
 public sealed class QueryMessageTests
 {
     [Fact]
-    public void A_captured_question_is_read()
+    public void A_captured_query_is_read()
     {
         var capture = Capture.Of("dns/0009");
 
@@ -22,7 +22,7 @@ public sealed class QueryMessageTests
     }
 
     [Fact]
-    public void Every_captured_question_is_read_and_every_answer_is_ignored() =>
+    public void Every_captured_query_is_read_and_every_response_is_ignored() =>
         Assert.All(
             Capture.All,
             capture =>
@@ -47,7 +47,7 @@ public sealed class QueryMessageTests
     }
 
     [Fact]
-    public void A_question_that_is_cut_off_anywhere_is_refused()
+    public void A_query_that_is_cut_off_anywhere_is_rejected()
     {
         var query = Client.Query("web.service.consul", RecordType.A, 4096, option: [0, 8, 0, 7, 0, 1, 24, 0, 10, 1, 2]);
         for (var length = QueryMessage.HeaderLength; length < query.Length; length++)
@@ -59,7 +59,7 @@ public sealed class QueryMessageTests
     }
 
     [Fact]
-    public void A_question_with_a_pointer_is_refused()
+    public void A_query_with_a_pointer_is_rejected()
     {
         byte[] query = [0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0xC0, 12, 0, 1, 0, 1];
 
@@ -67,7 +67,7 @@ public sealed class QueryMessageTests
     }
 
     [Fact]
-    public void Any_packet_gets_a_well_formed_answer_or_no_answer()
+    public void Any_packet_gets_a_well_formed_response_or_no_response()
     {
         // Goal: no packet breaks the agent. Method: captured questions with bytes changed, cut and added, and noise.
         var catalog = new FakeCatalog();

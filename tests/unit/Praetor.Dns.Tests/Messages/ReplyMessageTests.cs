@@ -28,7 +28,7 @@ public sealed class ReplyMessageTests
     [InlineData(5, 2)] // two questions
     [InlineData(13, (byte)'x')] // another name
     [InlineData(30, 28)] // another type
-    public void Reply_that_does_not_match_the_question_is_rejected(int position, byte value)
+    public void Reply_that_does_not_match_the_query_is_rejected(int position, byte value)
     {
         var reply = Reply.ToHosts(Question);
         Assert.True(ReplyMessage.Answers(reply, Question));
@@ -77,7 +77,7 @@ public sealed class ReplyMessageTests
     /// Goal: no recursor can make the reader fail or run without end. Method: change and cut a good answer.
     /// </summary>
     [Fact]
-    public void Damaged_answers_are_read_as_far_as_they_go()
+    public void Damaged_responses_are_read_up_to_the_damage()
     {
         var good = Reply.ToHosts(Question);
         Gen.Select(

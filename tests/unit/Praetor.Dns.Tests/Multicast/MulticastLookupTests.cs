@@ -14,7 +14,7 @@ public sealed class MulticastLookupTests
     /// Two instances on hosts of their own; a message that cannot be read, and one about another question.
     /// </summary>
     [Fact]
-    public async Task Each_instance_that_answers_is_found_once()
+    public async Task Each_instance_that_responds_is_found_once()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         using var responder = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);

@@ -69,7 +69,7 @@ public sealed class NameGrammarTests
     [InlineData("_web._v1.consul", "service web #v1 @dc1")]
     [InlineData("_web._tcp.dc2.consul", "service web @dc2")]
     [InlineData("web.consul", "nothing")]
-    public void Names_of_RFC_2782_need_no_kind_for_SRV(string name, string meaning)
+    public void SRV_query_with_an_RFC_2782_name_needs_no_service_label(string name, string meaning)
     {
         Assert.Equal(meaning, Describe(Read(name, RecordType.Srv)));
     }
@@ -89,7 +89,7 @@ public sealed class NameGrammarTests
     [InlineData("api-main", 40)]
     [InlineData("api-main-2", 50)]
     [InlineData("other", 5)]
-    public void Service_ttls_go_by_name_then_longest_prefix(string service, uint ttl)
+    public void Service_TTL_is_chosen_by_exact_name_and_then_by_longest_prefix(string service, uint ttl)
     {
         var ttls = new ServiceTtls(
             new SortedList<string, uint>

@@ -26,7 +26,7 @@ public sealed class RecursorTests
     [InlineData("www.example.org", nameof(Transport.Udp))]
     [InlineData("www.example.org", nameof(Transport.Tcp))]
     [InlineData("9.9.9.9.in-addr.arpa", nameof(Transport.Udp))]
-    public async Task Question_outside_our_zones_gets_the_answer_of_the_recursor(string name, string transport)
+    public async Task Query_outside_our_zones_gets_the_response_of_the_recursor(string name, string transport)
     {
         await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
         var question = Client.Query(name, RecordType.A, id: 77);
@@ -38,7 +38,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task The_next_recursor_is_asked_where_one_refuses_fails_or_is_silent()
+    public async Task The_next_recursor_is_asked_where_one_rejects_fails_or_is_silent()
     {
         await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
         await using var silent = new StubRecursor(_ =>
@@ -57,7 +57,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task Question_gets_SERVFAIL_when_every_recursor_refuses()
+    public async Task Query_gets_SERVFAIL_when_every_recursor_rejects()
     {
         await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
 
@@ -71,7 +71,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task An_answer_that_belongs_to_another_question_is_ignored()
+    public async Task A_response_that_belongs_to_another_query_is_ignored()
     {
         await using var recursor = new StubRecursor(static question =>
         {
@@ -112,7 +112,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task Question_for_any_type_gets_all_records_of_a_host_elsewhere()
+    public async Task ANY_query_gets_all_records_of_an_external_host()
     {
         await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
         _catalog.AddNode("ext", "www.example.org");
@@ -123,7 +123,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public void Answer_of_a_recursor_is_compressed_as_the_configuration_says()
+    public void Response_of_a_recursor_is_compressed_as_the_configuration_says()
     {
         static byte[] PassOn(byte[] reply, bool disableCompression, int sizeMax = 512)
         {
@@ -144,7 +144,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task Questions_beyond_the_bound_fail_at_once_and_delay_no_others()
+    public async Task Queries_above_the_concurrency_limit_fail_at_once_and_delay_no_others()
     {
         await using var silent = new StubRecursor(static _ => []);
         var settings = Client.Settings with

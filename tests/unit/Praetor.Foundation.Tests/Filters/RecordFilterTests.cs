@@ -77,7 +77,7 @@ public sealed class RecordFilterTests
     }
 
     [Fact]
-    public void Regular_expressions_are_bounded_together()
+    public void Size_limit_applies_to_all_regular_expressions_of_a_filter_together()
     {
         const string Large = "Name matches \"(a?){1000}\"";
 
@@ -89,7 +89,7 @@ public sealed class RecordFilterTests
     }
 
     [Fact]
-    public void Work_of_reading_regular_expressions_is_bounded_together() =>
+    public void Parsing_limit_applies_to_all_regular_expressions_of_a_filter_together() =>
         Assert.Equal(
             "the regular expressions are too large together",
             ErrorOf(string.Join(" or ", Enumerable.Repeat(@"Name matches `(?i)\pL`", 100)))
@@ -99,7 +99,7 @@ public sealed class RecordFilterTests
     [InlineData("Size == 4", 3, false)]
     [InlineData("Name matches `a`", 1, false)]
     [InlineData("Size == 4", 200, true)]
-    public void Long_filters_are_large(string part, int times, bool isLarge) =>
+    public void Long_filter_is_marked_as_too_large_to_keep(string part, int times, bool isLarge) =>
         Assert.Equal(isLarge, Read(string.Join(" or ", Enumerable.Repeat(part, times))).IsLarge);
 
     [Fact]

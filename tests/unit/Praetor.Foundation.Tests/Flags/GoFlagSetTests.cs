@@ -53,7 +53,7 @@ public sealed class GoFlagSetTests
     }
 
     [Fact]
-    public void A_truth_value_does_not_take_the_next_argument()
+    public void Boolean_flag_does_not_consume_the_next_argument()
     {
         Assert.Equal(FlagOutcome.Parsed, _set.Parse(["-stale", "false", "-name=x"]));
         Assert.True(_stale.Value);
@@ -62,7 +62,7 @@ public sealed class GoFlagSetTests
     }
 
     [Fact]
-    public void A_truth_value_takes_what_follows_the_equals_sign()
+    public void Boolean_flag_takes_the_value_after_the_equals_sign()
     {
         Assert.Equal(FlagOutcome.Parsed, _set.Parse(["-stale=F"]));
         Assert.False(_stale.Value);
@@ -70,7 +70,7 @@ public sealed class GoFlagSetTests
     }
 
     [Fact]
-    public void A_text_takes_the_next_argument_even_if_it_looks_like_a_flag()
+    public void String_flag_takes_the_next_argument_even_if_it_looks_like_a_flag()
     {
         Assert.Equal(FlagOutcome.Parsed, _set.Parse(["-name", "-stale"]));
         Assert.Equal("-stale", _name.Value);
@@ -131,7 +131,7 @@ public sealed class GoFlagSetTests
         "invalid boolean value \"maybe\" for -stale: strconv.ParseBool: parsing \"maybe\": invalid syntax"
     )]
     [InlineData("-meta=x", "invalid value \"x\" for flag -meta: Missing \"=\" value in argument: x")]
-    public void Refusals_are_in_the_words_of_Go(string argument, string error)
+    public void Rejections_have_the_error_text_of_Go(string argument, string error)
     {
         Assert.Equal(FlagOutcome.Rejected, _set.Parse([argument]));
         Assert.Equal(error, _set.Error);
@@ -141,7 +141,7 @@ public sealed class GoFlagSetTests
     [InlineData("-h")]
     [InlineData("-help")]
     [InlineData("--help")]
-    public void Help_is_asked_for_unless_declared(string argument)
+    public void Help_flag_requests_help_unless_the_command_declares_that_flag(string argument)
     {
         Assert.Equal(FlagOutcome.Help, _set.Parse(["-stale", argument, "-bogus"]));
     }

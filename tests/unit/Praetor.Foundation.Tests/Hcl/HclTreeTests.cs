@@ -38,7 +38,7 @@ public sealed class HclTreeTests
     [InlineData("a = <<-EOF\n  one\n two\n    EOF\n", "{a: '  one\n two\n'}")]
     [InlineData("a = <<EOF\r\none\r\nEOF\r\n", "{a: 'one\n'}")]
     [InlineData("{\"a\": {\"b\": 1}}", "{a: {b: 1f}}")]
-    public void Reads_what_the_reader_of_HashiCorp_reads(string text, string tree)
+    public void Parser_gives_the_same_tree_as_the_HCL_parser_of_HashiCorp(string text, string tree)
     {
         Assert.True(HclTree.TryRead(text, out var node, out var error), error);
         Assert.Equal(tree, TreeText.Of(node));
@@ -64,7 +64,7 @@ public sealed class HclTreeTests
     [InlineData("a = b", "At 1:5: Unknown token: 1:5 IDENT b")]
     [InlineData("a = 12abc", "At 1:5: illegal number 12abc")]
     [InlineData("a = 99999999999999999999", "At 1:5: illegal number 99999999999999999999")]
-    public void Names_line_and_column_of_what_is_wrong(string text, string expected)
+    public void Error_has_the_line_and_the_column(string text, string expected)
     {
         Assert.False(HclTree.TryRead(text, out _, out var error));
         Assert.Equal(expected, error);
@@ -76,7 +76,7 @@ public sealed class HclTreeTests
     [InlineData("", "a \"b\" ")]
     [InlineData("{\"a\":", "[")]
     [InlineData("a = \"", "${")]
-    public void Nesting_without_end_is_refused_rather_than_followed(string start, string nested)
+    public void Excessive_nesting_is_rejected(string start, string nested)
     {
         var text = start + string.Concat(Enumerable.Repeat(nested, 100_000));
 

@@ -28,7 +28,7 @@ public sealed class JsonTreeTests
     [InlineData("'a'", "invalid character '\\'' looking for beginning of value")]
     [InlineData("\ufeff{}", "invalid character 'ï' looking for beginning of value")]
     [InlineData("[]", "json: cannot unmarshal array into Go value of type map[string]interface {}")]
-    public void Refusals_are_in_the_words_of_Go(string text, string expected)
+    public void Rejections_have_the_error_text_of_Go(string text, string expected)
     {
         Assert.False(JsonTree.TryRead(text, out _, out var error));
         Assert.Equal(expected, error);

@@ -34,7 +34,7 @@ public sealed class InterpolatedTextTests
     [InlineData("${bad", "parse error at 1:6: expected \"}\" but found end of string")]
     [InlineData("\n x${}", "parse error at 2:5: expected expression but found \"}\"")]
     [InlineData("${unknown.var} ${", "parse error at 1:18: expected expression but found end of string")]
-    public void Text_that_is_not_in_the_language_is_refused_with_its_place(string text, string words)
+    public void Syntax_error_is_rejected_with_its_position(string text, string words)
     {
         Assert.False(InterpolatedText.TryRender(text, Scope, out _, out var fault));
 
@@ -46,7 +46,7 @@ public sealed class InterpolatedTextTests
     [InlineData("${name.full}${nope(1)}", "1:15: unknown function called: nope")]
     [InlineData("${match(1, 2)}", "1:3: match: expected 1 arguments, got 2")]
     [InlineData("${1 / 0}", "1:6: divide by zero")]
-    public void Unknown_variable_or_function_is_refused_with_its_position(string text, string words)
+    public void Unknown_variable_or_function_is_rejected_with_its_position(string text, string words)
     {
         Assert.False(InterpolatedText.TryRender(text, Scope, out _, out var fault));
 
@@ -57,7 +57,7 @@ public sealed class InterpolatedTextTests
     [InlineData("${", "(", "1")]
     [InlineData("${", "!", "true")]
     [InlineData("", "${\"", "x")]
-    public void Deep_nesting_is_refused(string begin, string nested, string end)
+    public void Deep_nesting_is_rejected(string begin, string nested, string end)
     {
         var text = begin + string.Concat(Enumerable.Repeat(nested, 100_000)) + end;
 

@@ -15,7 +15,7 @@ public sealed class ByteBudgetTests
         _queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes: 1 << 30, BytesMax), _clock);
 
     [Fact]
-    public async Task Lone_client_may_use_everything_and_another_still_gets_a_little()
+    public async Task Single_client_may_use_the_whole_budget_but_another_client_still_gets_a_minimum()
     {
         using var large = ClaimOf("a");
         using var small = ClaimOf("b");

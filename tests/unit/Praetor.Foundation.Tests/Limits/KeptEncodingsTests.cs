@@ -7,7 +7,7 @@ public sealed class KeptEncodingsTests
 {
     /// <summary>Bug: one read of each service left 500 MB of JSON beside a state of 170 MB.</summary>
     [Fact]
-    public void Encodings_of_records_that_are_still_referenced_are_limited_in_sum()
+    public void Total_size_of_the_cached_encodings_is_limited()
     {
         var kept = new KeptEncodings<string, byte[]>(bytesMax: 250);
         string[] records = ["a", "b", "c", "d"];

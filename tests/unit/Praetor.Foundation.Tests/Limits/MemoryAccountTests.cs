@@ -77,7 +77,7 @@ public sealed class MemoryAccountTests
     }
 
     [Fact]
-    public void Renewal_has_room_whatever_invented_tokens_lock_queries_and_one_neighbour_have_taken()
+    public void Session_renewal_has_memory_despite_invented_tokens_lock_queries_and_a_greedy_client()
     {
         for (var number = 0; number < 100; number++)
         {
@@ -94,7 +94,7 @@ public sealed class MemoryAccountTests
     }
 
     [Fact]
-    public void Reserve_has_a_total_and_is_free_again_after_its_requests()
+    public void Reserve_is_limited_and_is_released_when_its_requests_finish()
     {
         Fill(Token("busy"), RequestKind.Brief);
         var first = Token("first").TryLease(RequestKind.Exempt, QueryBytes);

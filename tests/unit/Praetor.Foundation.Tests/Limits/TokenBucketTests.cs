@@ -9,7 +9,7 @@ public sealed class TokenBucketTests
     private readonly ManualClock _clock = new();
 
     [Fact]
-    public void A_burst_is_allowed_and_then_the_rate()
+    public void Bucket_allows_a_burst_and_then_limits_the_rate()
     {
         var bucket = new TokenBucket(2, 3, _clock);
 

@@ -72,7 +72,7 @@ public sealed class BackgroundTests : IDisposable
     }
 
     [Fact]
-    public async Task The_process_ends_also_if_the_exception_cannot_be_logged()
+    public async Task The_process_ends_even_if_the_exception_cannot_be_logged()
     {
         var bug = new InvariantException("Two and two are four.");
         _log.Logged = static () => throw new IOException("no log");

@@ -23,7 +23,7 @@ public sealed class BackoffTests
     public void Any_number_of_failures_gives_the_limit() => Assert.Equal(Doubling.Max, Doubling.After(int.MaxValue));
 
     [Fact]
-    public void Jitter_spreads_pauses_at_the_limit_and_exceeds_it_never()
+    public void Jitter_spreads_delays_at_the_limit_and_never_exceeds_it()
     {
         var jitter = new Jitter(new Random(1));
         var seconds = Enumerable.Range(0, 1000).Select(_ => Doubling.After(100, jitter).TotalSeconds).ToList();

@@ -20,5 +20,5 @@ public sealed class CipherSuiteNamesTests
     [InlineData("")]
     [InlineData("47")]
     [InlineData("DH-anon-AES128-SHA")]
-    public void Other_names_have_no_suite(string name) => Assert.Null(CipherSuiteNames.SuiteOf(name));
+    public void Unknown_name_has_no_cipher_suite(string name) => Assert.Null(CipherSuiteNames.SuiteOf(name));
 }

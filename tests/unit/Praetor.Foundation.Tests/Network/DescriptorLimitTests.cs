@@ -20,7 +20,7 @@ public sealed class DescriptorLimitTests
     }
 
     [Fact]
-    public void Refusals_are_logged_once_in_a_while_with_their_number()
+    public void Rejections_are_logged_once_in_a_while_with_their_number()
     {
         var clock = new ManualClock();
         using var log = new LogRecorder();

@@ -16,7 +16,7 @@ public sealed class GoDurationTests
     [InlineData("1.000000001s", 1_000_000_001)]
     [InlineData("2540400h10m10s", 9_145_440_610_000_000_000)]
     [InlineData("-9223372036854775808ns", long.MinValue)]
-    public void Reads_what_Go_reads(string text, long nanoseconds)
+    public void Durations_are_parsed_as_in_Go(string text, long nanoseconds)
     {
         Assert.True(GoDuration.TryParse(text, out var duration, out var error), error);
         Assert.Equal(nanoseconds, duration.Nanoseconds);
@@ -29,7 +29,7 @@ public sealed class GoDurationTests
     [InlineData("s", "time: invalid duration \"s\"")]
     [InlineData("-", "time: invalid duration \"-\"")]
     [InlineData("9223372036854775808ns", "time: invalid duration \"9223372036854775808ns\"")]
-    public void Refuses_with_the_words_of_Go(string text, string expected)
+    public void Invalid_duration_gets_the_error_text_of_Go(string text, string expected)
     {
         Assert.False(GoDuration.TryParse(text, out _, out var error));
         Assert.Equal(expected, error);
@@ -44,7 +44,7 @@ public sealed class GoDurationTests
     [InlineData(90_500_000_000, "1m30.5s")]
     [InlineData(259_200_000_000_000, "72h0m0s")]
     [InlineData(long.MinValue, "-2562047h47m16.854775808s")]
-    public void Writes_what_Go_writes(long nanoseconds, string expected)
+    public void Durations_are_formatted_as_in_Go(long nanoseconds, string expected)
     {
         Assert.Equal(expected, new GoDuration(nanoseconds).ToString());
     }

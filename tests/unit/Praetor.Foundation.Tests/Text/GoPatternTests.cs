@@ -15,7 +15,7 @@ public sealed class GoPatternTests
     [InlineData("a\\", "trailing backslash at end of expression: ``")]
     [InlineData("(?=a)b", "invalid or unsupported Perl syntax: `(?=`")]
     [InlineData("(a)\\1", "invalid escape sequence: `\\1`")]
-    public void A_wrong_expression_is_refused_in_the_words_of_Go(string text, string words)
+    public void A_wrong_expression_is_rejected_with_the_error_text_of_Go(string text, string words)
     {
         Assert.False(GoPattern.TryRead(text, out _, out var error));
 
@@ -34,7 +34,7 @@ public sealed class GoPatternTests
     [InlineData("(aaaaaaaaaaaa){1000}")]
     [InlineData("(abcdefghijklm){500}(abcdefghijklm){500}")]
     [InlineData("(|||||||||||||){1000}")]
-    public void Expression_that_expands_too_far_is_refused(string text)
+    public void Expression_that_expands_too_far_is_rejected(string text)
     {
         Assert.False(GoPattern.TryRead(text, out _, out var error));
 
@@ -48,7 +48,7 @@ public sealed class GoPatternTests
     [InlineData("[]{3000}]x{2}", "{xx")]
     [InlineData("\\{5000}", "{5000}")]
     [InlineData("{5000", "{5000")]
-    public void An_expression_that_people_write_is_taken(string text, string? match)
+    public void Typical_expressions_are_accepted(string text, string? match)
     {
         Assert.True(GoPattern.TryRead(text, out var pattern, out var error), error);
 
@@ -87,7 +87,7 @@ public sealed class GoPatternTests
     [InlineData("", "(", 1_000_000, "")]
     [InlineData(@"(?i)\Q", "k", 1_000_000, "")]
     [InlineData("a{1000}", "(?i)*", 900, "")]
-    public void An_expression_that_is_too_much_work_to_read_is_refused_early(
+    public void Expression_that_is_too_costly_to_parse_is_rejected_early(
         string head,
         string part,
         int times,

@@ -186,7 +186,7 @@ public sealed class Re2SyntaxTests
     /// meaning or nearly has one; the test's own time limit stands for "without end".
     /// </summary>
     [Fact(Timeout = 60_000)]
-    public async Task Any_text_is_either_read_or_refused()
+    public async Task Any_text_is_either_read_or_rejected()
     {
         for (var seed = 0; seed < 20_000; seed++)
         {

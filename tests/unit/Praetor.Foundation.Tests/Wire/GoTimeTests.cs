@@ -32,7 +32,7 @@ public sealed class GoTimeTests
     [InlineData("030000000ee299146d077e059e0000")]
     [InlineData("010000000ee299146d3b9aca000000")]
     [InlineData("010000000ee299146dffffffff0000")]
-    public void Malformed_binary_time_is_refused(string hex) =>
+    public void Malformed_binary_time_is_rejected(string hex) =>
         Assert.False(GoTime.TryRead(Convert.FromHexString(hex), out _));
 
     [Fact]

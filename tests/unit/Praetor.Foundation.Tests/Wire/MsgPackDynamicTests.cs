@@ -24,7 +24,7 @@ public sealed class MsgPackDynamicTests
     );
 
     [Fact]
-    public void A_tree_comes_back_as_it_was() =>
+    public void A_tree_survives_a_round_trip() =>
         Trees.Sample(tree =>
         {
             var bytes = Encode(tree);

@@ -36,7 +36,7 @@ public sealed class MsgPackReaderTests
     [InlineData("a2c3bc", "ü")]
     [InlineData("a2ff61", "\ufffda")]
     [InlineData("a0", "")]
-    public void A_text_reads_the_same_each_time(string hex, string text)
+    public void Reading_a_string_twice_gives_the_same_value(string hex, string text)
     {
         Assert.Equal(text, Reading(hex, (ref MsgPackReader reader) => reader.ReadString()));
         Assert.Equal(text, Reading(hex, (ref MsgPackReader reader) => reader.ReadString()));
@@ -68,18 +68,18 @@ public sealed class MsgPackReaderTests
     [InlineData("cd01", "msgpack: the end at byte 1")]
     [InlineData("cfffffffffffffffff", "msgpack: an integer that needs 64 bits and a sign at byte 0")]
     [InlineData("a161", "msgpack: code 0xa1 instead of an integer at byte 0")]
-    public void Invalid_integer_is_refused_with_its_offset(string hex, string message) =>
+    public void Invalid_integer_is_rejected_with_its_offset(string hex, string message) =>
         Rejects(hex, message, (ref MsgPackReader reader) => reader.ReadInt64());
 
     [Theory]
     [InlineData("ff", "msgpack: a negative integer at byte 0")]
-    public void Negative_value_is_refused_as_an_unsigned_integer(string hex, string message) =>
+    public void Negative_value_is_rejected_as_an_unsigned_integer(string hex, string message) =>
         Rejects(hex, message, (ref MsgPackReader reader) => reader.ReadUInt64());
 
     [Theory]
     [InlineData("ce80000000")]
     [InlineData("d3ffffffff7fffffff")]
-    public void Value_over_32_bits_is_refused_as_an_Int32(string hex) =>
+    public void Value_over_32_bits_is_rejected_as_an_Int32(string hex) =>
         Rejects(hex, "msgpack: an integer over 32 bits at byte 0", (ref MsgPackReader reader) => reader.ReadInt32());
 
     [Theory]
@@ -87,13 +87,13 @@ public sealed class MsgPackReaderTests
     [InlineData("a3", "msgpack: a length of 3 with 0 bytes left at byte 0")]
     [InlineData("da00", "msgpack: the end at byte 1")]
     [InlineData("01", "msgpack: code 0x01 instead of text or bytes at byte 0")]
-    public void Length_beyond_the_input_is_refused(string hex, string message) =>
+    public void Length_beyond_the_input_is_rejected(string hex, string message) =>
         Rejects(hex, message, (ref MsgPackReader reader) => reader.ReadString());
 
     [Theory]
     [InlineData("dfffffffff0102")]
     [InlineData("de00020102")]
-    public void Map_count_beyond_the_input_is_refused(string hex)
+    public void Map_count_beyond_the_input_is_rejected(string hex)
     {
         var rejection = Assert.Throws<WireFormatException>(() =>
             Reading(hex, (ref MsgPackReader reader) => reader.EnterMap())
@@ -103,7 +103,7 @@ public sealed class MsgPackReaderTests
     }
 
     [Fact]
-    public void A_count_without_elements_costs_no_memory()
+    public void Large_count_without_elements_allocates_no_memory()
     {
         var bytes = Convert.FromHexString("dd7fffffff01");
         var before = GC.GetAllocatedBytesForCurrentThread();
@@ -116,7 +116,7 @@ public sealed class MsgPackReaderTests
     }
 
     [Fact]
-    public void Nesting_deeper_than_the_limit_is_refused_where_it_would_recurse()
+    public void Nesting_deeper_than_the_limit_is_rejected_where_it_would_recurse()
     {
         var bytes = Enumerable.Repeat((byte)0x91, 100_000).Append((byte)0xc0).ToArray();
         Assert.Throws<WireFormatException>(() =>

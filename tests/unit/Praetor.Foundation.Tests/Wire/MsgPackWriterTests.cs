@@ -44,7 +44,7 @@ public sealed class MsgPackWriterTests
     [InlineData(255, "da00ff")]
     [InlineData(65_535, "daffff")]
     [InlineData(65_536, "db00010000")]
-    public void Text_and_bytes_are_of_the_old_raw_family(int length, string header)
+    public void Strings_and_bytes_use_the_raw_format_of_the_old_msgpack_specification(int length, string header)
     {
         var text = new string('x', length);
         var expected = header + Convert.ToHexStringLower(Encoding.UTF8.GetBytes(text));
@@ -58,7 +58,7 @@ public sealed class MsgPackWriterTests
     [InlineData(16, "de0010", "dc0010")]
     [InlineData(65_535, "deffff", "dcffff")]
     [InlineData(65_536, "df00010000", "dd00010000")]
-    public void Maps_and_arrays_say_their_count(int count, string map, string array)
+    public void Map_and_array_headers_contain_the_element_count(int count, string map, string array)
     {
         Assert.Equal(map, Written((ref MsgPackWriter writer) => writer.WriteMapHeader(count)));
         Assert.Equal(array, Written((ref MsgPackWriter writer) => writer.WriteArrayHeader(count)));

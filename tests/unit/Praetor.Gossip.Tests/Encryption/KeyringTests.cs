@@ -35,7 +35,7 @@ public sealed class KeyringTests
     }
 
     [Fact]
-    public void Invalid_key_operation_is_refused_in_memberlists_words()
+    public void Invalid_key_operation_is_rejected_with_the_error_text_of_memberlist()
     {
         var ring = Keyring.Create(A, []).Ring!;
 
@@ -55,7 +55,7 @@ public sealed class KeyringTests
     }
 
     [Fact]
-    public void Full_keyring_refuses_another_key()
+    public void Full_keyring_rejects_another_key()
     {
         var ring = Keyring.Create(A, []).Ring!;
         for (byte i = 1; i < Keyring.KeysMax; i++)

@@ -45,7 +45,7 @@ public sealed class GossipPoolTests
         });
 
     [Fact]
-    public void Member_that_leaves_is_left_and_one_that_stops_answering_is_failed() =>
+    public void Leaving_member_gets_the_status_left_and_a_silent_member_gets_the_status_failed() =>
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(3);
@@ -64,7 +64,7 @@ public sealed class GossipPoolTests
         });
 
     [Fact]
-    public void Lone_member_leaves_at_once_and_refuses_later_joins() =>
+    public void Lone_member_leaves_at_once_and_rejects_later_joins() =>
         _world.Run(async world =>
         {
             var alone = world.Start(1);
@@ -113,7 +113,7 @@ public sealed class GossipPoolTests
         });
 
     [Fact]
-    public void Event_reaches_every_member_once_and_an_oversized_one_is_refused() =>
+    public void Event_reaches_every_member_once_and_an_oversized_one_is_rejected() =>
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(3);
@@ -142,7 +142,7 @@ public sealed class GossipPoolTests
         });
 
     [Fact]
-    public void Query_returns_the_acknowledgements_and_answers_of_the_members() =>
+    public void Query_returns_the_acknowledgements_and_responses_of_the_members() =>
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(
@@ -294,7 +294,7 @@ public sealed class GossipPoolTests
         });
 
     [Fact]
-    public void A_disk_that_fails_costs_the_snapshot_and_not_the_pool_and_is_written_when_it_is_mended() =>
+    public void Pool_survives_a_failing_disk_and_writes_its_snapshot_when_the_disk_recovers() =>
         _world.Run(async world =>
         {
             var disk = new SimDisk(new Random(1));
@@ -335,7 +335,7 @@ public sealed class GossipPoolTests
     }
 
     [Fact]
-    public void Unread_events_are_dropped_and_reported_and_the_pool_goes_on() =>
+    public void Unread_events_are_dropped_and_reported_and_the_pool_continues() =>
         _world.Run(async world =>
         {
             var alone = world.Start(1);
@@ -402,7 +402,7 @@ public sealed class GossipPoolTests
         });
 
     [Fact]
-    public void Members_measure_what_memberlist_and_serf_do() =>
+    public void Members_report_the_metrics_of_memberlist_and_Serf() =>
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(3);

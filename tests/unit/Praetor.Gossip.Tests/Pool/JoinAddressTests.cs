@@ -37,7 +37,7 @@ public sealed class JoinAddressTests
     [InlineData("pool:+1", "strconv.ParseUint: parsing \"+1\": invalid syntax")]
     [InlineData("[::1]:x", "strconv.ParseUint: parsing \"x\": invalid syntax")]
     [InlineData("unknown", "lookup unknown: no such host")]
-    public async Task Invalid_address_is_refused_with_its_reason(string text, string reason)
+    public async Task Invalid_address_is_rejected_with_its_reason(string text, string reason)
     {
         var wrong = await Assert.ThrowsAsync<TransportException>(() =>
             JoinAddress.ResolveAsync(text, 8301, _names, CancellationToken.None).AsTask()

@@ -109,7 +109,7 @@ public sealed class MessageStreamTests
     [InlineData(100_000, 0, "127.0.0.2", false)]
     [InlineData(100_000, 16 << 20, "127.0.0.1", false)]
     [InlineData(100_000, 16 << 20, "127.0.0.2", true)]
-    public async Task Address_that_holds_the_budget_keeps_out_neither_small_messages_nor_other_addresses(
+    public async Task Address_that_has_used_up_the_budget_blocks_neither_small_messages_nor_other_addresses(
         int length,
         int budgetBytes,
         string from,

@@ -39,7 +39,7 @@ public sealed class PoolKeysTests
         });
 
     [Fact]
-    public void Key_operation_ends_with_the_last_answer_and_before_its_timeout() =>
+    public void Key_operation_ends_with_the_last_response_and_before_its_timeout() =>
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(2, Encrypted);
@@ -69,7 +69,7 @@ public sealed class PoolKeysTests
         });
 
     [Fact]
-    public void Refused_key_operation_is_reported_for_each_member_by_name() =>
+    public void Rejected_key_operation_is_reported_for_each_member_by_name() =>
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(2, Encrypted);

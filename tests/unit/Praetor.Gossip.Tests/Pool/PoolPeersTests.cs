@@ -50,7 +50,7 @@ public sealed class PoolPeersTests
         });
 
     [Fact]
-    public void Refused_stream_is_counted_also_if_its_sender_closes_without_reading() =>
+    public void Rejected_stream_is_counted_even_if_its_sender_closes_without_reading() =>
         _world.Run(async world =>
         {
             var member = world.Start(1);
@@ -64,7 +64,7 @@ public sealed class PoolPeersTests
     [Theory]
     [InlineData(uint.MaxValue)]
     [InlineData(20 * 1024 * 1024 + 1)]
-    public void A_frame_that_claims_to_be_larger_than_any_is_refused_at_once(uint length) =>
+    public void Frame_that_announces_more_than_the_maximum_size_is_rejected_at_once(uint length) =>
         _world.Run(async world =>
         {
             var member = world.Start(1);

@@ -24,7 +24,7 @@ public sealed class FloodTests
     }
 
     [Fact]
-    public void Recent_events_take_no_more_than_their_bytes_and_old_ones_make_room()
+    public void Old_events_are_evicted_when_the_recent_events_reach_their_byte_limit()
     {
         const int EventBytes = 8 * 1024;
         var ring = new RecentRing<byte[]>(static it => it.Length);
@@ -60,7 +60,7 @@ public sealed class FloodTests
     }
 
     [Fact]
-    public void Query_accepts_no_more_answers_than_the_pool_has_members()
+    public void Query_accepts_no_more_responses_than_the_pool_has_members()
     {
         var member = new GossipMember(_network, 1, SwimProfile.Lan);
         Assert.Null(member.Step(new SerfInput.StartQuery(1, "who", null) { Timeout = TimeSpan.FromSeconds(5) }));

@@ -9,7 +9,7 @@ public sealed class QueryFilterTests
     [Theory]
     [InlineData(10, true)]
     [InlineData(100, false)]
-    public void Expressions_are_limited_in_sum(int count, bool fits) =>
+    public void Expressions_are_limited_in_total(int count, bool fits) =>
         Assert.Equal(
             fits,
             QueryFilter.AllFit(

@@ -86,7 +86,7 @@ public sealed class SerfCodecTests
     [InlineData("0c80")]
     [InlineData("0480")]
     [InlineData("00dfffffffff")]
-    public void Malformed_messages_are_refused(string hex) =>
+    public void Malformed_messages_are_rejected(string hex) =>
         Assert.Null(SerfReader.TryDecode(Convert.FromHexString(hex)));
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class SerfCodecTests
     [FuzzTarget(typeof(SerfPushPull))]
     [FuzzTarget(typeof(TagsCodec))]
     [FuzzTarget(typeof(QueryFilter))]
-    public void Broken_serf_messages_are_refused_as_such() =>
+    public void Broken_serf_messages_cause_only_the_expected_exception() =>
         DecoderFuzz.Run<GossipFormatException>(
             CapturedMessages(),
             static bytes =>

@@ -61,7 +61,7 @@ public sealed class SnapshotFileTests
     public void Other_lines_are_ignored(string line) => Assert.Null(SnapshotLine.Parse(line));
 
     [Fact]
-    public void A_line_that_a_crash_cut_off_is_left_out()
+    public void A_line_that_a_crash_cut_off_is_omitted()
     {
         var disk = DiskWith(Encoding.UTF8.GetBytes("clock: 5\nalive: n2 10.0.0.2:7946\nclock: 6"));
         using (var file = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false))

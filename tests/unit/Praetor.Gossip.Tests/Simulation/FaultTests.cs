@@ -84,7 +84,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void An_idle_node_sends_a_probe_and_an_answer_in_a_second()
+    public void Idle_node_sends_one_probe_and_one_ack_per_second()
     {
         var network = SimPool.Settled(1, 30, SwimProfile.Lan);
         var time = SimPool.Idle(network, TimeSpan.FromMinutes(2));

@@ -17,7 +17,7 @@ public sealed class HostilePeerTests
     [Theory]
     [InlineData("serf-plain", 1)]
     [InlineData("lan-consul", 2)]
-    public void Mutated_traffic_does_not_bring_a_member_down_nor_lets_it_grow_without_bound(string pool, int seed)
+    public void Mutated_traffic_neither_crashes_a_member_nor_makes_its_memory_grow_without_bound(string pool, int seed)
     {
         var network = new GossipNetwork(seed);
         var member = new GossipMember(network, 1, SwimProfile.Lan) { OnEvent = static _ => { } };
@@ -47,7 +47,7 @@ public sealed class HostilePeerTests
     }
 
     [Fact]
-    public void Broken_traffic_of_every_pool_is_survived()
+    public void Members_survive_corrupted_traffic_in_every_kind_of_pool()
     {
         // A slice of what the scenario gossip-fuzz does a million times, which measures memory too.
         foreach (var fuzz in GossipFuzz.OfAllPools(seed: 7))
@@ -113,7 +113,7 @@ public sealed class HostilePeerTests
     }
 
     [Fact]
-    public void Malformed_key_query_is_answered_with_a_failure()
+    public void Malformed_key_query_gets_a_failure()
     {
         var network = new GossipNetwork(1);
         var ring = Keyring.Create(new byte[16], []).Ring!;

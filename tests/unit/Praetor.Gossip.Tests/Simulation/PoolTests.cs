@@ -27,7 +27,7 @@ public sealed class PoolTests
     }
 
     [Fact]
-    public void A_member_that_leaves_has_left_and_one_that_crashes_has_failed()
+    public void Leaving_member_gets_the_status_left_and_a_crashed_member_gets_the_status_failed()
     {
         var members = Joined(6);
         members[1].Step(new SerfInput.Leave());
@@ -272,7 +272,7 @@ public sealed class PoolTests
     }
 
     [Fact]
-    public void An_event_that_is_too_large_is_refused_in_serfs_words()
+    public void An_event_that_is_too_large_is_rejected_with_the_error_text_of_serf()
     {
         var member = new GossipMember(_network, 1, SwimProfile.Lan);
 
@@ -335,7 +335,7 @@ public sealed class PoolTests
     }
 
     [Fact]
-    public void Queries_and_answers_have_their_limits()
+    public void Queries_and_responses_have_size_limits()
     {
         var members = Joined(2);
         Assert.Equal(

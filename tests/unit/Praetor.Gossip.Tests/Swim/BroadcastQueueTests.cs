@@ -55,7 +55,7 @@ public sealed class BroadcastQueueTests
     }
 
     [Fact]
-    public void Over_its_depth_the_queue_drops_what_was_sent_most_often()
+    public void Full_queue_drops_the_message_that_was_sent_most_often()
     {
         var queue = new BroadcastQueue(() => 9, () => 2);
         queue.Add("a", new byte[] { 1 });

@@ -16,7 +16,7 @@ public class GossiperTests
     };
 
     [Fact]
-    public void A_node_alone_has_no_deadline()
+    public void Single_node_needs_no_gossip_timer()
     {
         var bench = new SwimBench(OnlyGossip);
         bench.Pass(TimeSpan.FromSeconds(1));

@@ -44,7 +44,7 @@ public sealed class MemberClaimsTests
     }
 
     [Fact]
-    public void Node_that_the_delegate_refuses_is_not_added()
+    public void Node_that_the_delegate_rejects_is_not_added()
     {
         var bench = new SwimBench { IsAdmitting = false };
         bench.Hear(Alive(2));
@@ -65,7 +65,7 @@ public sealed class MemberClaimsTests
     }
 
     [Fact]
-    public void A_death_of_this_node_is_refuted_too()
+    public void Node_refutes_a_message_that_declares_it_dead()
     {
         var bench = WithNodes(2);
         bench.Hear(Dead(1, from: 2));
@@ -182,7 +182,7 @@ public sealed class MemberClaimsTests
     }
 
     [Fact]
-    public void The_name_of_a_node_that_left_may_be_taken_at_once_and_of_a_dead_one_later()
+    public void Name_of_a_left_node_is_free_at_once_and_that_of_a_dead_node_later()
     {
         var bench = WithNodes(3);
         bench.Hear(Dead(2, from: 2), Dead(3, from: 2));

@@ -7,7 +7,7 @@ namespace Praetor.Gossip.Tests.Swim;
 public sealed class MemberTableTests
 {
     [Fact]
-    public void After_any_additions_and_removals_a_node_is_found_by_its_name_and_is_in_the_order_once()
+    public void Table_finds_each_node_by_name_and_lists_it_once_after_any_additions_and_removals()
     {
         var random = new Random(1);
         var table = new MemberTable("self", random);

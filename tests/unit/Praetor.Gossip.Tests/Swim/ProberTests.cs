@@ -10,7 +10,7 @@ public sealed class ProberTests
     private static readonly SwimProfile Probing = Quiet with { ProbeInterval = TimeSpan.FromSeconds(1) };
 
     [Fact]
-    public void A_ping_that_is_answered_gives_a_round_trip()
+    public void Acknowledged_ping_reports_its_round_trip_time()
     {
         var bench = WithNodes(2, Probing);
         var ping = PingTo(bench, 2);
@@ -98,7 +98,7 @@ public sealed class ProberTests
     }
 
     [Fact]
-    public void Node_that_answers_only_over_streams_stays_alive_and_causes_a_notice()
+    public void Node_that_responds_only_over_streams_stays_alive_and_causes_a_notice()
     {
         var bench = WithNodes(2, Probing);
         var (silent, sequence) = NextProbe(bench);
@@ -161,7 +161,7 @@ public sealed class ProberTests
     }
 
     [Fact]
-    public void Unanswered_indirect_ping_is_answered_with_a_nack()
+    public void Unanswered_indirect_ping_gets_a_nack()
     {
         var bench = WithNodes(3);
         bench.Hear(IndirectPing(40));

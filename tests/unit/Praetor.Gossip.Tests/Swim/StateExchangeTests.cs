@@ -25,7 +25,7 @@ public sealed class StateExchangeTests
     }
 
     [Fact]
-    public void Push_pull_is_answered_with_the_local_state_before_the_remote_one_is_merged()
+    public void Push_pull_gets_the_local_state_before_the_remote_one_is_merged()
     {
         var bench = new SwimBench();
         bench.Step(new SwimInput.StreamRequested(3, State(Node(2))));
@@ -67,7 +67,7 @@ public sealed class StateExchangeTests
     }
 
     [Fact]
-    public void A_pool_that_is_refused_is_not_merged()
+    public void A_pool_that_is_rejected_is_not_merged()
     {
         var bench = new SwimBench { MergeRejection = "another datacenter" };
         bench.Step(new SwimInput.Join(1, At(2)));
@@ -133,7 +133,7 @@ public sealed class StateExchangeTests
     }
 
     [Fact]
-    public void User_messages_and_pings_over_streams_are_taken()
+    public void User_messages_and_pings_are_accepted_over_streams()
     {
         var bench = WithNodes(2);
         bench.Step(new SwimInput.StreamRequested(1, new SwimMessage.User(new byte[] { 0xab })));

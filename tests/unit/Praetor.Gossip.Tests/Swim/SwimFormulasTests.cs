@@ -73,7 +73,7 @@ public sealed class SwimFormulasTests
         Assert.Equal(TimeSpan.FromSeconds(seconds), SwimFormulas.PushPullInterval(TimeSpan.FromSeconds(30), nodes));
 
     [Fact]
-    public void The_health_score_stays_within_its_bounds_and_scales()
+    public void Health_score_stays_within_its_bounds_and_scales_the_timeouts()
     {
         var awareness = new Awareness(8);
         awareness.Apply(-3);

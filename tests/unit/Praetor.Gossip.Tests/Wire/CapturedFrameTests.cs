@@ -68,7 +68,7 @@ public sealed class CapturedFrameTests
     [InlineData("serf-plain")]
     [InlineData("serf-mllabel")]
     [InlineData("serf-mlnocomp")]
-    public void Packets_of_the_same_messages_are_the_same_bytes(string pool)
+    public void Encoded_packets_equal_the_captured_bytes(string pool)
     {
         var codec = new PacketCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
         var prefix = Label.OverheadOf(Capture.Options(pool).Label);
@@ -83,7 +83,7 @@ public sealed class CapturedFrameTests
     [InlineData("serf-plain")]
     [InlineData("serf-mllabel")]
     [InlineData("serf-mlnocomp")]
-    public void Streams_of_the_same_message_are_the_same_bytes(string pool)
+    public void Encoded_streams_equal_the_captured_bytes(string pool)
     {
         var codec = new StreamCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
         foreach (var frame in Capture.Frames(pool).Where(frame => frame.Kind != FrameKind.Packet))

@@ -25,7 +25,7 @@ public sealed class GossipFuzzTests
     [FuzzTarget(typeof(PacketCodec))]
     [FuzzTarget(typeof(Compound))]
     [FuzzTarget(typeof(Label))]
-    public void Broken_packets_are_refused_as_such(string pool)
+    public void Broken_packets_cause_only_the_expected_exception(string pool)
     {
         var codec = new PacketCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
         var corpus = Capture.Frames(pool).Where(frame => frame.Kind == FrameKind.Packet).Select(frame => frame.Raw);
@@ -34,7 +34,7 @@ public sealed class GossipFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(PacketFrames))]
-    public void Broken_frames_of_a_tunnel_are_refused_as_such()
+    public void Broken_frames_of_a_tunnel_cause_only_the_expected_exception()
     {
         var packets = Capture.Frames("lan-consul").Where(frame => frame.Kind == FrameKind.Packet);
         DecoderFuzz.RunStreams<IOException>(
@@ -55,7 +55,7 @@ public sealed class GossipFuzzTests
     [FuzzTarget(typeof(PushPullCodec))]
     [FuzzTarget(typeof(StreamExtent))]
     [FuzzTarget(typeof(MsgPackExtent))]
-    public void Broken_streams_are_refused_as_such(string pool)
+    public void Broken_streams_cause_only_the_expected_exception(string pool)
     {
         var codec = new StreamCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
         var frames = Capture.Frames(pool).Where(frame => frame.Kind != FrameKind.Packet);
@@ -78,7 +78,7 @@ public sealed class GossipFuzzTests
     [Fact]
     [FuzzTarget(typeof(SwimMessageCodec))]
     [FuzzTarget(typeof(MsgPackReader))]
-    public void Broken_messages_are_refused_as_such()
+    public void Broken_messages_cause_only_the_expected_exception()
     {
         var corpus = Capture
             .AllFrames()
@@ -89,7 +89,7 @@ public sealed class GossipFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(LzwDecoder))]
-    public void Broken_compression_is_refused_as_such()
+    public void Broken_compression_is_rejected_as_such()
     {
         var encoder = new Compression();
         var corpus = Capture

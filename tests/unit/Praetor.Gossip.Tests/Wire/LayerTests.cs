@@ -39,7 +39,7 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void A_plain_packet_is_refused_where_incoming_is_verified_and_read_where_it_is_not()
+    public void A_plain_packet_is_rejected_where_incoming_is_verified_and_read_where_it_is_not()
     {
         var packet = Codec(new LayerOptions()).Seal([Message], withChecksum: false);
 
@@ -51,7 +51,7 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void A_node_that_does_not_verify_outgoing_sends_plain()
+    public void Node_sends_plain_text_if_outgoing_verification_is_off()
     {
         var quiet = new LayerOptions { Keyring = Ring(KeyA), VerifiesOutgoing = false };
 
@@ -63,7 +63,7 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void Stream_that_only_one_side_encrypts_is_refused_in_memberlists_words()
+    public void Stream_that_only_one_side_encrypts_is_rejected_with_the_error_text_of_memberlist()
     {
         var plain = new LayerOptions();
         var encrypted = new LayerOptions { Keyring = Ring(KeyA) };
@@ -85,7 +85,7 @@ public sealed class LayerTests
     [InlineData("", "a")]
     [InlineData("a", "")]
     [InlineData("a", "b")]
-    public void A_packet_of_another_label_is_refused(string ours, string theirs)
+    public void A_packet_of_another_label_is_rejected(string ours, string theirs)
     {
         var packet = Codec(Labelled(theirs)).Seal([Message], withChecksum: false);
 
@@ -95,7 +95,7 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void A_wrong_checksum_is_refused()
+    public void A_wrong_checksum_is_rejected()
     {
         var codec = Codec(new LayerOptions());
         var packet = codec.Seal([Message], withChecksum: true);
@@ -115,11 +115,11 @@ public sealed class LayerTests
     [InlineData("")]
     [InlineData("f4")]
     [InlineData("f400")]
-    public void Malformed_packets_are_refused(string hex) =>
+    public void Malformed_packets_are_rejected(string hex) =>
         Assert.Throws<GossipFormatException>(() => Codec(new LayerOptions()).Open(Convert.FromHexString(hex)));
 
     [Fact]
-    public void A_stream_that_claims_too_much_is_refused_at_once()
+    public void Stream_that_announces_an_excessive_length_is_rejected_at_once()
     {
         string[] claims =
         [

@@ -31,7 +31,7 @@ public sealed class LzwTests
     }
 
     [Fact]
-    public void The_verified_answer_to_a_ping_decompresses()
+    public void The_verified_response_to_a_ping_decompresses()
     {
         var body = Convert.FromHexString("82a4416c676f00a3427566b70005083a05254c1e366fc29001566a4a99384edea80808");
 
@@ -41,7 +41,7 @@ public sealed class LzwTests
     }
 
     [Fact]
-    public void Stream_that_decompresses_beyond_the_limit_is_refused()
+    public void Stream_that_decompresses_beyond_the_limit_is_rejected()
     {
         var compressed = Fold(new byte[1_000_000]);
 
@@ -55,7 +55,7 @@ public sealed class LzwTests
     [InlineData("00", "no end code")]
     [InlineData("000d", "no end code")]
     [InlineData("00ff0f", "before it is defined")]
-    public void Malformed_streams_are_refused(string hex, string because)
+    public void Malformed_streams_are_rejected(string hex, string because)
     {
         var rejection = Assert.Throws<GossipFormatException>(() => LzwDecoder.Decode(Convert.FromHexString(hex), 100));
 

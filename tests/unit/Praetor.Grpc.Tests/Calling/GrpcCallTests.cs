@@ -46,7 +46,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         );
 
     [Fact]
-    public async Task Both_sides_measure_what_is_open()
+    public async Task Client_and_server_report_metrics_for_open_calls()
     {
         string[] open = ["grpc.client.connections", "grpc.server.connections", "grpc.server.streams"];
         await foreach (var _ in Subscribe("endless"))
@@ -83,7 +83,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
     /// Bug: the message was made before the budget refused it, so a transaction of 11 KB cost a gigabyte.
     /// </summary>
     [Fact]
-    public async Task Batch_that_no_agent_would_read_is_not_encoded()
+    public async Task Batch_above_the_size_limit_of_agents_is_not_encoded()
     {
         var end = Assert.IsType<SubscriptionEnd>(await Subscribe("huge").LastAsync(_stop.Token));
 
@@ -129,7 +129,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
     }
 
     [Fact]
-    public async Task Server_that_is_gone_has_received_nothing()
+    public async Task Call_to_a_stopped_server_is_reported_as_not_sent()
     {
         _address = _address with { Address = "127.0.0.1:1" };
         var end = Assert.IsType<SubscriptionEnd>(await FirstAsync("web"));

@@ -23,7 +23,7 @@ public sealed class DynamicMessageTests
     }
 
     [Fact]
-    public void Configuration_that_no_server_can_have_stored_is_refused()
+    public void Configuration_that_no_server_can_have_stored_is_rejected()
     {
         Exception? rejection = null;
         var thread = new Thread(

@@ -49,7 +49,7 @@ public sealed class SubscriptionMessagesTests
 
     [Fact]
     [FuzzTarget(typeof(SubscriptionMessages))]
-    public void Broken_events_are_refused() =>
+    public void Broken_events_are_rejected() =>
         DecoderFuzz.Run<InvalidProtocolBufferException>(Events, static bytes => ReadEvent(bytes));
 
     private static SubscriptionEvent? ReadEvent(byte[] bytes) => Protos.Event.Parser.ParseFrom(bytes).ToRecord();

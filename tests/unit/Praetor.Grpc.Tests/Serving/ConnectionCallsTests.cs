@@ -25,7 +25,7 @@ public sealed class ConnectionCallsTests : IAsyncDisposable
     /// Bug: calls whose replies waited for the window were not counted, and held 87 MiB for each connection.
     /// </summary>
     [Fact]
-    public async Task Call_counts_until_its_reply_is_sent()
+    public async Task Call_counts_as_open_until_its_reply_is_sent()
     {
         await _connection.WriteAsync("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8.ToArray(), _server.Limit);
         await WriteAsync(Settings, 0, stream: 0, [0, 4, 0, 0, 0, 0]);

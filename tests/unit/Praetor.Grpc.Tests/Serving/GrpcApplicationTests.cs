@@ -11,7 +11,7 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
     [Theory]
     [InlineData("/test.Echo/Once")]
     [InlineData("/test.Echo/Each")]
-    public async Task Client_that_disconnects_within_its_request_is_no_error(string path)
+    public async Task Client_that_disconnects_within_its_request_is_not_an_error(string path)
     {
         var call = _server.SendAsync(path, EchoServer.Prefix(100_000), isEnded: false);
         await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held > 0);
@@ -41,7 +41,7 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
     [InlineData("/subscribe.StateChangeSubscription/Subscribe", "12 unknown service subscribe.StateChangeSubscription")]
     [InlineData("/%C3%A4%0A/Method", "12 unknown service ä\n")]
     [InlineData("/hashicorp.consul.internal.operator.OperatorService/TransferLeader", "2 100 % of ä\n")]
-    public async Task Text_of_a_status_survives_a_header(string path, string status) =>
+    public async Task Status_message_survives_its_encoding_in_a_header(string path, string status) =>
         Assert.Equal(status, await _server.SendAsync(path, EchoServer.Prefix(0)));
 
     [Fact]

@@ -34,7 +34,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Stream_passes_more_in_sum_than_a_message_or_the_budget_may_have()
+    public async Task Total_bytes_of_a_stream_may_exceed_the_message_limit_and_the_budget()
     {
         var message = EchoServer.PayloadOf(400_000);
         using var call = _server.Client.Each(cancellationToken: _server.Limit);
@@ -85,7 +85,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     [InlineData(Once, "00000000000000000000")]
     [InlineData(Each, "0000000000000000")]
     [InlineData(Each, "00000000000000000002ffff")]
-    public async Task Request_that_is_cut_off_or_no_message_is_refused_without_a_line_in_the_log(
+    public async Task Truncated_or_malformed_request_is_rejected_without_a_log_line(
         string path,
         string body
     )
@@ -95,7 +95,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Groups_that_are_nested_deeply_are_refused() =>
+    public async Task Groups_that_are_nested_deeply_are_rejected() =>
         Assert.Equal(
             Malformed,
             await _server.SendAsync(
@@ -109,7 +109,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
         );
 
     [Fact]
-    public async Task Compressed_message_is_refused()
+    public async Task Compressed_message_is_rejected()
     {
         using var compressed = new MemoryStream();
         using (var gzip = new GZipStream(compressed, CompressionLevel.Fastest, leaveOpen: true))
@@ -169,7 +169,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
 
     [Fact]
     [FuzzTarget(typeof(RequestReader))]
-    public void Broken_frames_of_grpc() =>
+    public void Decoder_survives_malformed_gRPC_frames() =>
         DecoderFuzz.RunStreams<RpcException>(
             [
                 [.. EchoServer.Prefix(7), .. "message"u8],

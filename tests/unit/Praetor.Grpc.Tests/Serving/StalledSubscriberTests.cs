@@ -23,7 +23,7 @@ public sealed class StalledSubscriberTests : ISubscriptions
     [Theory]
     [InlineData("snapshot")]
     [InlineData("changes")]
-    public async Task Event_counts_until_the_subscriber_reads(string key)
+    public async Task Event_counts_against_the_budget_until_the_subscriber_reads_it(string key)
     {
         _outputLength = 100_000;
         await using var server = new EchoServer(this);
@@ -38,7 +38,7 @@ public sealed class StalledSubscriberTests : ISubscriptions
     [Theory]
     [InlineData("snapshot")]
     [InlineData("changes")]
-    public async Task Event_without_room_is_freed_before_the_subscriber_reads(string key)
+    public async Task Event_that_exceeds_the_budget_is_freed_before_the_subscriber_reads(string key)
     {
         _outputLength = 1 << 20;
         await using var server = new EchoServer(this);

@@ -14,7 +14,7 @@ public sealed class AclEndpointsTests
     [InlineData("PUT", "/v1/acl/bootstrap")]
     [InlineData("PUT", "/v1/agent/token/default")]
     [InlineData("POST", "/v1/internal/acl/authorize")]
-    public async Task Requests_for_access_control_are_refused_while_it_is_off(string method, string path)
+    public async Task Requests_for_ACL_endpoints_are_rejected_while_ACLs_are_disabled(string method, string path)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "");
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
@@ -25,7 +25,7 @@ public sealed class AclEndpointsTests
     }
 
     [Fact]
-    public async Task The_log_level_stands_where_clients_of_Consul_look_for_it()
+    public async Task Log_level_is_in_the_field_where_Consul_clients_expect_it()
     {
         await using var agent = await ScriptedAgent.StartAsync("log_level = \"WARN\"", static _ => "");
         var self = await agent.Client.GetStringAsync("/v1/agent/self", TestContext.Current.CancellationToken);

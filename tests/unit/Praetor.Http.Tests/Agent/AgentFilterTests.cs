@@ -13,7 +13,7 @@ public sealed class AgentFilterTests
 {
     /// <summary>Consul checks the selectors of this filter only against a check that exists.</summary>
     [Fact]
-    public async Task Selectors_of_checks_are_refused_once_there_is_a_check()
+    public async Task Invalid_check_selector_is_rejected_only_once_a_check_exists()
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "never");
         Assert.Equal((HttpStatusCode.OK, "{}"), await GetAsync(agent, "checks?filter=Nope==1"));

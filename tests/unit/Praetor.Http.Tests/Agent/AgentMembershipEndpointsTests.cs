@@ -37,7 +37,7 @@ public sealed class AgentMembershipEndpointsTests
     )]
     [InlineData("force-leave/missing", "agent: No node found with name 'missing'")]
     [InlineData("force-leave/missing?wan&prune", "agent: No node found with name 'missing'")]
-    public async Task Failed_membership_operation_is_answered_in_Consuls_words(string path, string words)
+    public async Task Failed_membership_operation_gets_a_response_with_the_error_text_of_Consul(string path, string words)
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var response = await agent.Client.PutAsync("/v1/agent/" + path, null);
@@ -47,7 +47,7 @@ public sealed class AgentMembershipEndpointsTests
     }
 
     [Fact]
-    public async Task Figures_of_the_pools_have_Consuls_names()
+    public async Task Gossip_statistics_have_the_same_names_as_in_Consul()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         var text = await agent.Client.GetStringAsync("/v1/agent/self");

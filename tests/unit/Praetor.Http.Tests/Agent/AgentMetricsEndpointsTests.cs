@@ -81,7 +81,7 @@ public sealed class AgentMetricsEndpointsTests
     }
 
     [Fact]
-    public async Task Prometheus_gets_an_empty_answer_and_the_reason_without_a_retention_time()
+    public async Task Prometheus_gets_an_empty_response_and_the_reason_without_a_retention_time()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var response = await agent.Client.GetAsync("/v1/agent/metrics?format=prometheus");

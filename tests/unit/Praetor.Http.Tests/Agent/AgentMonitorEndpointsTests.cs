@@ -7,7 +7,7 @@ namespace Praetor.Http.Tests.Agent;
 public sealed class AgentMonitorEndpointsTests
 {
     [Fact]
-    public async Task Lines_from_the_level_on_are_streamed_until_the_agent_stops()
+    public async Task Log_lines_at_or_above_the_level_are_streamed_until_the_agent_stops()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var response = await agent.Client.GetAsync(
@@ -29,7 +29,7 @@ public sealed class AgentMonitorEndpointsTests
     [Theory]
     [InlineData("bogus", "Unknown log level: bogus")]
     [InlineData("WARNING", "Unknown log level: WARNING")]
-    public async Task An_unknown_level_is_refused(string level, string text)
+    public async Task An_unknown_level_is_rejected(string level, string text)
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var response = await agent.Client.GetAsync($"/v1/agent/monitor?loglevel={level}");

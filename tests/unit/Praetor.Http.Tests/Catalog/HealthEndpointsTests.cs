@@ -46,7 +46,7 @@ public sealed class HealthEndpointsTests
     }
 
     [Fact]
-    public async Task Compressed_and_indented_answers_have_the_same_content()
+    public async Task Compressed_and_indented_responses_have_the_same_content()
     {
         await using var agent = await ScriptedAgent.StartAsync(
             "",

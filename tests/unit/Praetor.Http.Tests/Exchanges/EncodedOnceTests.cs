@@ -13,7 +13,7 @@ public sealed class EncodedOnceTests
     [Theory]
     [InlineData(100, 1)]
     [InlineData(100_000, 3)]
-    public void Only_a_short_record_is_kept_for_later_answers(int outputLength, int encodings)
+    public void Only_short_records_are_cached_for_later_responses(int outputLength, int encodings)
     {
         var count = 0;
         var encoded = new EncodedOnce<HealthCheck>(check =>

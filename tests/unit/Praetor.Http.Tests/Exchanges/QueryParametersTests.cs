@@ -31,7 +31,7 @@ public sealed class QueryParametersTests
     [InlineData("a=%4")]
     [InlineData("a=%zz")]
     [InlineData("a=1;b=2")]
-    public void What_cannot_be_decoded_is_refused(string text) => Assert.False(new QueryParameters().TryParse(text));
+    public void What_cannot_be_decoded_is_rejected(string text) => Assert.False(new QueryParameters().TryParse(text));
 
     [Fact]
     public void Parameters_are_bounded() =>

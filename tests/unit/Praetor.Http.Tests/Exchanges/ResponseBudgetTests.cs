@@ -20,7 +20,7 @@ public sealed class ResponseBudgetTests
     [Theory]
     [InlineData("GET", typeof(BadHttpRequestException))]
     [InlineData("PUT", typeof(ConnectionResetException))]
-    public async Task Large_answer_counts_for_the_budget_until_its_request_ends(string method, Type rejection)
+    public async Task Large_response_counts_against_the_budget_until_its_request_ends(string method, Type rejection)
     {
         using var first = Begin(method);
         using var second = Begin(method);
@@ -34,7 +34,7 @@ public sealed class ResponseBudgetTests
     }
 
     [Fact]
-    public async Task Response_that_can_never_fit_is_not_worth_a_retry()
+    public async Task Response_that_can_never_fit_gets_an_error_that_clients_do_not_retry()
     {
         using var exchange = Begin("GET");
 
@@ -45,7 +45,7 @@ public sealed class ResponseBudgetTests
 
     /// <summary>Bug: the 250 requests of one connection could hold 500 MiB of headers.</summary>
     [Fact]
-    public void Headers_of_HTTP2_count()
+    public void HTTP2_headers_count_against_the_memory_budget()
     {
         var features = RequestFeatures.Of("GET");
         features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
@@ -59,7 +59,7 @@ public sealed class ResponseBudgetTests
 
     /// <summary>Bug: twenty clients that did not read a list of 30 MB filled the memory of a follower.</summary>
     [Fact]
-    public void Reply_of_another_server_counts_at_once()
+    public void Reply_from_another_server_counts_against_the_memory_budget_at_once()
     {
         using var first = Begin("GET");
         using var second = Begin("GET");

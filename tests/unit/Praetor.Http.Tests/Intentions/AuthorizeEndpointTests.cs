@@ -35,7 +35,7 @@ public sealed class AuthorizeEndpointTests
     }
 
     [Fact]
-    public async Task Reply_without_a_match_does_not_count_as_no_intentions()
+    public async Task Reply_without_a_match_list_is_not_treated_as_an_empty_list_of_intentions()
     {
         await using var agent = await ScriptedAgent.StartAsync(NoCache, static _ => new IndexedIntentionMatches());
         using var response = await AuthorizeAsync(agent, "");
@@ -47,7 +47,7 @@ public sealed class AuthorizeEndpointTests
     /// namespace.
     /// </summary>
     [Fact]
-    public async Task Questions_about_intentions_name_the_namespace()
+    public async Task Queries_about_intentions_name_the_namespace()
     {
         var requested = new List<string?>();
         await using var agent = await ScriptedAgent.StartAsync(

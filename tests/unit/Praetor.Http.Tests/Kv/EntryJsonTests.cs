@@ -15,7 +15,7 @@ public sealed class EntryJsonTests
     [InlineData("", "")]
     [InlineData("", "gzip")]
     [InlineData("?pretty", "")]
-    public async Task Large_values_are_answered_as_the_records_own_json(string query, string encoding)
+    public async Task Large_values_have_the_same_JSON_as_the_record_codec_writes(string query, string encoding)
     {
         DirEntry[] entries =
         [

@@ -7,7 +7,7 @@ public sealed class AutopilotEndpointsTests
 {
     /// <summary>Bug: a script whose variable for the index was empty wrote the configuration unconditionally.</summary>
     [Fact]
-    public async Task Empty_cas_is_refused()
+    public async Task Empty_cas_is_rejected()
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => true);
         using var body = new StringContent("{}");

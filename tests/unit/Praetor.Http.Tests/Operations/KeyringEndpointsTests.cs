@@ -32,7 +32,7 @@ public sealed class KeyringEndpointsTests
     [InlineData("GET", "?relay-factor=x", "Error parsing relay factor: strconv.Atoi: parsing \"x\": invalid syntax")]
     [InlineData("GET", "?local-only=x", "Error parsing local-only: strconv.ParseBool: parsing \"x\": invalid syntax")]
     [InlineData("DELETE", "?local-only=1", "Invalid use of local-only: local-only can only be set for list requests")]
-    public async Task Invalid_parameters_are_refused_without_calling_a_server(string method, string query, string words)
+    public async Task Invalid_parameters_are_rejected_without_calling_a_server(string method, string query, string words)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new KeyringResponses());
         using var response = await SendAsync(agent, method, query);
@@ -43,7 +43,7 @@ public sealed class KeyringEndpointsTests
     }
 
     [Fact]
-    public async Task Errors_of_all_pools_and_their_members_are_joined_in_one_answer()
+    public async Task Errors_of_all_pools_and_their_members_are_joined_in_one_response()
     {
         await using var agent = await ScriptedAgent.StartAsync(
             "",

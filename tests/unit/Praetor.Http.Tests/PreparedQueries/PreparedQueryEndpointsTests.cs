@@ -52,7 +52,7 @@ public sealed class PreparedQueryEndpointsTests
         HttpStatusCode.BadRequest,
         "Error parsing 'connect' value: strconv.ParseBool: parsing \"maybe\": invalid syntax"
     )]
-    public async Task A_parameter_of_another_type_is_refused(string parameter, HttpStatusCode status, string words)
+    public async Task A_parameter_of_another_type_is_rejected(string parameter, HttpStatusCode status, string words)
     {
         await using var agent = await StartAsync();
         using var response = await agent.Client.GetAsync($"/v1/query/a/execute?{parameter}");

@@ -52,7 +52,7 @@ public sealed class ProfileEndpointsTests
     }
 
     [Fact]
-    public async Task An_unknown_profile_is_refused_as_by_Go()
+    public async Task An_unknown_profile_is_rejected_as_by_Go()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var response = await agent.Client.GetAsync("/debug/pprof/bogus");

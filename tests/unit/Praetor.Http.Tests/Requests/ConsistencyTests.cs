@@ -14,7 +14,7 @@ public sealed class ConsistencyTests
     [InlineData("GET", "kv/a?cached&consistent", "cached")]
     [InlineData("PUT", "kv/a?stale&consistent", "stale")]
     [InlineData("DELETE", "kv/a?stale&consistent", "stale")]
-    public async Task Contradictory_options_are_refused(string method, string path, string option)
+    public async Task Contradictory_options_are_rejected(string method, string path, string option)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "never");
         using var request = new HttpRequestMessage(new HttpMethod(method), $"/v1/{path}");

@@ -25,10 +25,10 @@ public sealed class RequestTargetTests
     [InlineData("v1/kv/a")]
     [InlineData("/v1/kv/%E0%A4%A")]
     [InlineData("/v1/kv/%zz")]
-    public void Malformed_request_target_is_refused(string raw) => Assert.False(RequestTarget.TryParse(raw, out _));
+    public void Malformed_request_target_is_rejected(string raw) => Assert.False(RequestTarget.TryParse(raw, out _));
 
     [Fact]
-    public void Key_keeps_bytes_that_are_no_text()
+    public void Key_keeps_bytes_that_are_not_valid_UTF8()
     {
         Assert.True(RequestTarget.TryParse("/v1/kv/bad%FF", out var target));
 

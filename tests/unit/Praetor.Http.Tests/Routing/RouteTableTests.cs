@@ -18,7 +18,7 @@ public sealed class RouteTableTests
     [InlineData("/v1/agent/service/register", "/v1/agent/service/register")]
     [InlineData("/v1/agent/service/registered", "/v1/agent/service/")]
     [InlineData("/v1/session/list", "/v1/session/list")]
-    public void Exact_pattern_wins_then_the_longest_that_begins_the_path(string path, string pattern)
+    public void Exact_pattern_wins_and_then_the_longest_prefix(string path, string pattern)
     {
         Assert.Equal(pattern, Find(path, out var addSlash)?.Pattern);
         Assert.False(addSlash);

@@ -20,7 +20,7 @@ public sealed class BrowserRulesTests
     [InlineData("POST", "Origin: http://proxy.example:8080|X-Forwarded-Host: proxy.example", 200)]
     [InlineData("POST", "Origin: http://", 403)]
     [InlineData("POST", "Origin: https://cors.example|Sec-Fetch-Site: cross-site", 200)]
-    public async Task Write_that_a_browser_marks_as_from_another_site_is_refused(
+    public async Task Write_that_a_browser_marks_as_from_another_site_is_rejected(
         string method,
         string headers,
         int status
@@ -41,7 +41,7 @@ public sealed class BrowserRulesTests
     [InlineData("POST", "Host: 10.0.0.1|Origin: http://agent.example:8080", 200)]
     [InlineData("POST", "Host: agent.example:8500|Origin: http://agent.example:3000", 403)]
     [InlineData("POST", "Host: 10.0.0.1|X-Forwarded-Host: agent.example:80|Origin: http://agent.example:3000", 403)]
-    public async Task With_a_list_of_hosts_other_names_are_refused(string method, string headers, int status) =>
+    public async Task With_a_list_of_hosts_other_names_are_rejected(string method, string headers, int status) =>
         Assert.Equal(status, await StatusAsync(new ApiSettings { AllowedHosts = ["agent.example"] }, method, headers));
 
     private static async Task<int> StatusAsync(ApiSettings settings, string method, string headers)

@@ -23,7 +23,7 @@ public sealed class HttpServerTests
     ];
 
     [Fact]
-    public async Task Wrong_method_is_refused_with_the_list_of_allowed_methods()
+    public async Task Wrong_method_is_rejected_with_the_list_of_allowed_methods()
     {
         await using var server = await RunningServer.StartAsync(Routes);
         using var response = await server.Client.PostAsync("/v1/echo/x", null);
@@ -74,7 +74,7 @@ public sealed class HttpServerTests
     }
 
     [Fact]
-    public async Task Long_answer_is_compressed_for_a_client_that_accepts_gzip()
+    public async Task Long_response_is_compressed_for_a_client_that_accepts_gzip()
     {
         await using var server = await RunningServer.StartAsync(Routes);
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/big");
@@ -86,7 +86,7 @@ public sealed class HttpServerTests
     }
 
     [Fact]
-    public async Task Closed_endpoints_and_foreign_writers_are_refused()
+    public async Task Blocked_endpoints_and_writes_from_other_networks_are_rejected()
     {
         var settings = new ApiSettings { BlockedPrefixes = ["/v1/big"], WritersFrom = [IPNetwork.Parse("10.0.0.0/8")] };
         await using var server = await RunningServer.StartAsync(Routes, settings);
@@ -130,7 +130,7 @@ public sealed class HttpServerTests
     [Theory]
     [InlineData(4000, HttpStatusCode.OK)]
     [InlineData(9000, HttpStatusCode.RequestHeaderFieldsTooLarge)]
-    public async Task Headers_above_their_limit_are_refused(int length, HttpStatusCode status)
+    public async Task Headers_above_their_limit_are_rejected(int length, HttpStatusCode status)
     {
         await using var server = await RunningServer.StartAsync(Routes, new ApiSettings { HeaderBytesMax = 2000 });
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/echo/x");

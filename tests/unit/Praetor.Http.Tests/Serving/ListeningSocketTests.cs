@@ -12,7 +12,7 @@ public sealed class ListeningSocketTests
     /// disconnected as stalled.
     /// </summary>
     [Fact]
-    public async Task Kernel_takes_little_of_an_answer_that_the_client_has_not_read()
+    public async Task Kernel_buffers_little_of_a_response_that_the_client_has_not_read()
     {
         using var listener = ListeningSocket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         listener.Listen();

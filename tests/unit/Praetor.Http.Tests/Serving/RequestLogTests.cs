@@ -33,7 +33,7 @@ public sealed class RequestLogTests
     [Theory]
     [InlineData(RpcErrorCode.PermissionDenied)]
     [InlineData(RpcErrorCode.NotFound)]
-    public async Task Denial_and_missing_object_are_no_errors(RpcErrorCode code)
+    public async Task Denial_and_missing_object_are_not_errors(RpcErrorCode code)
     {
         var lines = await LinesAsync(new RpcError(code, "no"), "/v1/kv/a");
 
@@ -54,7 +54,7 @@ public sealed class RequestLogTests
     }
 
     [Fact]
-    public async Task Many_errors_cost_few_lines()
+    public async Task Logging_of_errors_is_rate_limited()
     {
         var lines = await LinesAsync(RpcError.NoLeader, [.. Enumerable.Repeat("/v1/kv/a", 200)]);
 
@@ -62,7 +62,7 @@ public sealed class RequestLogTests
     }
 
     [Fact]
-    public async Task Answer_that_was_aborted_is_logged_with_the_reason()
+    public async Task Response_that_was_aborted_is_logged_with_the_reason()
     {
         using var log = new LogRecorder();
         await using (

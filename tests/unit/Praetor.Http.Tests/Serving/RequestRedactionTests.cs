@@ -8,7 +8,7 @@ public sealed class RequestRedactionTests
     [Theory]
     [InlineData(128, true)]
     [InlineData(129, false)]
-    public void Token_is_hidden_and_behind_a_long_one_also_the_rest(int length, bool keepsRest)
+    public void Token_is_redacted_and_so_is_the_text_after_an_overlong_token(int length, bool keepsRest)
     {
         var secret = new string('z', length);
 

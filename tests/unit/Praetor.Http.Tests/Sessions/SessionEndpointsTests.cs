@@ -80,7 +80,7 @@ public sealed class SessionEndpointsTests
     [Theory]
     [InlineData("""{"Node": ""}""")]
     [InlineData("""{"node": "x", "NODE": ""}""")]
-    public async Task Empty_node_is_left_to_the_server_to_refuse(string body) =>
+    public async Task Empty_node_name_is_passed_to_the_server_for_validation(string body) =>
         Assert.Equal("", (await SessionOf(body)).Node);
 
     [Theory]
@@ -106,7 +106,7 @@ public sealed class SessionEndpointsTests
         "json: cannot unmarshal object into Go struct field .Alias.ServiceChecks of type []structs.ServiceCheck"
     )]
     [InlineData(" ", "EOF")]
-    public async Task Value_of_another_type_is_refused_in_Gos_words(string body, string rejection)
+    public async Task Value_of_another_type_is_rejected_with_the_error_text_of_Go(string body, string rejection)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "never");
         using var response = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));

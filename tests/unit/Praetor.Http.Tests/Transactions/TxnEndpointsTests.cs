@@ -25,7 +25,7 @@ public sealed class TxnEndpointsTests
     [Theory]
     [InlineData("get")]
     [InlineData("set")]
-    public async Task Results_are_sent_in_parts_as_the_records_own_json(string verb)
+    public async Task Results_that_are_sent_in_parts_have_the_same_JSON_as_the_record_codec_writes(string verb)
     {
         var written = new TxnResponse { Results = Results };
         var read = new TxnReadResponse

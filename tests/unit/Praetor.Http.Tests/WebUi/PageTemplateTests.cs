@@ -17,7 +17,7 @@ public sealed class PageTemplateTests
     [InlineData("{{if .On}}", null)]
     [InlineData("{{end}}", null)]
     [InlineData("{{range 1000}}{{range 1000}}{{end}}{{end}}", null)]
-    public void A_page_is_rendered_or_found_to_be_no_template(string text, string? page) =>
+    public void Page_is_rendered_only_if_it_is_a_valid_template(string text, string? page) =>
         Assert.Equal(page, PageTemplate.Render(text, JsonNode.Parse(Values)!));
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     }
 
     [Fact]
-    public void Backup_that_the_store_damages_is_deleted_and_displaces_none()
+    public void Damaged_backup_is_deleted_and_replaces_no_older_backup()
     {
         _damages = () => _goodAtMinutes.Count == 2;
 
@@ -128,7 +128,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     }
 
     [Fact]
-    public void Store_that_is_away_is_asked_again_at_least_every_five_minutes()
+    public void Unreachable_store_is_retried_at_least_every_five_minutes()
     {
         _isAway = () => _world.Now < TimeSpan.FromMinutes(30);
 
@@ -174,7 +174,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     }
 
     [Fact]
-    public void Damaged_backups_that_an_earlier_job_left_displace_none()
+    public void Damaged_backups_of_an_earlier_job_do_not_count_for_the_retention()
     {
         Run(minutes: 30);
         (_files[NameAt(10)], _files[NameAt(20)]) = (_files[NameAt(0)][..^9], []);
@@ -185,7 +185,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     }
 
     [Fact]
-    public void Backups_from_the_future_push_out_none_and_cause_a_warning()
+    public void Backups_with_future_times_do_not_count_for_the_retention_and_cause_a_warning()
     {
         (_files[NameAt(500)], _files[NameAt(600)]) = ([], []);
 

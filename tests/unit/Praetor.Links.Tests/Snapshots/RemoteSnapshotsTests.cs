@@ -68,7 +68,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
     }
 
     [Fact]
-    public async Task Server_that_is_never_lost_and_never_replies_is_given_up_after_an_hour()
+    public async Task Request_to_a_live_server_that_never_replies_times_out_after_an_hour()
     {
         var restoring = RestoreAsync(archiveBytes: 100);
 
@@ -160,7 +160,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
     }
 
     [Fact]
-    public async Task Restore_ends_when_its_server_takes_no_more_of_the_archive()
+    public async Task Restore_fails_when_the_server_stops_reading_the_archive()
     {
         var restoring = RestoreAsync(archiveBytes: 1_000_000);
 

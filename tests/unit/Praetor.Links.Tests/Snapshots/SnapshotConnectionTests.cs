@@ -29,7 +29,7 @@ public sealed class SnapshotConnectionTests
     };
 
     [Fact]
-    public async Task A_server_answers_with_its_reply_and_the_archive()
+    public async Task A_server_responds_with_its_reply_and_the_archive()
     {
         var connection = new ScriptedConnection(Request);
         var link = new ScriptedLink();
@@ -51,7 +51,7 @@ public sealed class SnapshotConnectionTests
     }
 
     [Fact]
-    public async Task A_server_does_not_wait_for_ever_for_a_client_that_does_not_end_its_sending()
+    public async Task A_server_does_not_wait_forever_for_a_client_that_does_not_end_its_sending()
     {
         var (client, server) = DuplexStream.Connect();
         var clock = new TimerClock();
@@ -62,7 +62,7 @@ public sealed class SnapshotConnectionTests
     }
 
     [Fact]
-    public async Task A_client_asks_and_gets_the_archive()
+    public async Task Client_requests_and_receives_the_archive()
     {
         var sent = await ArchiveAsync();
         var connection = new ScriptedConnection([.. Reply, .. sent]);

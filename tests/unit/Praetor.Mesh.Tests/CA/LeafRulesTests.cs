@@ -19,7 +19,7 @@ public sealed class LeafRulesTests
     [InlineData("spiffe://a.consul/ns/default/dc/dc2/svc/web", "different datacenter: dc2, we are dc1")]
     [InlineData("spiffe://a.consul/agent/client/dc/dc2/id/n", "different datacenter: dc2, we are dc1")]
     [InlineData("spiffe://b.consul/ns/default/dc/dc1/svc/web", "different trust domain: b.consul, we are a.consul")]
-    public void Request_needs_one_identity_of_this_datacenter(string uris, string fault) =>
+    public void Signing_request_needs_exactly_one_identity_in_this_datacenter(string uris, string fault) =>
         Assert.Contains(
             fault,
             Check(new() { Uris = uris.Split(' ', StringSplitOptions.RemoveEmptyEntries) }).Error?.Text,
@@ -29,7 +29,7 @@ public sealed class LeafRulesTests
     [Theory]
     [InlineData("spiffe://A.Consul/ap/default/ns/default/dc/dc1/svc/%77eb", Web)]
     [InlineData("spiffe://unknown/agent/client/dc/dc1/id/n", "spiffe://a.consul/agent/client/dc/dc1/id/n")]
-    public void Leaf_gets_the_checked_identity_and_no_subject(string requested, string granted)
+    public void Leaf_certificate_gets_the_checked_identity_and_no_subject(string requested, string granted)
     {
         var names = Check(new() { Uris = [requested], CommonName = "server.dc1.consul" }).Value;
         Assert.Equal((granted, ""), (Assert.Single(names.Uris), names.CommonName));
@@ -65,7 +65,7 @@ public sealed class LeafRulesTests
         Assert.Equal(granted, Check(new() { Uris = [Web], Dns = ["localhost", name] }).Error is null);
 
     [Fact]
-    public void Mail_address_and_short_RSA_key_are_refused()
+    public void Mail_address_and_short_RSA_key_are_rejected()
     {
         Assert.NotNull(Check(new() { Uris = [Web], Emails = ["a@example.com"] }).Error);
         Assert.NotNull(Check(new() { Uris = [Web] }, rsaBits: 2047).Error);

@@ -16,7 +16,7 @@ public sealed class ProviderSettingsTests
     [InlineData("IntermediateCertTTL", "215h", "3 * LeafCertTTL (>=216h0m0s).")]
     [InlineData("PrivateKeyBits", "100", "EC key length must be one of (224, 256, 384, 521) bits")]
     [InlineData("PrivateKeyType", "rsa", "RSA key length must be 2048 or 4096 bits")]
-    public void Setting_out_of_bounds_is_refused(string key, string value, string fault) =>
+    public void Setting_out_of_bounds_is_rejected(string key, string value, string fault) =>
         Assert.EndsWith(fault, Of(key, value).Error?.Text, StringComparison.Ordinal);
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed class VaultSettingsTests
     [InlineData("IntermediatePKIPath", "/root/", "must be different mounts")]
     [InlineData("Address", "file:///etc", "not an HTTP or HTTPS URL")]
     [InlineData("LeafCertTTL", "1m", "leaf cert TTL must be greater or equal than 1h0m0s")]
-    public void Setting_that_cannot_work_is_refused(string key, string value, string fault) =>
+    public void Setting_that_cannot_work_is_rejected(string key, string value, string fault) =>
         Assert.EndsWith(fault, ProviderSettings.Parse(With(key, value)).Error?.Text, StringComparison.Ordinal);
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class VaultSettingsTests
         );
 
     [Fact]
-    public void Files_are_used_only_as_the_server_itself_names_them()
+    public void Credential_files_are_used_only_if_the_local_configuration_names_them()
     {
         Assert.Null(VaultSettings.Authorize(OfFiles with { AuthMethod = Jwt("path", "/run/jwt") }, OfFiles));
         Assert.Null(VaultSettings.Authorize(new VaultConfig { AuthMethod = Jwt("jwt", "a.b.c") }, ofFiles: null));

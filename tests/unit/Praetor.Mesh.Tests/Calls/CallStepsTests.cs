@@ -35,7 +35,7 @@ public sealed class CallStepsTests
     [InlineData("n", "current", 1, "certificate-valid proxy-current")]
     [InlineData("n", "waiting", -1, "certificate-expired proxy-behind")]
     [InlineData("other", "rejecting", -1, "proxy-unreported")]
-    public void Proxy_is_judged_by_the_report_about_its_node(string node, string state, int hoursLeft, string kinds)
+    public void Proxy_is_evaluated_by_the_report_from_its_node(string node, string state, int hoursLeft, string kinds)
     {
         var now = DateTimeOffset.UnixEpoch.AddYears(50);
         var status = new ProxyStatus
@@ -56,7 +56,7 @@ public sealed class CallStepsTests
     [Theory]
     [InlineData(true, "deny")]
     [InlineData(false, "unknown")]
-    public void Wildcard_decides_an_edge_and_is_no_service(bool isReadable, string action)
+    public void Wildcard_intention_applies_to_an_edge_but_is_not_shown_as_a_service(bool isReadable, string action)
     {
         Intention[] intentions =
         [

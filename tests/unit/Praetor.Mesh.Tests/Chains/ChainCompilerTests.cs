@@ -143,7 +143,7 @@ public sealed class ChainCompilerTests
     }
 
     [Fact]
-    public void Splitters_that_double_at_each_level_end_at_the_bound_of_the_size() =>
+    public void Splitters_that_double_at_each_level_stop_at_the_size_limit() =>
         Assert.Equal(
             $"discovery chain \"s0\" is larger than {SizeLimits.DiscoveryChains.Bytes} bytes",
             Validate(

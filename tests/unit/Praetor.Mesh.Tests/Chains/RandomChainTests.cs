@@ -77,7 +77,7 @@ public sealed class RandomChainTests
     );
 
     [Fact]
-    public void No_entries_make_the_compiler_or_the_checks_throw()
+    public void Compiler_and_checks_throw_no_exception_for_random_config_entries()
     {
         var exported = Entry("exported-services", "default", "'Services':[{'Name':'*','Consumers':[{'Peer':'p'}]}]");
         var routed = 0;

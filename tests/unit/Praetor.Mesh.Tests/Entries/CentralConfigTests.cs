@@ -85,7 +85,7 @@ public sealed class CentralConfigTests
     }
 
     [Fact]
-    public void Access_logs_are_merged_by_field_and_extensions_are_the_central_ones_without_constraints()
+    public void Access_logs_are_merged_by_field_and_central_extensions_are_used_without_their_constraints()
     {
         var merged = CentralConfig.Merge(
             new()

@@ -53,7 +53,7 @@ public sealed class ChainLimitsTests
     }
 
     [Fact]
-    public void Costly_chain_bars_the_changes_that_enlarge_it_and_no_others()
+    public void Costly_chain_blocks_only_the_changes_that_enlarge_it()
     {
         var router = Entry(
             "service-router",
@@ -87,7 +87,7 @@ public sealed class ChainLimitsTests
     /// s.
     /// </summary>
     [Fact]
-    public void Deletion_that_uncovers_a_costly_failover_is_refused()
+    public void Deletion_that_uncovers_a_costly_failover_is_rejected()
     {
         var splitter = Entry("service-splitter", "a", "'Splits':[{'Weight':100,'Service':'b'}]");
         var stored = SetOf(
@@ -127,7 +127,7 @@ public sealed class ChainLimitsTests
     /// Bug: chains were added one by one without a limit, and a write of proxy-defaults compiled all of them.
     /// </summary>
     [Fact]
-    public void Large_chains_are_limited_in_sum_and_leave_room_for_small_ones()
+    public void Large_chains_are_limited_in_total_and_leave_room_for_small_ones()
     {
         List<ConfigEntry> redirects = [.. Enumerable.Range(0, 100).Select(static n => Redirect($"r{n}", to: "large"))];
         var stored = SetOf([Large, .. redirects]);
@@ -142,7 +142,7 @@ public sealed class ChainLimitsTests
     }
 
     [Fact]
-    public void Entries_that_many_exported_services_lead_to_are_followed_once()
+    public void Config_entries_that_many_exported_services_share_are_traversed_once()
     {
         var exports = Entry("exported-services", "default", "'Services':[{'Name':'*','Consumers':[{'Peer':'p'}]}]");
         var stored = SetOf(
@@ -188,7 +188,7 @@ public sealed class ChainLimitsTests
     }
 
     [Fact]
-    public void Splitters_that_stop_Consul_are_refused_beside_it_and_listed()
+    public void Splitters_that_crash_Consul_are_rejected_beside_a_Consul_server_and_reported()
     {
         var inner = Entry("service-splitter", "b", "'Splits':[{'Weight':100,'RequestHeaders':{'Add':{'h':'1'}}}]");
         var outer = Entry(

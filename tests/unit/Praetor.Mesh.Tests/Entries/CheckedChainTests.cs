@@ -12,7 +12,7 @@ public sealed class CheckedChainTests
 
     /// <summary>Bug: each kept result could hold another version of a large entry.</summary>
     [Fact]
-    public void Result_does_not_keep_a_deleted_entry_and_is_not_used_without_it()
+    public void Cached_chain_releases_a_deleted_config_entry_and_is_then_not_reused()
     {
         var defaults = CheckWithDefaults();
 

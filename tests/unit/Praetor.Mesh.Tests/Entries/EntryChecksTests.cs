@@ -13,7 +13,7 @@ namespace Praetor.Mesh.Tests.Entries;
 public sealed class EntryChecksTests
 {
     [Fact]
-    public void Change_is_checked_against_chains_one_step_away_and_not_two()
+    public void Change_is_checked_against_directly_dependent_chains_only()
     {
         var router = Entry("service-router", "front", "'Routes':[{'Destination':{'Service':'mid'}}]");
         var splitter = Entry("service-splitter", "mid", "'Splits':[{'Weight':100,'Service':'back'}]");
@@ -49,7 +49,7 @@ public sealed class EntryChecksTests
     }
 
     [Fact]
-    public void Stored_entry_that_cannot_be_decoded_refuses_writes_and_can_be_deleted()
+    public void Stored_entry_that_cannot_be_decoded_rejects_writes_and_can_be_deleted()
     {
         var broken = new ConfigEntry("service-router", EncodedRecord.Empty.With("Name"u8, "a").With("Routes"u8, 7));
         Assert.StartsWith(

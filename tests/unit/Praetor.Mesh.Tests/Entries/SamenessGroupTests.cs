@@ -52,7 +52,7 @@ public sealed class SamenessGroupTests
     [InlineData("'Members':[{}]", "Members[0]: must have exactly one of Partition and Peer")]
     [InlineData("'Members':[{'Partition':'other'}]", "Members[0]: the only Partition is \"default\", this cluster")]
     [InlineData("'Members':[{'Peer':'a'},{'Peer':'a'}]", "Members[1]: is listed more than once")]
-    public void Invalid_group_is_refused(string fields, string fault) =>
+    public void Invalid_cluster_is_rejected(string fields, string fault) =>
         Assert.Equal(fault, Group("g", fields).As<SamenessGroup>().Fault());
 
     [Theory]
@@ -96,7 +96,7 @@ public sealed class SamenessGroupTests
         "'Services':[{'Name':'db','Consumers':[{'SamenessGroup':'g'}]}]",
         "sameness group \"g\" does not exist"
     )]
-    public void Entry_needs_the_group_that_it_names(string kind, string name, string fields, string fault)
+    public void Entry_needs_the_cluster_that_it_names(string kind, string name, string fields, string fault)
     {
         var (group, entry) = (Group("g", LocalEastWest), Entry(kind, name, fields));
 
@@ -112,7 +112,7 @@ public sealed class SamenessGroupTests
     }
 
     [Fact]
-    public void Export_to_a_group_is_one_to_each_of_its_peers()
+    public void Export_to_a_sameness_group_exports_to_each_of_its_peers()
     {
         var exports = Entry(
             "exported-services",
@@ -126,7 +126,7 @@ public sealed class SamenessGroupTests
     }
 
     [Fact]
-    public void Source_that_names_a_member_wins_over_its_group_and_a_group_that_denies_over_another()
+    public void Intention_for_a_member_wins_over_its_group_and_a_denying_group_wins_over_an_allowing_group()
     {
         var groups = SetOf(Group("g", LocalEastWest), Group("h", "'IncludeLocal':true,'Members':[{'Peer':'north'}]"));
         var entry = Entry(

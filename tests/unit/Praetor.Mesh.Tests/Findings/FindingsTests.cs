@@ -189,7 +189,7 @@ public sealed class FindingsTests
 
     /// <summary>Bug: the diagnosis said to repair a failing check before it named the proxy that caused it.</summary>
     [Fact]
-    public void Proxy_that_rejects_its_configuration_is_the_first_step() =>
+    public void Rejected_proxy_configuration_is_reported_as_the_first_failed_step() =>
         Assert.Equal(
             [StepKinds.ProxyRejecting, StepKinds.RouteFound, StepKinds.InstancesUnhealthy],
             CallSteps.CausesFirst([StepKinds.RouteFound, StepKinds.InstancesUnhealthy, StepKinds.ProxyRejecting])

@@ -23,7 +23,7 @@ public sealed class IntentionSetTests
     }
 
     [Fact]
-    public void Intention_of_a_peer_or_with_another_case_decides_nothing()
+    public void Intention_for_a_peer_or_with_different_case_does_not_match()
     {
         Intention[] intentions =
         [

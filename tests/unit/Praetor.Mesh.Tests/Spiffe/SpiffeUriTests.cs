@@ -6,7 +6,7 @@ namespace Praetor.Mesh.Tests.Spiffe;
 public sealed class SpiffeUriTests
 {
     [Fact]
-    public void Each_kind_is_read_as_it_is_written()
+    public void Each_kind_of_SPIFFE_ID_survives_a_round_trip()
     {
         (string Uri, SpiffeId Id)[] cases =
         [
@@ -39,14 +39,14 @@ public sealed class SpiffeUriTests
     [InlineData("spiffe://a.consul/ns/default/dc/dc1/svc/web%2")]
     [InlineData("spiffe://b@a.consul/ns/default/dc/dc1/svc/web")]
     [InlineData("spiffe://a.consul/ap/p/agent/server/dc/dc1")]
-    public void Another_form_is_refused(string uri)
+    public void Malformed_SPIFFE_ID_is_rejected(string uri)
     {
         Assert.False(SpiffeUri.TryParse(uri, out _, out var fault));
         Assert.Equal($"SPIFFE ID is not in the expected format: {uri}", fault);
     }
 
     [Fact]
-    public void Another_scheme_is_refused()
+    public void URI_with_another_scheme_is_rejected()
     {
         Assert.False(SpiffeUri.TryParse("https://a.consul", out _, out var fault));
         Assert.Equal("SPIFFE ID must have 'spiffe' scheme", fault);

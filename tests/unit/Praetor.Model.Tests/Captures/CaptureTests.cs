@@ -10,10 +10,10 @@ namespace Praetor.Model.Tests.Captures;
 public sealed class CaptureTests
 {
     [Fact]
-    public void Log_entries_come_back_as_they_were() => ComeBack(Capture.Log, Reencoding.OfLog, 272);
+    public void Log_entries_survive_a_round_trip_unchanged() => ComeBack(Capture.Log, Reencoding.OfLog, 272);
 
     [Fact]
-    public void Log_entries_of_configuration_and_intentions_come_back_as_they_were()
+    public void Log_entries_of_configuration_and_intentions_survive_a_round_trip_unchanged()
     {
         Assert.Equal(43, Capture.MeshLog.Count);
         Assert.All(
@@ -23,10 +23,10 @@ public sealed class CaptureTests
     }
 
     [Fact]
-    public void Snapshot_records_come_back_as_they_were() => ComeBack(Capture.Snapshot, Reencoding.OfSnapshot, 208);
+    public void Snapshot_records_survive_a_round_trip_unchanged() => ComeBack(Capture.Snapshot, Reencoding.OfSnapshot, 208);
 
     [Fact]
-    public void Requests_and_replies_come_back_as_they_were()
+    public void Requests_and_replies_survive_a_round_trip_unchanged()
     {
         var replies = 0;
         foreach (var capture in Capture.Rpc)
@@ -44,7 +44,7 @@ public sealed class CaptureTests
     }
 
     [Fact]
-    public void Configuration_entries_come_back_as_they_were()
+    public void Config_entries_survive_a_round_trip_unchanged()
     {
         // These messages are a string with several values in it.
         foreach (var capture in Capture.ConfigEntries)

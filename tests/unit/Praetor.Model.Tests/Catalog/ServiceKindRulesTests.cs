@@ -42,7 +42,7 @@ public sealed class ServiceKindRulesTests
     /// Bug: a request of 64 KB without a token took 1.3 GB, since each upstream on a port quoted the name of the first.
     /// </summary>
     [Fact]
-    public void Faults_are_not_much_longer_than_the_registration()
+    public void Error_messages_are_not_much_longer_than_the_registration()
     {
         Upstream[] upstreams = [Db with { DestinationName = new string('x', 32_000) }, .. Enumerable.Repeat(Db, 750)];
         var proxy = new NodeService

@@ -32,7 +32,7 @@ public sealed class CheckScheduleTests
     }
 
     [Fact]
-    public void A_check_runs_again_a_whole_number_of_intervals_later_and_rests_for_half_of_one()
+    public void Next_run_keeps_the_phase_of_the_interval_and_is_at_least_half_an_interval_away()
     {
         _schedule.Add("c", 1, EveryTenSeconds, At(0));
         var first = _schedule.NextProbe!.Value;
@@ -160,7 +160,7 @@ public sealed class CheckScheduleTests
     }
 
     [Fact]
-    public void A_report_expires_though_a_probe_has_waited_for_longer()
+    public void TTL_check_expires_even_if_an_earlier_probe_is_still_waiting()
     {
         _schedule.Add("c", 1, EveryTenSeconds, At(0));
         _schedule.Add("t", 1, TenSecondsGood, At(5));

@@ -17,7 +17,7 @@ public sealed class CheckThresholdsTests
     }
 
     [Fact]
-    public void Failures_count_in_a_row_and_may_warn_first()
+    public void Consecutive_failures_can_cause_a_warning_before_the_check_becomes_critical()
     {
         var thresholds = new CheckThresholds(new CheckType { FailuresBeforeWarning = 2, FailuresBeforeCritical = 3 });
         thresholds.Evaluate(HealthStatus.Passing);

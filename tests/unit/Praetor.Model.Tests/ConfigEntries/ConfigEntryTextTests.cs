@@ -70,7 +70,7 @@ public sealed class ConfigEntryTextTests
         """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"default","Peer":"p"}]}]}""",
         "Services[0].Consumers[0]: must define at most one of Peer, Partition, or SamenessGroup"
     )]
-    public void Says_what_is_wrong_in_Consuls_words(string text, string fault) => Assert.Equal(fault, Read(text).Fault);
+    public void Invalid_config_entry_gets_the_error_text_of_Consul(string text, string fault) => Assert.Equal(fault, Read(text).Fault);
 
     [Theory]
     [InlineData(
@@ -101,7 +101,7 @@ public sealed class ConfigEntryTextTests
         """{"Kind":"exported-services","Name":"default","Services":[{"Name":"web","Consumers":[{"peer_name":"p1"},{}]}]}""",
         """{"Kind":"exported-services","Name":"default","Services":[{"Name":"web","Consumers":[{"Peer":"p1"},{}]}],"CreateIndex":0,"ModifyIndex":0}"""
     )]
-    public void Reads_an_entry_as_Consul_shows_it(string text, string json)
+    public void Parsed_config_entry_equals_the_response_of_Consul(string text, string json)
     {
         var (entry, fault) = Read(text);
         Assert.Null(fault);

@@ -20,7 +20,7 @@ public sealed class EntryRecordTests
         Assert.Equal(ConfigEntryKinds.All.Order(StringComparer.Ordinal), EntryRecords.Again.Keys);
 
     [Fact]
-    public void Recorded_answers_come_back_letter_for_letter()
+    public void Recorded_responses_survive_a_round_trip_unchanged()
     {
         var responses = RecordedJson.Rows("json-entries.jsonl").Select(static row => row.GetProperty("json")).ToList();
         Assert.Equal(30, responses.Count);
@@ -35,7 +35,7 @@ public sealed class EntryRecordTests
     }
 
     [Fact]
-    public void Recorded_intentions_come_back_as_they_were()
+    public void Recorded_intentions_survive_a_round_trip_unchanged()
     {
         Assert.Equal(14, Capture.Intentions.Count);
         Assert.All(
@@ -53,7 +53,7 @@ public sealed class EntryRecordTests
         Assert.Equal("""{"Weight":33.33}"""u8, GoJson.Encode(new ServiceSplit { Weight = 33.33f }, GoJson.Compact));
 
     [Fact]
-    public void Entry_is_decoded_once_and_a_changed_entry_anew()
+    public void Config_entry_is_decoded_again_only_after_a_change()
     {
         var entry = ConfigEntry.Create(ConfigEntryKinds.ServiceRouter, new ServiceRouter { Name = "web" });
         Assert.Same(entry.As<ServiceRouter>(), entry.As<ServiceRouter>());

@@ -159,7 +159,7 @@ public sealed class NewerFieldsTests
     [InlineData("ingress-gateway", "'Defaults':{'PassiveHealthCheck':{'ConsecutiveGatewayFailure':3}}", "unsupported")]
     [InlineData("terminating-gateway", "'Services':[{'Name':'b','Credential':{'Mode':'inject'}}]", "unsupported")]
     [InlineData("service-router", "'Invert':false", "invalid config key")]
-    public void Invalid_entry_is_refused(string kind, string fields, string fault) =>
+    public void Invalid_entry_is_rejected(string kind, string fields, string fault) =>
         Assert.Contains(fault, Read(kind, fields).Fault, StringComparison.Ordinal);
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class EncodedRecordTests
     }
 
     [Fact]
-    public void Captured_messages_come_back_as_they_were()
+    public void Captured_messages_survive_a_round_trip_unchanged()
     {
         foreach (var capture in Capture.Log.Where(capture => capture.Kind != "CoordinateBatchUpdate"))
         {
@@ -43,7 +43,7 @@ public sealed class EncodedRecordTests
     }
 
     [Fact]
-    public void Fields_stand_in_byte_order_whatever_order_they_came_in()
+    public void Fields_are_sorted_by_their_bytes_regardless_of_the_input_order()
     {
         var other = EncodedRecord
             .Empty.WithNil("Roles"u8)
@@ -109,7 +109,7 @@ public sealed class EncodedRecordTests
     }
 
     [Fact]
-    public void A_field_of_another_type_is_an_error_of_the_format()
+    public void Field_of_the_wrong_type_is_a_format_error()
     {
         Assert.Throws<WireFormatException>(() => Token.Text("CreateIndex"u8));
         Assert.Throws<WireFormatException>(() => Token.Record("SecretID"u8));
@@ -119,7 +119,7 @@ public sealed class EncodedRecordTests
     }
 
     [Fact]
-    public void Any_bytes_are_a_record_or_refused()
+    public void Arbitrary_bytes_are_decoded_or_rejected()
     {
         var random = new Random(5);
         for (var round = 0; round < 20_000; round++)

@@ -20,7 +20,7 @@ public sealed class StoredRecordTests
     }
 
     [Fact]
-    public void Field_of_another_type_is_refused_when_the_record_is_read() =>
+    public void Field_of_another_type_is_rejected_when_the_record_is_read() =>
         Assert.Throws<WireFormatException>(static () =>
             WireRecords.Decode<StoredRecord<CAConfiguration>>(EncodedRecord.Empty.With("Provider"u8, 1).Encoded)
         );

@@ -17,7 +17,7 @@ public sealed class UserEventCodecTests
     ];
 
     [Fact]
-    public void Events_of_Consul_come_back_byte_for_byte()
+    public void Events_of_Consul_survive_a_round_trip_unchanged()
     {
         Assert.True(Recorded.Count >= 6, $"only {Recorded.Count}");
         Assert.All(
@@ -43,7 +43,7 @@ public sealed class UserEventCodecTests
     [InlineData(255)]
     [InlineData(256)]
     [InlineData(70_000)]
-    public void Texts_and_bytes_of_any_length_come_back(int length)
+    public void Strings_and_bytes_of_any_length_survive_a_round_trip(int length)
     {
         var it = new UserEvent
         {
@@ -60,6 +60,6 @@ public sealed class UserEventCodecTests
 
     [Fact]
     [FuzzTarget(typeof(UserEventCodec))]
-    public void Broken_events_are_refused_as_such() =>
+    public void Broken_events_cause_only_the_expected_exception() =>
         DecoderFuzz.Run<WireFormatException>(Recorded, static bytes => UserEventCodec.Decode(bytes, 0));
 }

@@ -24,7 +24,7 @@ public sealed class EncodedFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(ProtobufMessages))]
-    public void Broken_protobuf_records() =>
+    public void Decoder_survives_malformed_protobuf_records() =>
         DecoderFuzz.Run<WireFormatException>(
             [
                 new StoredMessage<Peering>(

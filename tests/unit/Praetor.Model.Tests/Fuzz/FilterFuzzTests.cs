@@ -14,7 +14,7 @@ public sealed class FilterFuzzTests
 {
     [Fact]
     [FuzzTarget(typeof(RecordFilter))]
-    public void Broken_filters_are_refused_with_a_reason() =>
+    public void Broken_filters_are_rejected_with_a_reason() =>
         DecoderFuzz.RunTexts(
             [
                 .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Filters", "cases.jsonl"))

@@ -35,14 +35,14 @@ public sealed class AgentBodyTests
     [InlineData("CheckID")]
     [InlineData("ProxyHTTP")]
     [InlineData("ProxyGRPC")]
-    public void Standalone_check_refuses_the_fields_of_an_embedded_check(string name) =>
+    public void Standalone_check_rejects_the_fields_of_an_embedded_check(string name) =>
         Assert.Equal($"json: unknown field \"{name}\"", Rejection<CheckDefinition>($"{{\"{name}\":\"x\"}}"));
 
     [Theory]
     [InlineData("ID")]
     [InlineData("Token")]
     [InlineData("disable_redirects")]
-    public void Embedded_check_refuses_the_fields_of_a_standalone_check(string name) =>
+    public void Embedded_check_rejects_the_fields_of_a_standalone_check(string name) =>
         Assert.Equal($"json: unknown field \"{name}\"", Rejection<CheckType>($"{{\"{name}\":\"x\"}}"));
 
     [Theory]

@@ -44,7 +44,7 @@ public sealed class GoJsonReadingTests
     [InlineData("1ex", "invalid character 'x' in exponent of numeric literal")]
     [InlineData("1e+x", "invalid character 'x' in exponent of numeric literal")]
     [InlineData("[01]", "invalid character '1' after array element")]
-    public void Broken_grammar_is_told_in_Gos_words(string json, string message) =>
+    public void Syntax_error_has_the_text_of_Go(string json, string message) =>
         Assert.Equal(message, Rejection<ServiceName>(json));
 
     [Theory]
@@ -62,7 +62,7 @@ public sealed class GoJsonReadingTests
         Assert.Equal("unexpected EOF", Rejection<ServiceName>("{\"Unknown\":1"));
 
     [Fact]
-    public void Nesting_without_end_is_refused()
+    public void Excessive_nesting_is_rejected()
     {
         var deep = string.Concat(Enumerable.Repeat("{\"Connect\":{\"SidecarService\":", 100_000));
         Assert.Equal("exceeded max depth", Rejection<ServiceDefinition>(deep));
@@ -170,7 +170,7 @@ public sealed class GoJsonReadingTests
         "json: cannot unmarshal bool into Go struct field Weights.Weights.Passing of type int"
     )]
     [InlineData("[]", "json: cannot unmarshal array into Go value of type structs.NodeService")]
-    public void Value_of_the_wrong_type_is_refused_with_the_name_of_its_field(string json, string message) =>
+    public void Value_of_the_wrong_type_is_rejected_with_the_name_of_its_field(string json, string message) =>
         Assert.Equal(message, Rejection<NodeService>(json));
 
     [Theory]
@@ -191,7 +191,7 @@ public sealed class GoJsonReadingTests
     [InlineData("ab=c", 2)]
     [InlineData("abcd efgh", 4)]
     [InlineData("abcde", 4)]
-    public void Invalid_base64_is_refused_with_its_offset(string text, int offset) =>
+    public void Invalid_base64_is_rejected_with_its_offset(string text, int offset) =>
         Assert.Equal($"illegal base64 data at input byte {offset}", Rejection<DirEntry>($"{{\"Value\":\"{text}\"}}"));
 
     [Fact]
@@ -204,14 +204,14 @@ public sealed class GoJsonReadingTests
     }
 
     [Fact]
-    public void Value_that_is_not_a_list_is_refused_with_the_Go_type_of_the_list() =>
+    public void Value_that_is_not_a_list_is_rejected_with_the_Go_type_of_the_list() =>
         Assert.Equal(
             "json: cannot unmarshal string into Go value of type api.TxnOps",
             Assert.Throws<JsonFormatException>(() => GoJson.DecodeList<ApiTxnOp>("\"x\""u8, "api.TxnOps")).Message
         );
 
     [Fact]
-    public void Free_configuration_has_floating_point_numbers_as_in_Go()
+    public void Opaque_configuration_has_floating_point_numbers_as_in_Go()
     {
         var tree =
             (IReadOnlyDictionary<string, object?>)GoJson.DecodeDynamic("{\"b\":[1,\"x\",null,true],\"a\":{}}"u8)!;

@@ -45,7 +45,7 @@ public sealed class GoJsonWritingTests
     [InlineData("ff61", "\\ufffda")]
     [InlineData("61c3", "a\\ufffd")]
     [InlineData("eda080", "\\ufffd\\ufffd\\ufffd")]
-    public void A_key_that_is_no_text_is_shown_as_Go_does(string hex, string escaped)
+    public void Key_that_is_not_valid_UTF8_is_written_as_in_Go(string hex, string escaped)
     {
         var entry = new DirEntry { Key = ByteString.Copy(Convert.FromHexString(hex)) };
         var json = Encoding.UTF8.GetString(GoJson.Encode(entry, GoJson.Compact));
@@ -93,7 +93,7 @@ public sealed class GoJsonWritingTests
     [InlineData(double.NaN, "json: unsupported value: NaN")]
     [InlineData(double.PositiveInfinity, "json: unsupported value: +Inf")]
     [InlineData(double.NegativeInfinity, "json: unsupported value: -Inf")]
-    public void NaN_and_infinity_are_refused_with_a_format_error(double value, string message) =>
+    public void NaN_and_infinity_are_rejected_with_a_format_error(double value, string message) =>
         Assert.Equal(message, Assert.Throws<JsonFormatException>(() => Printed(value)).Message);
 
     private static string Printed(double value)
@@ -131,7 +131,7 @@ public sealed class GoJsonWritingTests
     }
 
     [Fact]
-    public void Pretty_is_indented_by_four_spaces_and_empty_things_stay_on_their_line()
+    public void Pretty_JSON_is_indented_by_four_spaces_and_keeps_empty_collections_on_one_line()
     {
         var node = new Node { Name = "a", Meta = WireMap<string>.Empty };
         var expected = """
@@ -150,7 +150,7 @@ public sealed class GoJsonWritingTests
     }
 
     [Fact]
-    public void Bytes_are_base64_with_plus_and_slash_as_they_are()
+    public void Base64_does_not_escape_plus_and_slash()
     {
         var entry = new DirEntry { Value = [0xfb, 0xef, 0xbe, 0xff, 0xff] };
         var json = Encoding.UTF8.GetString(GoJson.Encode(entry, GoJson.Compact));

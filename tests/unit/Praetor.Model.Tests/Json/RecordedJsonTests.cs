@@ -35,7 +35,7 @@ public sealed class RecordedJsonTests
 
     [Theory]
     [MemberData(nameof(Answers))]
-    public void Answers_come_back_letter_for_letter(string id, string type, string json)
+    public void Responses_survive_a_round_trip_unchanged(string id, string type, string json)
     {
         var again = JsonRecords.All[type](Encoding.UTF8.GetBytes(json));
         Assert.Equal($"{id}: {json}", $"{id}: {again}");
@@ -43,7 +43,7 @@ public sealed class RecordedJsonTests
 
     [Theory]
     [MemberData(nameof(Requests))]
-    public void Requests_are_taken_or_refused_in_Consuls_words(string id, string type, string body, string? error)
+    public void Requests_are_taken_or_rejected_with_the_error_text_of_Consul(string id, string type, string body, string? error)
     {
         var rejection = Record.Exception(() => JsonRecords.All[type](Encoding.UTF8.GetBytes(body)));
         Assert.Equal($"{id}: {error}", $"{id}: {(rejection as JsonFormatException)?.Message ?? rejection?.ToString()}");

@@ -40,7 +40,7 @@ public sealed class JsonFieldLawTests
 
     [Theory]
     [MemberData(nameof(JsonRecords))]
-    public void Member_of_any_form_does_what_it_does_in_Go(string record)
+    public void JSON_member_of_any_type_is_handled_as_in_Go(string record)
     {
         var type = typeof(GoJson).Assembly.GetType(record)!; // Its name comes from there.
         var test = typeof(JsonFieldLawTests)

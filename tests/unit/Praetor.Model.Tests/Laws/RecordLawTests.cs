@@ -21,7 +21,7 @@ public sealed class RecordLawTests
 
     [Theory]
     [MemberData(nameof(WireRecords))]
-    public void Msgpack_gives_back_what_was_written(string record) => Run(nameof(MsgPackRoundTrip), record);
+    public void Msgpack_survives_a_round_trip(string record) => Run(nameof(MsgPackRoundTrip), record);
 
     [Theory]
     [MemberData(nameof(WireRecords))]
@@ -30,7 +30,7 @@ public sealed class RecordLawTests
 
     [Theory]
     [MemberData(nameof(JsonRecords))]
-    public void Json_gives_back_what_was_written(string record) => Run(nameof(JsonRoundTrip), record);
+    public void Json_survives_a_round_trip(string record) => Run(nameof(JsonRoundTrip), record);
 
     [Theory]
     [MemberData(nameof(WireRecords))]

@@ -46,7 +46,7 @@ public sealed class PeeringRecordsTests
     [InlineData("{'ServerAddresses':['a:1'],'CA':['x']}", "peering token server name value is empty")]
     [InlineData("{'ServerAddresses':['a:1']}", "peering token peer ID value is empty")]
     [InlineData("{'ServerAddresses':['[::1]:80'],'PeerID':'x','Newer':1}", null)]
-    public void Token_must_say_whom_to_dial(string json, string? fault)
+    public void Peering_token_must_contain_a_server_address(string json, string? fault)
     {
         var text = Convert.ToBase64String(Encoding.UTF8.GetBytes(json.Replace('\'', '"')));
 

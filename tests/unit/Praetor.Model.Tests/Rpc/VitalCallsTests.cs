@@ -35,7 +35,7 @@ public sealed class VitalCallsTests
     }
 
     [Fact]
-    public void Locked_key_does_not_make_its_prefix_vital_and_a_list_that_has_grown_is_forgotten()
+    public void Locked_key_does_not_make_its_prefix_vital_and_a_list_that_has_grown_is_no_longer_vital()
     {
         var locked = new DirEntry { Session = "session" };
         LockedKeys.Observe("app", isList: false, [locked]);

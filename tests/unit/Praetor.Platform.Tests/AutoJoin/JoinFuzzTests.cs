@@ -38,7 +38,7 @@ public sealed class JoinFuzzTests : IDisposable
     [FuzzTarget(typeof(AzureInterfaces))]
     [FuzzTarget(typeof(GoogleInstances))]
     [FuzzTarget(typeof(KubernetesPods))]
-    public void Decoder_survives_broken_answers_of_providers()
+    public void Decoder_survives_broken_responses_of_providers()
     {
         File.WriteAllText(
             _kubeconfig,

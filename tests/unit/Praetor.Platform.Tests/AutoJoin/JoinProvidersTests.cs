@@ -84,7 +84,7 @@ public sealed class JoinProvidersTests : IDisposable
         "<R><nextToken>again</nextToken></R>",
         "discover: the response has more than 100 pages"
     )]
-    public async Task Aws_answer_that_is_an_error_or_broken_or_endless_fails_the_search(
+    public async Task Aws_response_that_is_an_error_or_broken_or_endless_fails_the_search(
         string url,
         string response,
         string start
@@ -258,7 +258,7 @@ public sealed class JoinProvidersTests : IDisposable
         "provider=gce tag_value=x project_name=p",
         "http://metadata.google.internal/computeMetadata/v1/instance/service-accounts/default/token responded with 404: nothing there"
     )]
-    public async Task Unusable_provider_entry_is_refused_with_its_reason(string entry, string message)
+    public async Task Unusable_provider_entry_is_rejected_with_its_reason(string entry, string message)
     {
         using var cloud = new RecordedCloud(new Dictionary<string, string>());
 

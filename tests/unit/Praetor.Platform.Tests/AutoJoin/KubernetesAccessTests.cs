@@ -76,7 +76,7 @@ public sealed class KubernetesAccessTests : IDisposable
     [InlineData("kind: Config\nusers: secret", "is malformed in line 2")]
     [InlineData("clusters:\n- cluster: {insecure-skip-tls-verify: secret}", "is malformed in line 2")]
     [InlineData("users: [{name: u", "is malformed in line 2")]
-    public void Unusable_file_is_refused_without_quoting_it(string text, string reason)
+    public void Unusable_file_is_rejected_without_quoting_it(string text, string reason)
     {
         var rejected = Assert.Throws<AutoJoinException>(() => Find(text));
 

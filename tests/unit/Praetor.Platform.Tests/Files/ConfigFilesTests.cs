@@ -12,7 +12,7 @@ public sealed class ConfigFilesTests : IDisposable
     public void Dispose() => _directory.Delete(recursive: true);
 
     [Fact]
-    public void Files_folders_and_links_are_told_apart()
+    public void Files_directories_and_links_are_told_apart()
     {
         File.WriteAllText(At("a.json"), "{}");
         Directory.CreateDirectory(At("sub"));
@@ -52,7 +52,7 @@ public sealed class ConfigFilesTests : IDisposable
     }
 
     [Fact]
-    public void A_device_without_end_is_refused()
+    public void Endless_device_file_is_rejected()
     {
         Assert.Null(_files.Read("/dev/zero", out var reason));
         Assert.Equal("file too large", reason);

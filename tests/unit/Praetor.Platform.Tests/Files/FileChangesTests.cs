@@ -10,7 +10,7 @@ public sealed class FileChangesTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public void A_change_is_reported_once_and_when_nothing_more_changes()
+    public void Change_is_reported_once_after_the_files_have_stopped_changing()
     {
         File.WriteAllText(PathOf("a.hcl"), "1");
         var changes = new FileChanges([_directory]);
@@ -28,7 +28,7 @@ public sealed class FileChangesTests : IDisposable
     /// Kubernetes replaces a mounted configuration through the link of its folder; the files' own links stay the same.
     /// </summary>
     [Fact]
-    public void A_folder_that_is_replaced_through_a_link_is_a_change()
+    public void A_directory_that_is_replaced_through_a_link_is_a_change()
     {
         foreach (var version in (string[])["v1", "v2"])
         {

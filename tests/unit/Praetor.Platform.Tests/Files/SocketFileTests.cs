@@ -33,7 +33,7 @@ public sealed class SocketFileTests : IDisposable
     [InlineData("", "no-such-name", "", "unknown group no-such-name: not found in /etc/group")]
     [InlineData("", "", "0898", "invalid mode 0898: it must be octal, such as 0770")]
     [InlineData("", "", "77777777777", "invalid mode 77777777777: it must be octal, such as 0770")]
-    public void Unknown_user_group_or_mode_is_refused(string user, string group, string mode, string error)
+    public void Unknown_user_group_or_mode_is_rejected(string user, string group, string mode, string error)
     {
         var rejected = Assert.Throws<IOException>(() => SocketFile.SetAccess(_path, user, group, mode));
 

@@ -24,7 +24,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void Only_replaced_files_get_an_extension_that_the_name_lacks()
+    public void Only_rotated_files_get_an_extension_if_the_name_has_none()
     {
         using var file = Open("agent", sizeMax: 1, kept: 1);
         file.Write("a\n");
@@ -36,7 +36,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void A_file_that_exists_is_continued()
+    public void Existing_log_file_is_appended_to()
     {
         Open("").Dispose();
         File.WriteAllText(PathOf("consul.log"), "before\n");
@@ -47,7 +47,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void A_file_is_replaced_when_it_has_its_size()
+    public void Log_file_is_rotated_at_its_size_limit()
     {
         using var file = Open("", sizeMax: 4);
         foreach (var text in (string[])["1234", "5", "678", "9"])
@@ -60,7 +60,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void A_file_is_replaced_when_it_has_its_age()
+    public void Log_file_is_rotated_at_its_age_limit()
     {
         using var file = Open("");
         file.Write("a");
@@ -77,7 +77,7 @@ public sealed class LogFileTests : IDisposable
     [InlineData(0, new[] { "1", "2", "3" })]
     [InlineData(2, new[] { "2", "3" })]
     [InlineData(-1, new string[0])]
-    public void Only_so_many_replaced_files_are_kept(int kept, string[] expected)
+    public void Number_of_rotated_files_is_limited(int kept, string[] expected)
     {
         File.WriteAllText(PathOf("consul-other.log"), "not ours");
         using var file = Open("", sizeMax: 1, kept);
@@ -116,7 +116,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void A_start_does_not_make_an_old_file_new()
+    public void Restart_does_not_reset_the_age_of_a_log_file()
     {
         File.WriteAllText(PathOf("consul.log"), "old");
         File.SetLastWriteTimeUtc(PathOf("consul.log"), _clock.GetUtcNow().UtcDateTime);
@@ -129,7 +129,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void A_line_that_was_cut_is_not_continued()
+    public void Logging_starts_on_a_new_line_after_a_truncated_line()
     {
         File.WriteAllText(PathOf("consul.log"), "cu");
         using var file = Open("");
@@ -174,7 +174,7 @@ public sealed class LogFileTests : IDisposable
     }
 
     [Fact]
-    public void A_folder_that_does_not_exist_is_refused_with_its_name()
+    public void A_directory_that_does_not_exist_is_rejected_with_its_name()
     {
         var rejected = Assert.Throws<IOException>(() => Open("missing/agent.log"));
 

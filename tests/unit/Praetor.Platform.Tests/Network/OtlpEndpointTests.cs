@@ -9,7 +9,7 @@ public sealed class OtlpEndpointTests
 {
     /// <summary>Bug: the whole body was read into memory.</summary>
     [Fact]
-    public async Task The_body_of_an_answer_is_not_read()
+    public async Task The_body_of_a_response_is_not_read()
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         using var listener = new TcpListener(IPAddress.Loopback, 0);

@@ -41,7 +41,7 @@ public sealed class SocketTransportTests : TransportContract
     }
 
     [Fact]
-    public async Task Bind_to_a_used_or_foreign_address_fails_in_the_words_of_memberlist()
+    public async Task Bind_to_a_used_or_foreign_address_fails_with_the_error_text_of_memberlist()
     {
         await using var first = Bind(Anywhere);
         var taken = Assert.Throws<TransportException>(() => Bind(first.LocalAddress));

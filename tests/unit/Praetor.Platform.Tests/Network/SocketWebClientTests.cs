@@ -25,11 +25,11 @@ public sealed class SocketWebClientTests : IDisposable
         );
 
     [Fact]
-    public Task An_answer_above_the_limit_is_not_read() =>
+    public Task Response_above_the_size_limit_is_not_read() =>
         Assert.ThrowsAsync<IOException>(() => ExchangeAsync("200 OK\r\nContent-Length: 1048577"));
 
     [Fact]
-    public async Task A_body_that_does_not_come_ends_at_the_time_limit()
+    public async Task Request_times_out_if_the_response_body_never_arrives()
     {
         var failure = await Assert.ThrowsAsync<IOException>(() =>
             ExchangeAsync("200 OK\r\nContent-Length: 1", TimeSpan.FromSeconds(15))

@@ -83,7 +83,7 @@ public sealed class SpanExportTests : IDisposable
     }
 
     [Fact]
-    public async Task Refusal_is_reported_without_reading_its_body()
+    public async Task Rejection_is_reported_without_reading_its_body()
     {
         Receive(flags: "01")?.Dispose();
         using var connection = await _collector.AcceptSocketAsync(_deadline.Token);

@@ -19,7 +19,7 @@ public sealed class ProcessIdFileTests
     }
 
     [Fact]
-    public void A_path_that_cannot_be_written_is_refused() =>
+    public void A_path_that_cannot_be_written_is_rejected() =>
         Assert.StartsWith(
             "Could not open pid file: ",
             Assert.Throws<IOException>(() => new ProcessIdFile("/proc/none/agent.pid")).Message,

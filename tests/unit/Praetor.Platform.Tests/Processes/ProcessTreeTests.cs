@@ -11,7 +11,7 @@ public sealed class ProcessTreeTests
     /// commands all the time, and each that is not ended prints a line in the end.
     /// </summary>
     [Fact]
-    public async Task Commands_that_a_shell_starts_while_it_is_ended_are_ended_too()
+    public async Task Processes_that_a_shell_starts_during_its_termination_are_terminated_too()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Read from /proc.");
         var cancellationToken = TestContext.Current.CancellationToken;

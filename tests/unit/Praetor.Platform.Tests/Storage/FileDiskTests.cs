@@ -16,7 +16,7 @@ public sealed class FileDiskTests : DiskContract, IDisposable
 
     [Fact]
     [UnsupportedOSPlatform("windows")]
-    public void Files_and_folders_are_private_to_their_owner()
+    public void Files_and_directories_are_private_to_their_owner()
     {
         var disk = NewDisk();
         disk.CreateDirectory("raft/log");

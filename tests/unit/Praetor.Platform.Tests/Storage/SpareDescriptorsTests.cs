@@ -8,7 +8,7 @@ public sealed class SpareDescriptorsTests
     private const int TooManyOpenFiles = 24;
 
     [Fact]
-    public void A_call_that_finds_no_descriptor_is_made_again_with_one_that_was_held_back()
+    public void Call_that_runs_out_of_descriptors_is_retried_with_a_spare_descriptor()
     {
         var calls = 0;
         Assert.Equal(

@@ -73,7 +73,7 @@ public sealed class AgentCertificatesTests : IDisposable
     }
 
     [Fact]
-    public void Certificate_that_is_not_yet_valid_is_loaded_when_it_is()
+    public void Certificate_is_loaded_once_it_becomes_valid()
     {
         var before = _certificates.Current;
         _files.With(ValidFor(daysBefore: -1, daysAfter: 300).Issue("b"));

@@ -61,7 +61,7 @@ public sealed class ServerCertificateTests : IDisposable
     }
 
     [Fact]
-    public async Task New_authority_signs_only_once_its_key_is_there()
+    public async Task New_CA_signs_only_once_its_key_is_there()
     {
         var old = NewCA();
         var first = await RenewAsync(old);

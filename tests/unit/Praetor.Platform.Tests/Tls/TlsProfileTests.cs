@@ -17,7 +17,7 @@ public sealed class TlsProfileTests : IDisposable
     private readonly TlsDirectory _client = new();
 
     [Fact]
-    public async Task Agents_with_certificates_of_one_authority_connect()
+    public async Task Agents_with_certificates_of_one_CA_connect()
     {
         _server.With(_root.IssueRsa(Name)).Trusting(_root.Pem);
         _client.With(_root.Issue("client.dc1.consul")).Trusting(_root.Pem);
@@ -28,7 +28,7 @@ public sealed class TlsProfileTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Authority_of_the_mesh_vouches_for_a_client_and_marks_it_as_no_server(bool isOfMesh)
+    public async Task Mesh_CA_authenticates_a_client_but_never_as_a_server(bool isOfMesh)
     {
         using var mesh = TestCA.Root("CN=mesh");
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
@@ -45,7 +45,7 @@ public sealed class TlsProfileTests : IDisposable
     }
 
     [Fact]
-    public async Task Authority_of_the_mesh_never_vouches_for_a_server()
+    public async Task Server_certificate_from_the_mesh_CA_is_never_trusted()
     {
         using var mesh = TestCA.Root("CN=mesh");
         _server.With(mesh.Issue(Name)).Trusting(_root.Pem);
@@ -66,7 +66,7 @@ public sealed class TlsProfileTests : IDisposable
     }
 
     [Fact]
-    public async Task Server_with_another_name_is_refused()
+    public async Task Server_with_another_name_is_rejected()
     {
         _server.With(_root.Issue("client.dc1.consul")).Trusting(_root.Pem);
         _client.With(_root.Issue("client.dc1.consul")).Trusting(_root.Pem);
@@ -77,7 +77,7 @@ public sealed class TlsProfileTests : IDisposable
     }
 
     [Fact]
-    public async Task Client_of_another_authority_is_refused()
+    public async Task Client_of_another_CA_is_rejected()
     {
         using var stranger = TestCA.Root();
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
@@ -89,7 +89,7 @@ public sealed class TlsProfileTests : IDisposable
     }
 
     [Fact]
-    public async Task Client_without_a_certificate_is_refused()
+    public async Task Client_without_a_certificate_is_rejected()
     {
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
         _client.Trusting(_root.Pem);
@@ -104,7 +104,7 @@ public sealed class TlsProfileTests : IDisposable
     /// Go needs no self-signed root, and estates with an intermediate authority in ca_file rely on that.
     /// </summary>
     [Fact]
-    public async Task Intermediate_authority_is_trusted_without_its_root()
+    public async Task Intermediate_CA_is_trusted_without_its_root()
     {
         using var intermediate = _root.Intermediate();
         _server.With(intermediate.Issue(Name)).Trusting(intermediate.Pem);
@@ -114,7 +114,7 @@ public sealed class TlsProfileTests : IDisposable
     }
 
     [Fact]
-    public async Task Certificate_that_only_names_the_intermediate_authority_is_refused()
+    public async Task Certificate_that_only_names_the_intermediate_CA_is_rejected()
     {
         using var intermediate = _root.Intermediate();
         using var forger = TestCA.Root("CN=intermediate");
@@ -130,7 +130,7 @@ public sealed class TlsProfileTests : IDisposable
     /// <c>X509Certificate.Equals</c> compares only the issuer's name and the serial number, which are public.
     /// </summary>
     [Fact]
-    public async Task Certificate_with_the_issuer_and_serial_number_of_the_authority_is_refused()
+    public async Task Certificate_with_the_issuer_and_serial_number_of_the_CA_is_rejected()
     {
         using var forger = TestCA.Root();
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);

@@ -168,7 +168,7 @@ public sealed class DockerProbeTests
     [InlineData("/start ", "409 Conflict", "[]", "the container engine's response has no \"message\"")]
     [InlineData("/start ", "200 OK", "\u0001\0\0", "EOF")]
     [InlineData("/json ", "200 OK", """{"ExitCode":null}""", "the container engine's response has no \"ExitCode\"")]
-    public async Task Unexpected_answer_is_critical(string request, string status, string body, string output)
+    public async Task Unexpected_response_is_critical(string request, string status, string body, string output)
     {
         await using var engine = new FakeEngine(Output, 0) { Replaced = (request, status, body) };
         Assert.Equal((HealthStatus.Critical, output), await RunAsync(engine));
@@ -177,7 +177,7 @@ public sealed class DockerProbeTests
     [Theory]
     [InlineData("/json ", "200 OK")]
     [InlineData("/start ", "409 Conflict")]
-    public async Task Answer_above_the_limit_is_not_read(string request, string status)
+    public async Task Response_above_the_limit_is_not_read(string request, string status)
     {
         var body = """{"ExitCode":0,"message":"read"}""".PadRight(65_537);
         await using var engine = new FakeEngine(Output, 0) { Replaced = (request, status, body) };

@@ -140,7 +140,7 @@ public sealed class JwtTests : IDisposable
     }
 
     [Fact]
-    public async Task Token_is_verified_again_for_each_request_of_a_connection()
+    public async Task JWT_is_verified_again_for_each_request_of_a_connection()
     {
         await using var proxy = await TestProxy.StartAsync(Sidecar());
         var client = await proxy.ConnectAsAsync("api");

@@ -35,7 +35,7 @@ public sealed class UpstreamClusterTests
     [InlineData(2, 70)]
     [InlineData(1, 35)]
     [InlineData(0, 0)]
-    public void Target_of_a_failover_keeps_its_healthy_share_times_the_factor(int healthyOfFour, int percent)
+    public void Failover_target_receives_its_healthy_share_times_the_overprovisioning_factor(int healthyOfFour, int percent)
     {
         ClusterOf(
             "near",
@@ -63,7 +63,7 @@ public sealed class UpstreamClusterTests
     }
 
     [Fact]
-    public void Host_is_ejected_for_longer_each_time_and_stays_so_when_other_hosts_change()
+    public void Ejection_time_of_a_host_grows_and_survives_changes_of_other_hosts()
     {
         var cluster = ClusterOf(
             "api",

@@ -187,7 +187,7 @@ public sealed class HttpAuthorizerTests
     [Theory]
     [InlineData("GET", "close")]
     [InlineData("POST", null)]
-    public async Task Body_that_the_service_may_ignore_is_the_last_on_its_connection(string method, string? expected)
+    public async Task Connection_is_not_reused_after_a_body_that_the_service_may_have_ignored(string method, string? expected)
     {
         await using var service = await TestAuthorizer.HttpAsync(401);
         var config = Sidecar(service).With("ExtAuthz", "'withRequestBody':{'maxRequestBytes':4}");

@@ -14,7 +14,7 @@ public sealed class RequestPathTests
     [InlineData("/a%2fb%3B/..c", "/a%2fb%3B/..c")]
     [InlineData("/%2", null)]
     [InlineData("/%%32e", null)]
-    public void Path_has_one_spelling(string path, string? normalized) =>
+    public void Equivalent_paths_are_normalized_to_the_same_text(string path, string? normalized) =>
         Assert.Equal(normalized, RequestPath.Normalized(path));
 
     /// <summary>

@@ -10,7 +10,7 @@ public sealed class ClientHelloTests
 {
     [Fact]
     [FuzzTarget(typeof(ClientHello))]
-    public async Task Name_is_found_in_a_hello_and_damaged_hellos_throw_nothing()
+    public async Task SNI_is_read_from_a_ClientHello_and_a_damaged_one_throws_no_exception()
     {
         using var sent = new MemoryStream();
         await using var client = new SslStream(sent);

@@ -34,7 +34,7 @@ public sealed class ListeningPortTests : IAsyncDisposable
     }
 
     [Fact]
-    public void Proxy_of_another_service_is_no_successor_even_with_the_same_ID() =>
+    public void Proxy_of_another_service_is_not_a_successor_even_with_the_same_ID() =>
         Assert.NotEqual(new Source("billing-proxy", "billing").Owner, new Source("billing-proxy", "blog").Owner);
 
     [Fact]

@@ -8,7 +8,7 @@ namespace Praetor.Proxy.Tests.Reporting;
 public sealed class CallCountsTests
 {
     [Fact]
-    public void A_proxy_reports_its_calls_then_their_end_and_nothing_while_it_is_idle()
+    public void Proxy_reports_its_calls_and_then_one_empty_report_and_nothing_while_idle()
     {
         var reports = ReportsOf([], ["web", "web"], [], ["web"]).Select(it => Assert.Single(it));
 

@@ -17,11 +17,11 @@ public sealed class HangDetectorTests
         AssertHistory(history, pauseSeconds: 2, waitSeconds: 2);
 
     [Fact]
-    public void Cancellations_between_responses_are_no_failures() =>
+    public void Cancellations_between_responses_are_not_failures() =>
         AssertHistory("cc.cc.cc.cc.cc.cc.cc", pauseSeconds: 2, waitSeconds: 2);
 
     [Fact]
-    public void Long_polls_are_no_failures() => AssertHistory("cccccccc", pauseSeconds: 30, waitSeconds: 30);
+    public void Long_polls_are_not_failures() => AssertHistory("cccccccc", pauseSeconds: 30, waitSeconds: 30);
 
     [Fact]
     public void Client_that_shuts_down_causes_no_failures() =>

@@ -20,7 +20,7 @@ public sealed class ProxyTablesTests
     private readonly TestTables _proxy = new();
 
     [Fact]
-    public void Refused_listener_takes_its_last_good_version_with_it()
+    public void Rejected_listener_also_removes_its_last_valid_version()
     {
         Assert.Null(_proxy.Put<Listener>("public", $"{{{Address}}}"));
 
@@ -31,7 +31,7 @@ public sealed class ProxyTablesTests
     }
 
     [Fact]
-    public void Device_without_an_end_is_read_as_an_empty_file()
+    public void Endless_device_file_is_read_as_empty()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "It has no such device.");
 
@@ -39,7 +39,7 @@ public sealed class ProxyTablesTests
     }
 
     [Fact]
-    public void Field_of_a_newer_Envoy_is_refused()
+    public void Field_of_a_newer_Envoy_is_rejected()
     {
         // Field 1000 with the value 1.
         var listener = Listener.Parser.ParseFrom([
@@ -57,7 +57,7 @@ public sealed class ProxyTablesTests
     [InlineData("'route':{'cluster':'a'},'requestHeadersToRemove':['Content-Length']")]
     [InlineData("'route':{'cluster':'a'},'requestHeadersToAdd':[{'header':{'key':'a: b\\r\\nc'}}]")]
     [InlineData("'directResponse':{'status':500},'requestHeadersToRemove':['Content-Length']")]
-    public async Task Route_that_could_split_a_request_fails_and_the_others_go_on(string action)
+    public async Task Route_that_would_allow_request_splitting_fails_without_affecting_other_routes(string action)
     {
         Assert.Equal([500, null], await StatusesAsync($"{{'match':{{'prefix':'/bad'}},{action}}}", "/bad", "/good"));
         Assert.Contains(
@@ -83,7 +83,7 @@ public sealed class ProxyTablesTests
     [InlineData("10.0.0.1:1", null, "local")]
     [InlineData("10.0.0.1:2", null, "default")]
     [InlineData("11.0.0.1:80", null, "default")]
-    public void Chain_is_chosen_by_port_address_name_transport_and_source_without_going_back(
+    public void Filter_chain_is_chosen_by_port_address_SNI_transport_and_source_without_backtracking(
         string destination,
         string? serverName,
         string cluster
@@ -118,7 +118,7 @@ public sealed class ProxyTablesTests
     }
 
     [Fact]
-    public void Session_subscribes_to_the_endpoints_of_its_clusters_and_a_second_one_tells_its_versions()
+    public void Session_subscribes_to_the_endpoints_of_its_clusters_and_a_second_session_sends_the_known_versions()
     {
         var first = new DeltaClientSession(_proxy.Tables);
         Assert.Equal([TypeUrls.Clusters, TypeUrls.Listeners], first.Begin(new()).Select(static it => it.TypeUrl));

@@ -47,7 +47,7 @@ public sealed class RecordedResourcesTests
 
     [Theory]
     [MemberData(nameof(Recordings))]
-    public void Recording_is_accepted_or_refused_for_the_listed_reason(string recording)
+    public void Recording_is_accepted_or_rejected_for_the_listed_reason(string recording)
     {
         var proxy = new TestTables();
 
@@ -69,7 +69,7 @@ public sealed class RecordedResourcesTests
 
     [Fact]
     [FuzzTarget(typeof(ResourceReader))]
-    public void Damaged_resource_is_accepted_or_refused()
+    public void Damaged_resource_is_accepted_or_rejected()
     {
         // Without certificates, whose parsing would take nearly all the time.
         var corpus = Names

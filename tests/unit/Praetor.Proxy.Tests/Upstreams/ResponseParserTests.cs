@@ -82,7 +82,7 @@ public sealed class ResponseParserTests
     [InlineData(1, 66_000, false)]
     [InlineData(1000, 1, true)]
     [InlineData(1001, 1, false)]
-    public void Head_has_a_limit(int headers, int valueLength, bool isAccepted)
+    public void Response_head_has_a_size_limit(int headers, int valueLength, bool isAccepted)
     {
         var lines = string.Concat(Enumerable.Repeat($"x-a: {new string('a', valueLength)}\r\n", headers));
 
@@ -90,7 +90,7 @@ public sealed class ResponseParserTests
     }
 
     [Fact]
-    public void Chunk_headers_do_not_add_up_to_the_limit_of_the_head()
+    public void Chunk_headers_do_not_count_toward_the_size_limit_of_the_head()
     {
         var response = Chunked + string.Concat(Enumerable.Repeat("1\r\na\r\n", 20_000)) + "0\r\n\r\n";
 

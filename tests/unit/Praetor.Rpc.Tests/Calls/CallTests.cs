@@ -64,7 +64,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Calls_on_one_stream_are_answered_one_after_another()
+    public async Task Calls_on_one_stream_get_responses_one_after_another()
     {
         foreach (var length in (int[])[1, 100_000, 2_000_000, 2])
         {
@@ -89,7 +89,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Error_of_a_method_keeps_its_text_and_the_stream_usable()
+    public async Task Method_error_keeps_its_text_and_leaves_the_stream_usable()
     {
         var failed = await _client.CallAsync(KvMethods.Get, new KeyRequest(), CancellationToken.None);
         var next = await _client.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" }, CancellationToken.None);
@@ -128,7 +128,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Request_with_too_many_elements_is_refused_also_in_a_wrapped_entry()
+    public async Task Request_with_too_many_elements_is_rejected_also_in_a_wrapped_entry()
     {
         const string Rejection = "msgpack: a request of more than 1000000 elements at byte 0";
         var service = new NodeService { Tags = [.. Enumerable.Repeat("", 1_000_000)] };
@@ -147,7 +147,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     /// <summary>The class of CVE-2026-87106.</summary>
     [Fact]
-    public async Task Unfinished_request_counts_for_the_budget_until_its_deadline()
+    public async Task Unfinished_request_counts_against_the_budget_until_its_deadline()
     {
         await SendUnfinishedAsync(4 << 20);
         Assert.InRange(_queue.Memory.Buffers.Held, 2 << 20, 8 << 20);
@@ -203,7 +203,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Snapshot_connection_without_a_request_is_given_up()
+    public async Task Snapshot_connection_without_a_request_times_out()
     {
         // No request arrives, so no link is called.
         var serving = SnapshotConnection.ServeAsync(new Pipe().Reader.AsStream(), null!, _clock, _stop.Token);
@@ -218,7 +218,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     /// minutes.
     /// </summary>
     [Fact]
-    public async Task Bytes_behind_a_call_that_waits_count_for_the_budget_only_until_their_deadline()
+    public async Task Bytes_queued_after_a_waiting_call_count_against_the_budget_only_until_their_deadline()
     {
         var message = new ArrayBufferWriter<byte>();
         var writer = new MsgPackWriter(message);
@@ -322,7 +322,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     /// <summary>Bug: clients were told to try again, for ever.</summary>
     [Fact]
-    public async Task Reply_that_an_idle_server_has_no_room_for_is_too_long()
+    public async Task Reply_that_cannot_fit_even_in_an_idle_server_is_rejected_as_too_long()
     {
         using var buffer = new ReplyBuffer
         {
@@ -365,7 +365,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Large_request_of_a_token_without_rights_is_not_decoded()
+    public async Task Large_request_of_a_token_without_permissions_is_not_decoded()
     {
         var service = new NodeService { Tags = [.. Enumerable.Repeat("", 200_000)] };
         var entry = new ConfigEntry(
@@ -391,7 +391,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [Theory]
     [InlineData(0x80)]
     [InlineData(0xc0)]
-    public async Task Records_of_one_byte_count_with_all_their_fields(byte record)
+    public async Task Records_of_one_byte_are_charged_with_their_decoded_size(byte record)
     {
         var message = new ArrayBufferWriter<byte>();
         var writer = new MsgPackWriter(message);
@@ -426,7 +426,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     /// <summary>Bug: a follower forwarded three times what it had counted.</summary>
     [Fact]
-    public void Texts_that_are_no_utf8_grow_only_by_a_constant()
+    public void Invalid_UTF8_grows_only_by_a_constant_when_decoded()
     {
         var service = new NodeService { Tags = [.. Enumerable.Repeat(new string('~', 4096), 50), "é\ufffd"] };
         var sent = WireRecords.Encode(new RegisterRequest { Service = service });

@@ -13,7 +13,7 @@ public sealed class HeaderFuzzTests
     [FuzzTarget(typeof(CallHeader))]
     [FuzzTarget(typeof(ReplyHeader))]
     [FuzzTarget(typeof(HeaderFields))]
-    public void Broken_headers_of_calls() =>
+    public void Decoder_survives_malformed_call_headers() =>
         DecoderFuzz.Run<WireFormatException>(
             [
                 Written(static (ref MsgPackWriter writer) => new CallHeader(7, "KVS.Get").Write(ref writer)),
@@ -31,7 +31,7 @@ public sealed class HeaderFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(YamuxHeader))]
-    public void Broken_headers_of_yamux() =>
+    public void Decoder_survives_malformed_yamux_headers() =>
         DecoderFuzz.Run<YamuxException>(
             [
                 .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Captures/yamux-frames.txt"))

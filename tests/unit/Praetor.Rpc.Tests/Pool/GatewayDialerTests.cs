@@ -14,7 +14,7 @@ public sealed class GatewayDialerTests
     private static readonly DnsEndPoint Closed = new("127.0.0.1", 1);
 
     [Fact]
-    public async Task Server_of_another_datacenter_is_dialed_by_name_through_the_first_gateway_that_answers()
+    public async Task Server_of_another_datacenter_is_dialed_by_name_through_the_first_gateway_that_responds()
     {
         using var gateway = new TcpListener(IPAddress.Loopback, 0);
         gateway.Start();

@@ -19,7 +19,7 @@ public sealed class ServerConnectionsTests
     /// Bug: an agent without TLS was told "session shutdown" by servers that demand TLS, and nothing named TLS.
     /// </summary>
     [Fact]
-    public async Task Server_that_closes_the_connection_without_an_answer_may_demand_TLS()
+    public async Task Server_that_closes_the_connection_without_a_response_may_demand_TLS()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -32,7 +32,7 @@ public sealed class YamuxHeaderTests
     [Theory]
     [InlineData("010000000000000000000000")]
     [InlineData("000400000000000000000000")]
-    public void Other_versions_and_types_are_refused(string hex) =>
+    public void Other_versions_and_types_are_rejected(string hex) =>
         Assert.Throws<YamuxException>(() => YamuxHeader.Read(Convert.FromHexString(hex)));
 
     private static uint Number(string text) => uint.Parse(text, CultureInfo.InvariantCulture);

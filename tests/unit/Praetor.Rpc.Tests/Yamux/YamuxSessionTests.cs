@@ -100,7 +100,7 @@ public sealed class YamuxSessionTests : IAsyncDisposable
 
     /// <summary>Bug: the answers to pings were queued without a limit.</summary>
     [Fact]
-    public async Task Peer_that_reads_no_answers_is_not_read_from()
+    public async Task Session_stops_reading_from_a_peer_that_reads_no_responses()
     {
         var pings = new byte[YamuxHeader.Size * 500_000];
         for (var at = 0; at < pings.Length; at += YamuxHeader.Size)
@@ -212,7 +212,7 @@ public sealed class YamuxSessionTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Peer_cannot_take_the_numbers_of_this_side()
+    public async Task Peer_cannot_use_the_stream_IDs_of_this_side()
     {
         var (_, input, running) = Listening();
 

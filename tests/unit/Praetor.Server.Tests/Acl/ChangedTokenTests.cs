@@ -62,7 +62,7 @@ public sealed class ChangedTokenTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Waiting_list_is_filtered_anew_when_a_policy_changes()
+    public async Task Waiting_list_is_filtered_again_when_a_policy_changes()
     {
         var request = new KeyRequest { Token = _token.SecretID };
         var first = await _server.CallAsync(KvMethods.List, request);
@@ -133,7 +133,7 @@ public sealed class ChangedTokenTests : IAsyncLifetime
     /// Bug: after each login or other write of a token, the tokens of all waiting requests were looked up again.
     /// </summary>
     [Fact]
-    public async Task Cached_rights_outlast_the_write_of_another_token_but_not_of_their_own()
+    public async Task Cached_permissions_outlast_the_write_of_another_token_but_not_of_their_own()
     {
         var write = new AclTokenSetRequest { Token = Management, AclToken = AclToken.Empty };
         Assert.True((await _server.Tokens.ResolveAsync(_token.SecretID, default)).TryGet(out var before, out _));

@@ -92,7 +92,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Requests_that_need_no_right_because_they_change_nothing_or_must_fail_reach_no_log()
+    public async Task Unauthorized_requests_that_change_nothing_or_must_fail_do_not_reach_the_Raft_log()
     {
         const ulong Rounds = 100;
         var before = await LastIndexAsync();
@@ -121,7 +121,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Queries_without_a_name_need_no_right_until_their_session_has_many_bytes_of_them()
+    public async Task Unnamed_queries_need_no_permission_until_their_session_exceeds_a_size_limit()
     {
         var session = await _server.CallAsync(
             SessionMethods.Apply,
@@ -145,7 +145,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 
     /// <summary>The class of CVE-2026-87107.</summary>
     [Fact]
-    public async Task No_right_changes_what_is_imported_from_a_peer()
+    public async Task No_permission_allows_changing_records_imported_from_a_peer()
     {
         var service = new NodeService { Service = "web", PeerName = "east" };
         var check = new HealthCheck
@@ -196,7 +196,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Right_and_wrong_guesses_at_the_metadata_of_a_hidden_node_get_the_same_answers()
+    public async Task Correct_and_wrong_guesses_at_the_metadata_of_a_hidden_node_get_the_same_responses()
     {
         var token = await TokenAsync("""service "web" { policy = "read" }""");
 
@@ -246,7 +246,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 
     /// <summary>Bug: every operation collected all 8,000 keys, and the hidden ones were dropped at the end.</summary>
     [Fact]
-    public async Task Transaction_collects_only_readable_keys_and_not_the_same_ones_without_end()
+    public async Task Transaction_collects_only_readable_keys_and_limits_repeated_reads()
     {
         for (var directory = 0; directory < 8; directory++)
         {
@@ -313,7 +313,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Right_to_another_spelling_of_a_name_does_not_reach_the_stored_record()
+    public async Task Permission_for_another_spelling_of_a_name_does_not_apply_to_the_stored_record()
     {
         var token = await TokenAsync(
             """
@@ -374,7 +374,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     [InlineData("api", null)]
     [InlineData("db", "db")]
     [InlineData("SECRET", "secret")]
-    public async Task Entry_that_routes_to_a_service_needs_the_right_to_read_it(string target, string? denied)
+    public async Task Entry_that_routes_to_a_service_needs_the_permission_to_read_it(string target, string? denied)
     {
         var token = await TokenAsync(
             """
@@ -404,7 +404,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 
     /// <summary>Bug: the check was listed among those of the service.</summary>
     [Fact]
-    public async Task Check_of_a_node_needs_the_right_to_the_service_that_it_names()
+    public async Task Check_of_a_node_needs_the_permission_to_the_service_that_it_names()
     {
         var request = Hidden with { Token = await TokenAsync("""node "hidden" { policy = "write" }""") };
         var check = new HealthCheck { CheckID = "x", ServiceName = "db" };
@@ -419,7 +419,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     [Theory]
     [InlineData(double.NaN)]
     [InlineData(double.NegativeInfinity)]
-    public async Task Number_that_JSON_lacks_is_refused_and_breaks_no_answer_if_Consul_has_stored_it(double number)
+    public async Task Number_that_JSON_cannot_represent_is_rejected_and_breaks_no_response_if_Consul_has_stored_it(double number)
     {
         var config = new SortedList<string, object?> { ["a"] = new List<object?> { number } };
         var service = new NodeService

@@ -9,7 +9,7 @@ public sealed class PendingAgentCommandsTests
     private readonly PendingAgentCommands _pending = new();
 
     [Fact]
-    public void Operator_has_a_place_when_other_tokens_have_taken_all()
+    public void Operator_can_queue_a_command_when_other_tokens_have_filled_the_queue()
     {
         Assert.Equal(64, Enumerable.Range(0, 70).Count(it => _pending.TryAdd(new(), $"token{it}") is not null));
         Assert.NotNull(_pending.TryAdd(new(), "operator", isOperator: true));
@@ -48,7 +48,7 @@ public sealed class PendingAgentCommandsTests
     }
 
     [Fact]
-    public void Commands_are_limited_for_each_token_and_in_sum()
+    public void Commands_are_limited_for_each_token_and_in_total()
     {
         string[] callers = ["a", "b", "c", "d", "e"];
 

@@ -34,7 +34,7 @@ public sealed class AutoConfigTests : IAsyncLifetime
     )]
     [InlineData(Management, "dc1", "ns/default/dc/dc1/svc/web", "SPIFFE ID is not an Agent ID")]
     [InlineData(Management, "dc1", "agent/server/dc/dc1", "SPIFFE ID is not an Agent ID")]
-    public async Task Auto_encrypt_refuses(string token, string datacenter, string path, string error)
+    public async Task Auto_encrypt_rejects_invalid_requests(string token, string datacenter, string path, string error)
     {
         var request = new AutoEncryptRequest
         {
@@ -59,7 +59,7 @@ public sealed class AutoConfigTests : IAsyncLifetime
     [InlineData("b\" or \"x\" != \"", "b", "Invalid request field. node = `b\" or \"x\" != \"`")]
     [InlineData("a.\\x65xample", "b", "Invalid request field. node = `a.\\x65xample`")]
     [InlineData("", "b", "Invalid request field. node = ``")]
-    public async Task Auto_config_refuses_another_node_than_that_of_the_JWT(string node, string requested, string error)
+    public async Task Auto_config_rejects_a_node_that_the_JWT_does_not_name(string node, string requested, string error)
     {
         var request = Request(requested);
         request.Node = node;
@@ -67,7 +67,7 @@ public sealed class AutoConfigTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Auto_config_refuses_a_JWT_of_another_key()
+    public async Task Auto_config_rejects_a_JWT_of_another_key()
     {
         using var other = new TokenSigner();
         var request = Request("a.example");
@@ -97,7 +97,7 @@ public sealed class AutoConfigTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Token_that_an_operator_has_given_more_rights_is_not_handed_out()
+    public async Task Token_that_an_operator_has_given_more_permissions_is_not_handed_out()
     {
         var first = await SecretAsync();
         var accessor = (await _server.Tokens.ResolveAsync(first, default)).Value.AccessorId;

@@ -39,7 +39,7 @@ public sealed class AutopilotDutyTests
     }
 
     [Fact]
-    public async Task A_dead_server_is_removed_from_a_group_of_three()
+    public async Task A_dead_server_is_removed_from_a_cluster_of_three()
     {
         await using var group = new ServerGroup();
         await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 3 });

@@ -35,7 +35,7 @@ public sealed class AutopilotRulesTests
     [InlineData(20, 1, 100, false)]
     [InlineData(20, 2, 49, false)]
     [InlineData(20, 2, 50, true)]
-    public void A_server_is_healthy_that_follows_the_leader_closely(int contact, int term, int index, bool expected)
+    public void Server_is_healthy_if_it_follows_the_leader_closely(int contact, int term, int index, bool expected)
     {
         var progress = new RaftProgress(GoDuration.FromMilliseconds(contact), (ulong)term, (ulong)index);
         var health = AutopilotRules.Health(Input(3, last: 300, change: it => it[Id(2)] = progress), before: null);
@@ -58,7 +58,7 @@ public sealed class AutopilotRulesTests
     }
 
     [Fact]
-    public void A_server_that_does_not_answer_is_not_healthy_and_keeps_what_was_known()
+    public void A_server_that_does_not_respond_is_not_healthy_and_keeps_what_was_known()
     {
         var before = AutopilotRules.Health(Input(3), before: null);
         var now = AutopilotRules.Health(Input(3, seconds: 2, change: static it => it.Remove(Id(3))), before);
@@ -95,7 +95,7 @@ public sealed class AutopilotRulesTests
     }
 
     [Fact]
-    public void The_first_servers_of_a_group_vote_at_once()
+    public void The_first_servers_of_a_cluster_vote_at_once()
     {
         var input = Input(3, seconds: 1, voters: 1);
 
@@ -151,7 +151,7 @@ public sealed class AutopilotRulesTests
     }
 
     [Fact]
-    public void A_server_that_gossip_does_not_know_is_removed_only_if_it_does_not_answer()
+    public void A_server_that_gossip_does_not_know_is_removed_only_if_it_does_not_respond()
     {
         var input = Input(3) with { Members = [Member(1), Member(2)] };
         Assert.Empty(Removed(input));

@@ -14,7 +14,7 @@ namespace Praetor.Server.Tests.CA;
 public sealed class CATests
 {
     [Fact]
-    public async Task Methods_are_refused_while_the_mesh_is_off()
+    public async Task Methods_are_rejected_while_the_mesh_is_off()
     {
         await using var server = await RunningServer.StartAsync();
         Assert.Equal(
@@ -24,7 +24,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Leaf_after_a_rotation_is_valid_under_the_old_root_and_the_new_one()
+    public async Task Leaf_certificate_after_a_rotation_is_valid_under_the_old_root_and_the_new_one()
     {
         await using var server = await StartAsync(Config());
         var old = await ActiveAsync(server);
@@ -105,7 +105,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Root_for_another_key_is_refused_and_changes_nothing()
+    public async Task Root_for_another_key_is_rejected_and_changes_nothing()
     {
         await using var server = await StartAsync(Config());
         var old = await ActiveAsync(server);
@@ -134,7 +134,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Leaves_above_the_rate_are_refused_with_the_text_that_agents_know()
+    public async Task Leaf_certificates_above_the_rate_are_rejected_with_the_text_that_agents_know()
     {
         await using var server = await StartAsync(Config(("CSRMaxPerSecond", 0.001)));
 
@@ -143,7 +143,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Authority_in_a_snapshot_of_Consul_signs_with_its_own_root()
+    public async Task CA_in_a_snapshot_of_Consul_signs_with_its_own_root()
     {
         await using var server = await StartAsync(Config());
         var before = await ActiveAsync(server);
@@ -179,7 +179,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Chain_from_before_the_first_root_changes_with_the_trust_domain()
+    public async Task Discovery_chain_from_before_the_first_root_certificate_is_updated_with_the_trust_domain()
     {
         await using var server = await StartAsync(Config(("PrivateKeyType", "unknown")));
         var request = new DiscoveryChainRequest { Name = "db" };

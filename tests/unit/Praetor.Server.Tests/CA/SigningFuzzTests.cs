@@ -26,14 +26,14 @@ public sealed class SigningFuzzTests
     );
 
     [Fact]
-    public void Request_behind_many_blocks_without_an_end_is_refused() =>
+    public void Signing_request_after_many_unterminated_PEM_blocks_is_rejected() =>
         Assert.Throws<CryptographicException>(static () =>
             Issuer.RequestOf(string.Concat(Enumerable.Repeat("-----BEGIN A-----\n", 64)) + Request)
         );
 
     [Fact]
     [FuzzTarget(typeof(X509Issuer))]
-    public void Broken_signing_request_is_refused_or_gives_names_that_can_be_written()
+    public void Broken_signing_request_is_rejected_or_gives_names_that_can_be_written()
     {
         var (rules, key) = (new LeafRules("a.consul", "dc1", "consul"), Issuer.NewKey("ec", 256));
         var seen = new HashSet<string>(StringComparer.Ordinal);
@@ -57,7 +57,7 @@ public sealed class SigningFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(AutoConfigMethods))]
-    public void Broken_request_of_auto_config_is_refused()
+    public void Broken_request_of_auto_config_is_rejected()
     {
         var bytes = new ArrayBufferWriter<byte>();
         var request = new AutoConfigRequest

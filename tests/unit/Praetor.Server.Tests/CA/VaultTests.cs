@@ -21,7 +21,7 @@ public sealed class VaultTests
     public VaultTests() => _vault = new SimulatedVault(Issuer, _world);
 
     [Fact]
-    public void Leaves_are_valid_under_the_old_root_after_a_change_to_Vault_and_back() =>
+    public void Leaf_certificates_are_valid_under_the_old_root_after_a_change_to_Vault_and_back() =>
         Run(async server =>
         {
             foreach (var next in new[] { Vault(Token), Config() })
@@ -37,7 +37,7 @@ public sealed class VaultTests
         });
 
     [Fact]
-    public void Leaf_that_Vault_signs_during_a_rotation_is_signed_again_under_the_new_root() =>
+    public void Leaf_certificate_that_Vault_signs_during_a_rotation_is_signed_again_under_the_new_root() =>
         Run(async server =>
         {
             await ChangeAsync(server, Vault(Token));
@@ -57,7 +57,7 @@ public sealed class VaultTests
         });
 
     [Fact]
-    public void Other_change_keeps_the_intermediate() =>
+    public void Unrelated_change_keeps_the_intermediate_certificate() =>
         Run(async server =>
         {
             var before = await ChangeAsync(server, Vault(Token));
@@ -80,7 +80,7 @@ public sealed class VaultTests
         });
 
     [Fact]
-    public void Replaced_root_is_dropped_after_two_lifetimes_of_a_leaf() =>
+    public void Replaced_root_is_dropped_after_two_lifetimes_of_a_leaf_certificate() =>
         Run(async server =>
         {
             await ChangeAsync(server, Config(("PrivateKeyBits", 384L), ("LeafCertTTL", "40m"), ("SkipValidate", true)));
@@ -112,7 +112,7 @@ public sealed class VaultTests
         });
 
     [Fact]
-    public void Leaf_with_other_names_than_the_checked_ones_is_not_handed_out() =>
+    public void Leaf_certificate_with_other_names_than_the_checked_ones_is_not_handed_out() =>
         Run(async server =>
         {
             var root = await ChangeAsync(server, Vault(Token));

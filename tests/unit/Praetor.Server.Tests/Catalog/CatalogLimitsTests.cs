@@ -42,7 +42,7 @@ public sealed class CatalogLimitsTests
     }
 
     [Fact]
-    public void Request_is_limited_in_sum_also_if_it_adds_nothing()
+    public void Total_size_of_a_request_is_limited_even_if_it_adds_nothing()
     {
         var check = Checks(1, "web")[0];
         Register(Tagged, [check]);

@@ -104,7 +104,7 @@ public sealed class CatalogRulesTests
     }
 
     [Fact]
-    public async Task Transaction_refuses_what_a_registration_refuses()
+    public async Task Transaction_rejects_what_a_registration_rejects()
     {
         await using var server = await RunningServer.StartAsync();
         var response = await server.CallAsync(
@@ -158,7 +158,7 @@ public sealed class CatalogRulesTests
     [InlineData("n", "ghost", "Unknown service ID 'ghost' for check ID 'c'")]
     [InlineData("new", "web", "Unknown service ID 'web' for check ID 'c'")]
     [InlineData("n", "web", null)]
-    public async Task Check_of_a_service_that_is_not_there_is_refused(string node, string service, string? rejection)
+    public async Task Check_of_a_service_that_is_not_there_is_rejected(string node, string service, string? rejection)
     {
         await using var server = await RunningServer.StartAsync();
         await server.RegisterAsync("n", "web");
@@ -176,7 +176,7 @@ public sealed class CatalogRulesTests
     }
 
     [Fact]
-    public async Task Get_tree_with_an_empty_key_is_refused()
+    public async Task Get_tree_with_an_empty_key_is_rejected()
     {
         await using var server = await RunningServer.StartAsync();
         var response = await server.CallAsync(

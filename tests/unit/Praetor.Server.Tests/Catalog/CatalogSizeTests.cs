@@ -119,7 +119,7 @@ public sealed class CatalogSizeTests
     }
 
     [Fact]
-    public async Task Checks_do_not_repeat_the_tags_of_their_service_without_end()
+    public async Task Copies_of_service_tags_in_checks_are_limited()
     {
         await using var server = await RunningServer.StartAsync();
         var request = OnNode with { Service = Web with { Tags = [new string('t', 450_000)] } };
@@ -134,7 +134,7 @@ public sealed class CatalogSizeTests
     }
 
     [Fact]
-    public async Task Checks_do_not_repeat_the_name_of_their_node_without_end()
+    public async Task Copies_of_the_node_name_in_checks_are_limited()
     {
         await using var server = await RunningServer.StartAsync();
         var node = new string('n', 1000);
@@ -151,7 +151,7 @@ public sealed class CatalogSizeTests
 
     /// <summary>Bug: fifty sessions of 30 KB took 500 MB, for the keys of their checks.</summary>
     [Fact]
-    public async Task Sessions_do_not_repeat_the_name_of_their_node_without_end()
+    public async Task Copies_of_the_node_name_in_sessions_are_limited()
     {
         await using var server = await RunningServer.StartAsync();
         var session = new Session { Node = new string('n', 960), NodeChecks = [.. Enumerable.Repeat("c", 32)] };

@@ -34,7 +34,7 @@ public sealed class LargeNodeTests
     }
 
     [Fact]
-    public void Health_is_decided_by_one_check_of_each_kind_of_the_node()
+    public void One_node_check_of_each_kind_is_enough_to_decide_the_health()
     {
         HealthCheck[] failing =
         [

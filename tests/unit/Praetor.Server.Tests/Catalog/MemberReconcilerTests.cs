@@ -43,7 +43,7 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Member_that_is_no_agent_of_the_datacenter_is_not_registered()
+    public async Task Member_that_is_not_an_agent_of_the_datacenter_is_not_registered()
     {
         await using var server = await StartAsync();
         _network.Deliver(MemberPackets.Alive("aaa", "10.0.0.7", Tags("other"), 1));
@@ -111,7 +111,7 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
     [Theory]
     [InlineData("beta", Id)]
     [InlineData("other", OldId)]
-    public async Task With_access_control_a_member_does_not_take_over_a_node_that_others_registered(
+    public async Task With_ACLs_a_member_does_not_take_over_a_node_that_others_registered(
         string name,
         string id
     )

@@ -61,7 +61,7 @@ public sealed class ConsulLogTests
     public ConsulLogTests() => _machine = Machine(_store);
 
     [Fact]
-    public void A_log_of_Consul_gives_the_state_that_Consul_has()
+    public void Applying_a_Consul_log_gives_the_same_state_as_in_Consul()
     {
         var rejected = Apply(SnapshotIndex);
         File.WriteAllLines("/tmp/entries-ref.txt", rejected); // TMP
@@ -96,7 +96,7 @@ public sealed class ConsulLogTests
     [InlineData(MessageType.ConnectCA, 39)]
     [InlineData(MessageType.ConnectCALeaf, 25)]
     [InlineData(MessageType.FederationState, 27)]
-    public void Entries_that_are_kept_encoded_come_back_as_they_were(MessageType type, int count) =>
+    public void Entries_that_are_kept_encoded_survive_a_round_trip_unchanged(MessageType type, int count) =>
         Assert.All(
             Captured(type, count),
             static bytes =>
@@ -109,7 +109,7 @@ public sealed class ConsulLogTests
     [InlineData(MessageType.PeeringDelete, 1)]
     [InlineData(MessageType.PeeringTrustBundleWrite, 1)]
     [InlineData(MessageType.PeeringSecretsWrite, 1)]
-    public void Entries_of_peerings_come_back_as_they_were(MessageType type, int count) =>
+    public void Entries_of_peerings_survive_a_round_trip_unchanged(MessageType type, int count) =>
         Assert.All(Captured(type, count), bytes => Assert.Equal(bytes, Reencoded(type, bytes)));
 
     private static byte[] Reencoded(MessageType type, byte[] bytes)
@@ -171,7 +171,7 @@ public sealed class ConsulLogTests
     [InlineData(34)]
     [InlineData(44)]
     [InlineData(127)]
-    public void A_type_that_would_stop_Consul_is_written_as_safe_to_skip(byte type) =>
+    public void Entry_type_that_would_crash_Consul_is_flagged_as_safe_to_skip(byte type) =>
         Assert.Equal(type | 0x80, Command.Encode((MessageType)type, new EmptyRequest()).Span[0]);
 
     [Fact]
@@ -233,7 +233,7 @@ public sealed class ConsulLogTests
     }
 
     [Fact]
-    public void Refused_large_command_leaves_no_part_in_the_state()
+    public void Rejected_large_command_leaves_no_part_in_the_state()
     {
         var before = ConsulState.Save(_store, 9);
         var parts = CommandChunks.Split(

@@ -50,7 +50,7 @@ public sealed class DeepEntryTests
     [Theory]
     [InlineData(ConfigEntryKinds.ProxyDefaults)]
     [InlineData("mesh")]
-    public void Deep_configuration_entry_is_applied_kept_and_served(string kind) =>
+    public void Deep_config_entry_is_applied_kept_and_served(string kind) =>
         OnSmallStack(() =>
         {
             var request = Entry(kind, Depth);

@@ -48,7 +48,7 @@ public sealed class LockDelayReplayTests
     [Theory]
     [InlineData(5.5, false)]
     [InlineData(0.01, true)]
-    public void Lock_that_was_appended_after_the_delay_ends_it(double secondsLater, bool isDelayed)
+    public void Lock_that_was_appended_after_the_lock_delay_clears_the_delay(double secondsLater, bool isDelayed)
     {
         Apply(Command.Encode(MessageType.Register, new RegisterRequest { Node = "n", Address = "10.0.0.1" }));
         Apply(SessionCommand(SessionOp.Create, First));

@@ -52,7 +52,7 @@ public sealed class MeshRecordTests
         AssertComplete(Requests<FederationStateRequest>(MessageType.FederationState).Select(static it => it.State));
 
     [Fact]
-    public void Records_of_the_certificate_authority_have_no_unknown_field_but_the_secrets_of_a_root()
+    public void Records_of_the_CA_have_no_unknown_field_but_the_secrets_of_a_root()
     {
         var requests = Requests<CARequest>(MessageType.ConnectCA);
         AssertComplete(requests.Select(static it => it.Config));

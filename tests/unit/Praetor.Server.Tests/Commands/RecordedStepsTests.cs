@@ -25,7 +25,7 @@ public sealed class RecordedStepsTests
     private readonly SortedDictionary<string, string> _expected = new(StringComparer.Ordinal);
 
     [Fact]
-    public void State_and_refusal_are_those_of_Consul_after_each_step()
+    public void State_and_rejection_are_those_of_Consul_after_each_step()
     {
         var machine = ConsulLogTests.Machine(_store);
         var steps = 0;
@@ -58,7 +58,7 @@ public sealed class RecordedStepsTests
     /// that text, and no more.
     /// </summary>
     [Fact]
-    public void Leader_decides_each_change_of_an_entry_as_applying_it_does()
+    public void Leader_validates_each_config_entry_change_as_the_state_machine_does()
     {
         var (machine, rejections) = (ConsulLogTests.Machine(_store), 0);
         foreach (

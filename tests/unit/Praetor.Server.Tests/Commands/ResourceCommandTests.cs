@@ -99,7 +99,7 @@ public sealed class ResourceCommandTests
     }
 
     [Fact]
-    public void Snapshot_records_of_another_form_are_kept_unchanged()
+    public void Snapshot_records_in_an_unknown_format_are_kept_unchanged()
     {
         byte[][] records =
         [
@@ -120,7 +120,7 @@ public sealed class ResourceCommandTests
     }
 
     [Fact]
-    public void Entry_of_another_form_stops_the_server()
+    public void Log_entry_in_an_unknown_format_stops_the_server()
     {
         byte[][] entries =
         [

@@ -75,7 +75,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Full_state_takes_overwrites_and_deletions_which_make_room()
+    public async Task Full_state_accepts_overwrites_and_deletions_that_free_space()
     {
         await FillAsync("a", _token);
 
@@ -173,7 +173,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Policies_count_for_the_quota()
+    public async Task Policies_count_against_the_quota()
     {
         await OverfillAsync();
 
@@ -302,7 +302,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Theory]
     [InlineData("a2", "a-d1")]
     [InlineData("a1", "a-d2")]
-    public async Task Full_state_takes_no_new_name_in_the_place_of_another_but_its_deletion(
+    public async Task Full_state_rejects_a_rename_but_accepts_a_deletion(
         string name,
         string destination
     )
@@ -330,7 +330,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     /// <summary>Bug: each write could add eight bytes, without end.</summary>
     [Fact]
-    public async Task Full_state_takes_not_one_byte_more()
+    public async Task Full_state_rejects_growth_by_one_byte()
     {
         await OverfillAsync();
         var longer = EntryOf("a0") with { Value = new byte[RecordBytes + 1] };
@@ -348,7 +348,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     /// <summary>Bug: the delays of deleted keys counted for nothing, and each kept its whole key.</summary>
     [Fact]
-    public async Task Lock_delays_count_for_the_quota()
+    public async Task Lock_delays_count_against_the_quota()
     {
         await FillAsync("a", _token);
         _server.LimitState(QuotaBytes + (4 * RecordBytes));
@@ -380,7 +380,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Coordinate_with_a_long_segment_is_refused()
+    public async Task Coordinate_with_a_long_segment_is_rejected()
     {
         var request = new CoordinateUpdateRequest
         {

@@ -84,7 +84,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
-    public async Task A_condition_compares_the_index_of_the_last_change()
+    public async Task Check_and_set_compares_the_modify_index()
     {
         await using var server = await RunningServer.StartAsync();
         await server.CallAsync(
@@ -142,7 +142,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
-    public async Task Protocol_given_as_a_map_is_refused()
+    public async Task Protocol_given_as_a_map_is_rejected()
     {
         await using var server = await RunningServer.StartAsync();
         var write = Write("""{"Kind":"proxy-defaults","Config":{"protocol":{"a":"b"}}}""");
@@ -174,7 +174,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
-    public async Task Limits_that_are_not_set_are_left_out_of_an_upstream()
+    public async Task Limits_that_are_not_set_are_omitted_of_an_upstream()
     {
         await using var server = await RunningServer.StartAsync();
         var write = Write(

@@ -79,7 +79,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData(0x80)]
     [InlineData(0xc0)]
     [InlineData(0xa0)]
-    public async Task Entry_of_many_empty_records_is_refused_before_it_is_decoded(byte emptyValue)
+    public async Task Entry_of_many_empty_records_is_rejected_before_it_is_decoded(byte emptyValue)
     {
         byte[] fields =
         [
@@ -179,7 +179,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     /// <summary>Bug: refused changes stood in the log, and cost each restart their time again.</summary>
     [Fact]
-    public async Task Changes_that_applying_would_refuse_reach_no_log()
+    public async Task Changes_that_the_state_machine_would_reject_do_not_reach_the_Raft_log()
     {
         var before = await LastIndexAsync();
         for (var round = 0; round < 50; round++)
@@ -201,7 +201,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     /// <summary>Bug: 450 KB of an entry became 2 GB in a list of intentions.</summary>
     [Fact]
-    public async Task What_each_source_repeats_is_limited_in_an_entry_and_in_a_reply()
+    public async Task Data_that_each_intention_source_repeats_is_limited_in_a_config_entry_and_in_a_reply()
     {
         var meta = string.Join(',', Enumerable.Range(0, 64).Select(static n => $"'{n}':'{new string('v', 500)}'"));
         var sources = string.Join(
@@ -256,7 +256,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     /// second.
     /// </summary>
     [Fact]
-    public async Task Entry_with_two_names_is_refused()
+    public async Task Entry_with_two_names_is_rejected()
     {
         var once = Entry("service-intentions", "web", "'Sources':[{'Name':'a','Action':'allow'}]")
             .Content.Encoded.ToArray();
@@ -276,7 +276,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData("TTL", "cfffffffffffffffff")]
     [InlineData("Other", "810101")]
     [InlineData("name", "a26462")]
-    public async Task Unknown_field_is_refused_unless_it_is_empty(string name, string value)
+    public async Task Unknown_field_is_rejected_unless_it_is_empty(string name, string value)
     {
         var entry = Entry("service-defaults", "web");
         var content = entry.Content.WithEncoded(Encoding.UTF8.GetBytes(name), Convert.FromHexString(value));
@@ -338,7 +338,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData("'UpstreamConfig':{'Overrides':[{'Name':'db','Protocol':'LONG'}]}", 1000, "each upstream")]
     [InlineData("'UpstreamConfig':{'Defaults':{'Protocol':'LONG'},'Overrides':[MANY]}", 600, "each proxy")]
     [InlineData("'Expose':{'Paths':[{'Path':'/LONG','ListenerPort':2,'LocalPathPort':1}]}", 270_000, "each proxy")]
-    public async Task What_defaults_add_to_a_proxy_may_not_grow_beyond_a_limit(string fields, int length, string where)
+    public async Task Size_of_the_defaults_that_are_merged_into_a_proxy_is_limited(string fields, int length, string where)
     {
         var entry = Entry(
             "service-defaults",
@@ -376,7 +376,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [Theory]
     [InlineData("Terminating-Gateway")]
     [InlineData("Connect-Proxy")]
-    public async Task Destination_needs_its_right_for_every_kind_that_gets_its_defaults(string kind)
+    public async Task Every_service_kind_that_gets_the_defaults_of_a_destination_needs_permission_for_it(string kind)
     {
         Assert.Null(await RegisterAsync(ProxyOf("web") with { Kind = kind }));
         Assert.Contains(
@@ -497,7 +497,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Fields_that_Consul_lacks_are_refused_beside_its_servers()
+    public async Task Fields_that_Consul_lacks_are_rejected_beside_its_servers()
     {
         await _server.WriteAsync("service-defaults", "web", "'Protocol':'http'", _web);
         PermissionRule[] contains =

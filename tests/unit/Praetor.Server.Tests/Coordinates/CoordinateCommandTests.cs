@@ -72,7 +72,7 @@ public sealed class CoordinateCommandTests
     [InlineData(1)]
     [InlineData(2)]
     [FuzzTarget(typeof(ServerStateMachine))]
-    public void Broken_batches_are_applied_or_refused_and_leave_the_state_whole(int seed)
+    public void Broken_batches_are_applied_or_rejected_and_leave_the_state_whole(int seed)
     {
         Register("c1", 1);
         var mutator = new Mutator(new Random(seed), [.. Captured.Select(entry => entry.Bytes[1..])]);

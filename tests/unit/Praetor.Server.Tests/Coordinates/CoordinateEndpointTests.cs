@@ -38,7 +38,7 @@ public sealed class CoordinateEndpointTests
     [InlineData(2, 0.1, 0.5, "incompatible coordinate")]
     [InlineData(0, 0.1, 0.5, "incompatible coordinate")]
     [InlineData(9, 0.1, 0.5, "incompatible coordinate")]
-    public async Task Invalid_or_incompatible_coordinate_is_refused(
+    public async Task Invalid_or_incompatible_coordinate_is_rejected(
         int dimensions,
         double part,
         double error,
@@ -55,7 +55,7 @@ public sealed class CoordinateEndpointTests
     }
 
     [Fact]
-    public async Task A_request_without_a_coordinate_is_refused()
+    public async Task A_request_without_a_coordinate_is_rejected()
     {
         await using var server = await RunningServer.StartAsync();
         var result = await server.TryAsync(CoordinateMethods.Update, new CoordinateUpdateRequest { Node = "n1" });
@@ -81,7 +81,7 @@ public sealed class CoordinateEndpointTests
     }
 
     [Fact]
-    public async Task Reads_that_name_a_node_are_sorted_from_it_and_keep_their_index()
+    public async Task Reads_with_a_near_node_are_sorted_by_distance_and_keep_their_index()
     {
         await using var server = await RunningServer.StartAsync();
         foreach (var node in (string[])["far", "mid", "near", "unknown"])

@@ -32,7 +32,7 @@ public sealed class FederationRulesTests
     }
 
     [Fact]
-    public void Own_write_counts_also_if_the_primary_has_changed_its_form_but_not_after_another_write()
+    public void Own_write_counts_as_current_even_if_the_primary_has_normalized_it_but_not_after_another_write()
     {
         var written = States[0] with { UpdatedAt = Later };
         var changed = StateOf("dc1", Of("a") with { Checks = null });
@@ -42,7 +42,7 @@ public sealed class FederationRulesTests
     }
 
     [Fact]
-    public void Secondary_copies_what_has_another_index_or_time_and_deletes_the_rest()
+    public void Secondary_copies_changed_federation_states_and_deletes_missing_ones()
     {
         FederationState[] local = [.. States.Select(static it => it with { PrimaryModifyIndex = 5, ModifyIndex = 9 })];
         FederationState[] primary =

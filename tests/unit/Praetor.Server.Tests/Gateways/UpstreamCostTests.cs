@@ -19,7 +19,7 @@ public sealed class UpstreamCostTests
     [Theory]
     [InlineData(false, "s1 s2")]
     [InlineData(true, "")]
-    public void Query_costs_no_more_among_ten_times_the_services(bool areDestinations, string expected)
+    public void Cost_of_the_query_does_not_grow_with_ten_times_as_many_services(bool areDestinations, string expected)
     {
         var amongFew = BytesAmong(30);
 

@@ -38,7 +38,7 @@ public sealed class EventEndpointTests
         1_000_000,
         "error broadcasting event: user event exceeds configured limit of 512 bytes before encoding"
     )]
-    public async Task An_event_that_does_not_fit_is_refused(int bytes, string? words)
+    public async Task An_event_that_does_not_fit_is_rejected(int bytes, string? words)
     {
         await using var server = await RunningServer.StartAsync();
         var result = await server.TryAsync(
@@ -54,7 +54,7 @@ public sealed class EventEndpointTests
     }
 
     [Fact]
-    public async Task Event_for_an_unreachable_datacenter_is_refused()
+    public async Task Event_for_an_unreachable_datacenter_is_rejected()
     {
         await using var server = await RunningServer.StartAsync();
         var result = await server.TryAsync(EventMethods.Fire, new EventFireRequest { Name = "x", Datacenter = "dc2" });

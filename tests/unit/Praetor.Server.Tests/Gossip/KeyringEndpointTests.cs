@@ -58,7 +58,7 @@ public sealed class KeyringEndpointTests
     [InlineData("use", Second, "1/1 nodes reported failure", "Requested key is not in the keyring")]
     [InlineData("install", "c2hvcnQ=", "1/1 nodes reported failure", "key size must be 16, 24 or 32 bytes")]
     [InlineData("install", "not base64!", "illegal base64 data at input byte 3", null)]
-    public async Task Refusals_of_members_are_reported_for_each_pool(
+    public async Task Rejections_of_members_are_reported_for_each_pool(
         string operation,
         string key,
         string error,
@@ -90,7 +90,7 @@ public sealed class KeyringEndpointTests
     [Theory]
     [InlineData("rotate", false, "unknown keyring operation: rotate")]
     [InlineData("install", true, "local-only can only be set for list requests")]
-    public async Task Invalid_keyring_request_is_refused_and_changes_no_key(
+    public async Task Invalid_keyring_request_is_rejected_and_changes_no_key(
         string operation,
         bool isLocal,
         string words

@@ -7,7 +7,7 @@ namespace Praetor.Server.Tests.Group;
 public sealed class GroupBootstrapTests
 {
     [Fact]
-    public async Task Three_servers_that_expect_three_found_one_group()
+    public async Task Three_servers_that_expect_three_bootstrap_one_cluster()
     {
         await using var group = new ServerGroup();
         await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 3 });
@@ -37,7 +37,7 @@ public sealed class GroupBootstrapTests
 
     /// <summary>A walk-through found two groups here: each pair that saw the expected number founded one.</summary>
     [Fact]
-    public async Task Three_servers_that_expect_two_and_join_at_once_found_one_group()
+    public async Task Three_servers_that_expect_two_and_join_at_once_bootstrap_one_cluster()
     {
         await using var group = new ServerGroup();
         await Task.WhenAll(
@@ -56,7 +56,7 @@ public sealed class GroupBootstrapTests
     }
 
     [Fact]
-    public async Task Server_does_not_bootstrap_when_another_reports_an_existing_group()
+    public async Task Server_does_not_bootstrap_when_another_reports_an_existing_cluster()
     {
         await using var group = new ServerGroup();
         group.AddElsewhere(new GroupServerOptions("b", 8402), "127.0.0.1:8402");
@@ -76,7 +76,7 @@ public sealed class GroupBootstrapTests
     }
 
     [Fact]
-    public async Task Servers_that_expect_different_numbers_found_no_group()
+    public async Task Servers_that_expect_different_numbers_do_not_bootstrap()
     {
         await using var group = new ServerGroup();
         await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 2 });

@@ -13,7 +13,7 @@ public sealed class GroupPlanTests
     private static readonly ServerConfiguration Group = new([Voter("a", 1), Voter("b", 2), Voter("c", 3)]);
 
     [Fact]
-    public void Nothing_changes_while_gossip_and_group_agree() =>
+    public void Nothing_changes_while_gossip_members_and_Raft_peers_agree() =>
         Assert.Empty(Plan(Member("a", 1), Member("b", 2), Member("c", 3)));
 
     [Fact]

@@ -55,7 +55,7 @@ public sealed class GroupReconcilerTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_server_that_remembers_this_group_at_old_addresses_is_added(bool hasAccessControl)
+    public async Task A_server_that_remembers_this_cluster_at_old_addresses_is_added(bool hasAccessControl)
     {
         await using var group = new ServerGroup { IsGuardedElsewhere = hasAccessControl };
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
@@ -69,7 +69,7 @@ public sealed class GroupReconcilerTests
     /// Bug: it was added without knowing whether it has a group of its own, whose data the leader's log would replace.
     /// </summary>
     [Fact]
-    public async Task A_server_that_does_not_answer_is_not_added_until_it_does()
+    public async Task A_server_that_does_not_respond_is_not_added_until_it_does()
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });

@@ -11,7 +11,7 @@ public sealed class StaleReadTests
     /// Bug: a server without a leader reported a last contact of zero, as if its answers were as new as the leader's.
     /// </summary>
     [Fact]
-    public async Task Server_that_lost_its_leader_says_how_old_its_answers_are()
+    public async Task Server_that_lost_its_leader_says_how_old_its_responses_are()
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });

@@ -81,7 +81,7 @@ public sealed class IntentionHandlersTests
     }
 
     [Fact]
-    public async Task Caller_cannot_send_what_only_the_leader_may_write()
+    public async Task Client_cannot_set_fields_that_only_the_leader_may_write()
     {
         await using var server = await StartAsync();
         var deleteAll = await server.TryAsync(
@@ -102,7 +102,7 @@ public sealed class IntentionHandlersTests
     }
 
     [Fact]
-    public async Task Waiting_match_is_answered_when_the_wildcard_gets_an_intention()
+    public async Task Waiting_match_gets_a_response_when_the_wildcard_gets_an_intention()
     {
         await using var server = await StartAsync();
         var request = new IntentionQueryRequest
@@ -148,7 +148,7 @@ public sealed class IntentionHandlersTests
     }
 
     [Fact]
-    public async Task Server_without_the_mesh_refuses_intentions()
+    public async Task Server_without_the_mesh_rejects_intentions()
     {
         await using var server = await RunningServer.StartAsync(RunningServer.Settings);
         RpcError?[] errors =

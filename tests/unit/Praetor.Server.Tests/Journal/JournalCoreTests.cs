@@ -16,7 +16,7 @@ public sealed class JournalCoreTests
     private readonly JournalCore _core = new(new(BytesMax, TimeSpan.FromSeconds(10_000), JournalPrefixes.Empty));
 
     [Fact]
-    public void Flood_of_keys_stays_within_the_bytes_and_displaces_only_keys()
+    public void Flood_of_KV_events_stays_within_the_size_limit_and_evicts_only_KV_events()
     {
         Add(1, JournalKinds.Policy);
         Enumerable.Range(2, 5000).ToList().ForEach(second => Add(second, JournalKinds.Key));
@@ -60,7 +60,7 @@ public sealed class JournalCoreTests
 
     /// <summary>Bug: one key with a name of 17 MiB displaced the events of all keys.</summary>
     [Fact]
-    public void Long_name_displaces_nothing()
+    public void Event_with_a_long_name_evicts_no_other_events()
     {
         Add(1, JournalKinds.Key);
         _core.Add(new() { Kind = JournalKinds.Key, Name = new string('a', BytesMax) });
@@ -69,7 +69,7 @@ public sealed class JournalCoreTests
     }
 
     [Fact]
-    public void Value_that_would_displace_much_is_not_kept()
+    public void Value_that_would_evict_many_events_is_not_stored()
     {
         _core.Add(
             new()

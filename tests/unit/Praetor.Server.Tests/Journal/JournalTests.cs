@@ -172,7 +172,7 @@ public sealed class JournalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Failing_check_is_known_since_its_status_changed_and_not_since_its_output_did()
+    public async Task Failure_of_a_check_is_dated_from_its_status_change_and_not_from_its_output_change()
     {
         await RegisterAsync(("n", "db"), "critical=over");
         await RegisterAsync(("n", "db"));
@@ -288,7 +288,7 @@ public sealed class JournalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Server_with_a_damaged_file_starts_and_says_since_when_it_knows_the_past()
+    public async Task Server_with_a_damaged_journal_starts_and_reports_when_its_history_begins()
     {
         await PutAsync("a=1");
         var lost = Assert.Single((await PageAsync(Keys)).Events ?? []);

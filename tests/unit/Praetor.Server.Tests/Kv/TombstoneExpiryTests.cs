@@ -19,7 +19,7 @@ public sealed class TombstoneExpiryTests
     }
 
     [Fact]
-    public void Later_deletions_wait_for_their_own_time()
+    public void Later_tombstones_expire_later()
     {
         _expiry.Hint(index: 7, now: TimeSpan.Zero);
         _expiry.Hint(index: 9, now: TimeSpan.FromMinutes(1));

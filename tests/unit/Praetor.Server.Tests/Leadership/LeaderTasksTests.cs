@@ -140,7 +140,7 @@ public sealed class LeaderTasksTests
     }
 
     [Fact]
-    public void No_round_begins_when_the_term_is_over_and_its_token_does_not_show_it_yet()
+    public void No_round_begins_after_the_term_has_ended_even_if_the_cancellation_is_late()
     {
         _tasks.AddRounds(_ => RoundAsync("round"));
 

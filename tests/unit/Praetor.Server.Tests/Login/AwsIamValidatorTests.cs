@@ -55,7 +55,7 @@ public sealed class AwsIamValidatorTests
     [InlineData("'content-type':['application/json']")]
     [InlineData("'X-Amz-Date':['1','2']")]
     [InlineData(@"'X-Amz-Date':['1\r\nHost: evil.test']")]
-    public Task Headers_that_change_the_meaning_are_refused(string headers) => RejectsUnsentAsync(Token(headers));
+    public Task Headers_that_change_the_meaning_are_rejected(string headers) => RejectsUnsentAsync(Token(headers));
 
     [Fact]
     public async Task Only_allowed_headers_reach_the_configured_url()
@@ -77,7 +77,7 @@ public sealed class AwsIamValidatorTests
     [InlineData("{\"Subject\":\"" + Caller + "\"}")]
     [InlineData("<Other>" + Caller + "</Other>")]
     [InlineData("<!DOCTYPE a [<!ENTITY b SYSTEM 'file:///etc/passwd'>]>" + Caller)]
-    public Task CVE_2020_16250_an_identity_inside_another_answer_is_refused(string response)
+    public Task CVE_2020_16250_an_identity_inside_another_response_is_rejected(string response)
     {
         _world.Web.Answer = _ => Xml(response);
         return EndsAsync("body of GetCallerIdentity is invalid", () => LoginAsync(Token()));

@@ -48,7 +48,7 @@ public sealed class JwtValidatorTests : IDisposable
     [InlineData("nOnE")]
     [InlineData("")]
     [InlineData("ES256")]
-    public Task Alg_none_and_a_stripped_signature_are_refused(string alg) =>
+    public Task Alg_none_and_a_stripped_signature_are_rejected(string alg) =>
         RejectsSignatureAsync(Configured(_signer), TokenSigner.Token(new { alg }, Claims, static _ => []));
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class JwtValidatorTests : IDisposable
     }
 
     [Fact]
-    public Task CVE_2022_21449_a_signature_of_zeros_is_refused() =>
+    public Task CVE_2022_21449_a_signature_of_zeros_is_rejected() =>
         RejectsSignatureAsync(
             Configured(_signer),
             TokenSigner.Token(new { alg = "ES256" }, Claims, static _ => new byte[64])
@@ -86,7 +86,7 @@ public sealed class JwtValidatorTests : IDisposable
     }
 
     [Fact]
-    public Task A_critical_header_extension_is_refused() =>
+    public Task A_critical_header_extension_is_rejected() =>
         EndsAsync(
             "critical",
             () =>

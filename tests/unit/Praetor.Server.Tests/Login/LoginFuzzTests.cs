@@ -14,7 +14,7 @@ public sealed class LoginFuzzTests
 {
     [Fact]
     [FuzzTarget(typeof(SignedToken))]
-    public void Broken_jwts_are_refused() =>
+    public void Broken_jwts_are_rejected() =>
         DecoderFuzz.Run<AuthMethodException>(
             [
                 Encoding.UTF8.GetBytes(
@@ -26,7 +26,7 @@ public sealed class LoginFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(ForeignJson))]
-    public void Broken_claims_and_keys_are_refused()
+    public void Broken_claims_and_keys_are_rejected()
     {
         var mappings = new Dictionary<string, string> { ["/a/0/b"] = "b", ["iat"] = "iat" };
         var config = new JwtConfig { ClaimMappings = mappings, ListClaimMappings = mappings };
@@ -44,7 +44,7 @@ public sealed class LoginFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(SignedRequest))]
-    public void Broken_aws_tokens_are_refused() =>
+    public void Broken_aws_tokens_are_rejected() =>
         DecoderFuzz.Run<AuthMethodException>(
             [Encoding.UTF8.GetBytes(AwsIamValidatorTests.Token())],
             static bytes => SignedRequest.Parse(Encoding.UTF8.GetString(bytes))
@@ -52,7 +52,7 @@ public sealed class LoginFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(AwsResponse))]
-    public void Broken_aws_answers_are_refused() =>
+    public void Broken_aws_responses_are_rejected() =>
         DecoderFuzz.Run(
             [Encoding.UTF8.GetBytes(AwsIamValidatorTests.Caller)],
             static bytes =>

@@ -37,7 +37,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Each_bind_type_adds_its_right_once()
+    public async Task Each_bind_type_adds_its_permission_once()
     {
         await _server.CallAsync(
             AclMethods.RoleSet,
@@ -106,7 +106,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
         Assert.Contains("BindVars", await BindAsync(type, name, variable), StringComparison.Ordinal);
 
     [Fact]
-    public async Task An_auth_method_whose_provider_cannot_be_reached_is_refused()
+    public async Task An_auth_method_whose_provider_cannot_be_reached_is_rejected()
     {
         _server.Web.Answer = static _ => throw new IOException("Connection refused");
         Assert.Equal(
@@ -141,7 +141,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
 
     /// <summary>Bug: the description of one token could take 1.5 MB, in the state and in the cache of tokens.</summary>
     [Fact]
-    public async Task Metadata_that_is_long_as_JSON_is_refused()
+    public async Task Metadata_that_is_long_as_JSON_is_rejected()
     {
         Assert.Null(await SetAsync(Jwt));
 
@@ -151,7 +151,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_oversized_bearer_token_is_refused() =>
+    public async Task An_oversized_bearer_token_is_rejected() =>
         Assert.StartsWith(
             "Invalid Login request: longer",
             (await LoginAsync(new string('a', 128 * 1024))).Error?.Text,

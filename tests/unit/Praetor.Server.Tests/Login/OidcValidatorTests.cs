@@ -62,7 +62,7 @@ public sealed class OidcValidatorTests : IDisposable
     }
 
     [Fact]
-    public async Task User_information_adds_claims_and_replaces_none_and_a_state_is_used_once()
+    public async Task User_info_adds_claims_without_replacing_any_and_a_state_is_used_only_once()
     {
         var login = await BeginAsync();
         Assert.Equal([("value.mail", "a@b"), ("value.team", "signed")], (await FinishAsync(login)).Variables);
@@ -78,11 +78,11 @@ public sealed class OidcValidatorTests : IDisposable
     [InlineData("'exp':1", "(exp)")]
     [InlineData("'sub':null", "no subject")]
     [InlineData("'sub':'bob'", "differs from the subject")]
-    public Task An_id_token_that_is_not_for_this_login_is_refused(string claims, string rejection) =>
+    public Task An_id_token_that_is_not_for_this_login_is_rejected(string claims, string rejection) =>
         EndsAsync(rejection, async () => await FinishAsync(await BeginAsync(), claims));
 
     [Fact]
-    public async Task An_id_token_of_another_key_is_refused()
+    public async Task An_id_token_of_another_key_is_rejected()
     {
         using var other = new TokenSigner();
         await EndsAsync(ClaimRules.BadSignature, async () => await FinishAsync(await BeginAsync(), signer: other));
@@ -101,7 +101,7 @@ public sealed class OidcValidatorTests : IDisposable
         EndsAsync($"unauthorized redirect_uri: {uri} is not in the AllowedRedirectURIs", () => BeginAsync(uri));
 
     [Fact]
-    public Task A_script_is_no_authorization_endpoint()
+    public Task Script_URL_is_rejected_as_an_authorization_endpoint()
     {
         _metadata = "'authorization_endpoint':'javascript:alert(1)'";
         return EndsAsync("not an HTTP", () => BeginAsync());
@@ -115,7 +115,7 @@ public sealed class OidcValidatorTests : IDisposable
     }
 
     [Fact]
-    public async Task The_secret_is_in_the_form_for_a_provider_that_needs_it_there()
+    public async Task Client_secret_is_sent_in_the_form_body_if_the_provider_requires_it()
     {
         _metadata = "'token_endpoint_auth_methods_supported':['client_secret_post']";
         await FinishAsync(await BeginAsync());

@@ -43,7 +43,7 @@ public sealed class VerificationKeyTests
     }
 
     [Fact]
-    public void A_certificate_in_a_published_key_does_not_replace_its_numbers()
+    public void Certificate_in_a_published_key_does_not_replace_the_key_parameters()
     {
         using var signer = new TokenSigner("RS256");
         using var other = RSA.Create(2048);

@@ -24,7 +24,7 @@ public sealed class MachineTests : IAsyncLifetime
     [Theory]
     [InlineData(ForClients, false, "")]
     [InlineData(ForServers, true, "the key")]
-    public async Task Machine_gets_its_own_identity_and_only_a_server_the_key(string token, bool isServer, string key)
+    public async Task Each_machine_gets_its_own_identity_and_only_a_server_gets_the_CA_key(string token, bool isServer, string key)
     {
         var admission = (await JoinAsync(token, "new", isServer)).Value;
 
@@ -95,7 +95,7 @@ public sealed class MachineTests : IAsyncLifetime
     [InlineData("external")]
     [InlineData("a\" {} acl = \"write")]
     [InlineData("")]
-    public async Task Name_that_is_taken_or_malformed_is_refused(string node)
+    public async Task Name_that_is_taken_or_malformed_is_rejected(string node)
     {
         Assert.Null(await RegisterAsync("External", Management));
         Assert.Contains("name", (await JoinAsync(ForClients, node)).Error?.Text, StringComparison.Ordinal);
@@ -126,7 +126,7 @@ public sealed class MachineTests : IAsyncLifetime
     /// Bug: the bearer of a join token could make an agent leave by gossip, and then get its identity.
     /// </summary>
     [Fact]
-    public async Task Name_of_an_absent_agent_with_a_token_is_refused()
+    public async Task Name_of_an_absent_agent_with_a_token_is_rejected()
     {
         var token = new AclToken { NodeIdentities = [new() { NodeName = "absent", Datacenter = "dc1" }] };
         await _server.CallAsync(
@@ -147,7 +147,7 @@ public sealed class MachineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Name_in_a_templated_policy_or_in_rules_of_JSON_is_refused()
+    public async Task Name_in_a_templated_policy_or_in_rules_of_JSON_is_rejected()
     {
         var role = new AclRole
         {
@@ -171,7 +171,7 @@ public sealed class MachineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Only_one_of_many_gets_a_name() =>
+    public async Task Only_one_of_many_concurrent_joins_gets_the_same_name() =>
         Assert.Single(
             await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => JoinAsync(ForClients, "new"))),
             static it => it.Error is null
@@ -222,7 +222,7 @@ public sealed class MachineTests : IAsyncLifetime
 
     [Fact]
     [FuzzTarget(typeof(JoinToken))]
-    public void Broken_join_token_is_refused()
+    public void Broken_join_token_is_rejected()
     {
         var text = $"praetor1+client+dc1+{ForClients}+{JoinToken.PinOf("")}+10.0.0.1:8300+[::1]:8300";
         Assert.Equal(text, JoinToken.Parse(text)?.Text);

@@ -8,7 +8,7 @@ namespace Praetor.Server.Tests.Mesh;
 public sealed class ProxyReportsTests
 {
     [Fact]
-    public void Reports_are_bounded_each_and_in_sum_and_expire()
+    public void Reports_are_bounded_each_and_in_total_and_expire()
     {
         var clock = new ManualClock();
         var reports = ProxyReportHandlers.NewReports(clock);

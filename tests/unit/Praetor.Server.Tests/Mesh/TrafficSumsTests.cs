@@ -52,7 +52,7 @@ public sealed class TrafficSumsTests
     }
 
     [Fact]
-    public void Cancelled_request_uses_its_intention_but_is_no_success()
+    public void Cancelled_request_uses_its_intention_but_is_not_a_success()
     {
         var edge = Assert.Single(SumsOf("", Received with { Outcome = CallCount.Cancelled }));
 

@@ -111,7 +111,7 @@ public sealed class ExportTests
 
     /// <summary>An importer removes them with each list, which does not name them.</summary>
     [Fact]
-    public void Proxies_of_a_name_that_is_exported_for_the_mesh_only_follow_each_list() =>
+    public void Proxies_of_a_service_that_is_exported_only_for_the_mesh_are_sent_after_each_service_list() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.Server.AddAsync(Gateway);

@@ -12,7 +12,7 @@ public sealed class ImportPlanTests
     private readonly StateStore _store = new();
 
     [Fact]
-    public void Change_of_health_is_one_entry_and_no_change_is_none()
+    public void Health_change_needs_one_log_entry_and_no_change_needs_none()
     {
         Assert.Equal(2, Import("web", Instance("n1", "web"), Instance("n2", "web")));
         Assert.Equal(0, Import("web", Instance("n2", "web"), Instance("n1", "web")));
@@ -44,7 +44,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Node_goes_with_its_last_instance()
+    public void Imported_node_is_deleted_with_its_last_instance()
     {
         Import("web", Instance("n1", "web"), Instance("n2", "web"));
         Import("db", Instance("n1", "db"));
@@ -67,7 +67,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Peer_at_its_quota_may_change_health_and_make_room_but_not_grow_also_on_a_new_stream()
+    public void Peer_at_its_quota_may_change_health_and_shrink_but_cannot_grow_even_on_a_new_stream()
     {
         const int WeightMax = 64 * 1024;
         var (quota, count) = (new ImportQuota("b", WeightMax), 0);
@@ -97,7 +97,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Node_that_grows_counts_for_the_instances_of_all_names_on_it()
+    public void Growth_of_a_node_is_charged_for_the_instances_of_all_its_services()
     {
         Import("web", [.. Enumerable.Range(0, 20).Select(static it => Instance("n1", "web", id: $"web{it}"))]);
 
@@ -108,7 +108,7 @@ public sealed class ImportPlanTests
 
     /// <summary>Bug: a peer left such nodes on purpose, and so stored without a limit.</summary>
     [Fact]
-    public void Node_without_instances_counts()
+    public void Node_without_instances_counts_against_the_quota()
     {
         Import("web", OnLongNode("web"));
         using (var transaction = _store.Begin(100))
@@ -128,7 +128,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Instances_of_a_node_are_limited_over_all_names()
+    public void Limit_on_the_instances_of_a_node_covers_all_services()
     {
         Import("db", Instance("N1", "db"));
         var web = ImportRules.Rewritten(

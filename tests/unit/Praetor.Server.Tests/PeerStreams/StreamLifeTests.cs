@@ -34,7 +34,7 @@ public sealed class StreamLifeTests
 
     /// <summary>Bug: a refused service kept its old health, and the peering looked healthy.</summary>
     [Fact]
-    public void Refused_service_is_shown_until_it_is_accepted_or_no_longer_exported() =>
+    public void Rejected_service_is_shown_until_it_is_accepted_or_no_longer_exported() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -58,7 +58,7 @@ public sealed class StreamLifeTests
         });
 
     [Fact]
-    public void Second_stream_is_refused_unless_the_first_is_silent_or_its_secret_is_replaced() =>
+    public void Second_stream_is_rejected_unless_the_first_is_silent_or_its_secret_is_replaced() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -97,7 +97,7 @@ public sealed class StreamLifeTests
         });
 
     [Fact]
-    public void Dialer_says_since_when_and_at_which_address_it_fails_and_tries_less_and_less_often() =>
+    public void Failing_dialer_reports_the_start_time_and_address_and_backs_off() =>
         PlayedPeer.Run(static async peer =>
         {
             peer.Rejection = static address => new(CallCode.Unavailable, $"dial tcp {address}: connection refused");

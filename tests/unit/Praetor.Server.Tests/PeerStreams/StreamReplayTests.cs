@@ -30,7 +30,7 @@ public sealed class StreamReplayTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Server_says_and_imports_what_Consul_did(bool isDialer) =>
+    public void Server_sends_and_imports_the_same_data_as_Consul_in_the_recording(bool isDialer) =>
         RunAs(
             isDialer,
             async peer =>
@@ -95,7 +95,7 @@ public sealed class StreamReplayTests
         );
 
     [Fact]
-    public void Wrong_messages_of_a_dialer_get_the_recorded_answers() =>
+    public void Wrong_messages_of_a_dialer_get_the_recorded_responses() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.BeAcceptedAsync();
@@ -140,7 +140,7 @@ public sealed class StreamReplayTests
     /// </summary>
     [Fact]
     [FuzzTarget(typeof(PeerResources))]
-    public void Broken_messages_of_a_peer_are_refused_or_imported() =>
+    public void Broken_messages_of_a_peer_are_rejected_or_imported() =>
         DecoderFuzz.Run<InvalidProtocolBufferException>(
             [
                 .. RecordedStream

@@ -82,7 +82,7 @@ public sealed class UntrustedPeerTests
 
     /// <summary>Bug: such a list made each answer about the peering 47 MB long.</summary>
     [Fact]
-    public void List_of_long_escaped_names_is_refused() =>
+    public void List_of_long_escaped_names_is_rejected() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -96,7 +96,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Invalid_instances_are_refused_with_a_logged_reason_and_the_stream_goes_on() =>
+    public void Invalid_instances_are_rejected_with_a_logged_reason_and_the_stream_continues() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -143,7 +143,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Roots_are_refused_that_would_turn_off_TLS_break_proxies_or_pose_as_this_mesh() =>
+    public void Root_certificates_that_would_disable_TLS_break_proxies_or_impersonate_this_mesh_are_rejected() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -168,7 +168,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Root_may_be_a_chain() =>
+    public void Root_certificate_of_a_peer_may_be_a_certificate_chain() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -192,7 +192,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Flood_of_changes_is_read_at_the_lasting_rate() =>
+    public void Flood_of_changes_is_read_at_the_sustained_rate_limit() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -215,7 +215,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Response_whose_answer_would_be_long_ends_the_stream_with_a_logged_reason() =>
+    public void Response_that_would_need_an_oversized_acknowledgement_closes_the_stream_with_a_logged_reason() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -241,7 +241,7 @@ public sealed class UntrustedPeerTests
     [InlineData(ResourceUrls.Names)]
     [InlineData(ResourceUrls.Roots)]
     [InlineData(ResourceUrls.Addresses)]
-    public void Longest_resource_of_empty_elements_is_refused_before_it_takes_much_memory(string url)
+    public void Longest_resource_of_empty_elements_is_rejected_before_it_takes_much_memory(string url)
     {
         var bytes = new byte[SizeLimits.Peers.MessageBytes];
         for (var at = 0; at < bytes.Length; at += 2)

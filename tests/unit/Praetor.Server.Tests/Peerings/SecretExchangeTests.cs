@@ -24,7 +24,7 @@ public sealed class SecretExchangeTests : IPeerDialer
     }
 
     [Fact]
-    public void Refused_secret_ends_the_attempts_at_once()
+    public void Rejected_secret_ends_the_attempts_at_once()
     {
         var error = Run([], ["refusing", "slow"]).Error;
 

@@ -15,7 +15,7 @@ public sealed class QueryLookupTests
 
     /// <summary>Bug: each template of 500 bytes that had been executed kept half a megabyte.</summary>
     [Fact]
-    public void Compiled_templates_are_kept_up_to_a_sum()
+    public void Cache_of_compiled_templates_has_a_size_limit()
     {
         Store(1);
         AllocationsOfFinding(1);

@@ -57,7 +57,7 @@ public sealed class QueryRulesTests
 
     [Theory]
     [MemberData(nameof(Wrong))]
-    public void Invalid_query_is_refused_with_its_reason(string words, PreparedQuery query) =>
+    public void Invalid_query_is_rejected_with_its_reason(string words, PreparedQuery query) =>
         Assert.Equal(words, QueryRules.Validate(query));
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class QueryRulesTests
     [InlineData("d000000000000-0004000-8000-00000dead", "UUID (without hyphens) must be even length")]
     [InlineData("z0000000-0000-4000-8000-00000000dead", "Invalid UUID: encoding/hex: invalid byte: U+007A 'z'")]
     [InlineData("d0000000-0000-4000-8000-00000000DEAD", null)]
-    public void Query_ID_that_is_not_a_UUID_is_refused(string id, string? fault) =>
+    public void Query_ID_that_is_not_a_UUID_is_rejected(string id, string? fault) =>
         Assert.Equal(
             fault is null ? null : "failed prepared query lookup: index error: " + fault,
             QueryRules.ValidateId(id)

@@ -58,7 +58,7 @@ public sealed class BlockingQueryTests
     [Theory]
     [InlineData(true, 1, 1.1)]
     [InlineData(false, 60, 64)]
-    public void Query_with_an_index_of_rebuilt_servers_returns_after_a_second_if_it_asks_for_that(
+    public void Query_with_an_index_from_before_a_rebuild_can_ask_to_return_after_one_second(
         bool returnIfIndexIsLower,
         double secondsMin,
         double secondsMax

@@ -52,7 +52,7 @@ public sealed class FilterTests
     }
 
     [Fact]
-    public async Task Filter_that_needs_too_much_work_is_an_error_and_no_shorter_list()
+    public async Task Filter_that_needs_too_much_work_returns_an_error_instead_of_a_partial_list()
     {
         await using var server = await RunningServer.StartAsync();
         await RegisterLargeAsync(server, "n");
@@ -68,7 +68,7 @@ public sealed class FilterTests
     [Theory]
     [InlineData(0UL)]
     [InlineData(ulong.MaxValue)]
-    public async Task Short_filter_over_large_records_is_answered_in_full(ulong index)
+    public async Task Short_filter_over_large_records_is_served_in_full(ulong index)
     {
         await using var server = await RunningServer.StartAsync();
         await RegisterLargeAsync(server, "n");
@@ -121,7 +121,7 @@ public sealed class FilterTests
     [Theory]
     [InlineData("^(.*)-(.*)$", 4096)]
     [InlineData("a{1000}b{24}", 256)]
-    public void Regular_expression_of_a_template_runs_over_a_shorter_name_the_larger_it_is(string regexp, int lengthMax)
+    public void Larger_regular_expression_of_a_template_allows_only_shorter_names(string regexp, int lengthMax)
     {
         var options = new QueryTemplateOptions { Type = QueryTemplateOptions.NamePrefixMatch, Regexp = regexp };
         Assert.True(QueryTemplate.TryRead(new PreparedQuery { Template = options }, out var template, out _));

@@ -69,7 +69,7 @@ public sealed class RepeatedContentTests
     [Theory]
     [InlineData(100)]
     [InlineData(1)]
-    public async Task Upstreams_do_not_repeat_their_settings_without_end(int services)
+    public async Task Copies_of_the_settings_in_upstreams_are_limited(int services)
     {
         await using var server = await RunningServer.StartAsync();
         var names = Enumerable

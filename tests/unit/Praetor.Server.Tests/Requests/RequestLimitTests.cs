@@ -17,7 +17,7 @@ public sealed class RequestLimitTests
     };
 
     [Fact]
-    public async Task Requests_above_the_rate_are_refused_before_they_do_anything()
+    public async Task Requests_above_the_rate_are_rejected_before_they_do_anything()
     {
         await using var server = await RunningServer.StartAsync(
             RunningServer.Settings with
@@ -37,7 +37,7 @@ public sealed class RequestLimitTests
     }
 
     [Fact]
-    public async Task A_write_that_only_the_leader_can_do_is_refused_with_a_text_that_says_so()
+    public async Task A_write_that_only_the_leader_can_do_is_rejected_with_a_text_that_says_so()
     {
         await using var server = await RunningServer.StartAsync();
         Assert.True(await server.CallAsync(KvMethods.Apply, Write));
@@ -49,7 +49,7 @@ public sealed class RequestLimitTests
     }
 
     [Fact]
-    public async Task In_permissive_mode_requests_above_the_rate_are_answered()
+    public async Task Permissive_mode_serves_requests_above_the_rate_limit()
     {
         await using var server = await RunningServer.StartAsync(
             RunningServer.Settings with

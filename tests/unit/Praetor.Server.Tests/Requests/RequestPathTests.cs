@@ -13,7 +13,7 @@ namespace Praetor.Server.Tests.Requests;
 public sealed class RequestPathTests
 {
     [Fact]
-    public async Task Request_for_another_datacenter_is_refused_before_its_method_runs()
+    public async Task Request_for_another_datacenter_is_rejected_before_its_method_runs()
     {
         await using var server = await RunningServer.StartAsync();
         var entry = new DirEntry { Key = "a" };
@@ -151,7 +151,7 @@ public sealed class RequestPathTests
     /// Bug: its process kept the connections open, and requests that it had taken waited until it continued.
     /// </summary>
     [Fact]
-    public async Task Read_that_a_hanging_leader_has_taken_is_answered_by_its_successor()
+    public async Task Read_that_a_hanging_leader_has_taken_is_served_by_its_successor()
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });

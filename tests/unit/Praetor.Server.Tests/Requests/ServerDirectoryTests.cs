@@ -42,7 +42,7 @@ public sealed class ServerDirectoryTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    public void Of_two_living_members_with_one_ID_the_one_at_the_address_in_the_group_is_found(int real) =>
+    public void Raft_address_decides_between_two_live_members_with_the_same_ID(int real) =>
         new PoolWorld().Run(async pools =>
         {
             var members = await pools.StartPoolAsync(3, static options => AsServer(options, Release.BuildTag));

@@ -9,7 +9,7 @@ namespace Praetor.Server.Tests.Sessions;
 public sealed class InvalidationLogTests
 {
     [Fact]
-    public void Only_a_leader_logs_and_it_counts_what_exceeds_the_lines_of_a_second()
+    public void Only_the_leader_logs_invalidations_and_it_counts_those_above_the_rate_limit()
     {
         using var recorder = new LogRecorder();
         var clock = new ManualClock();

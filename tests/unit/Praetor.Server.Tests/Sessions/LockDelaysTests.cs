@@ -54,7 +54,7 @@ public sealed class LockDelaysTests
     }
 
     [Fact]
-    public void Past_delays_stop_counting_although_no_other_is_armed()
+    public void Expired_lock_delays_free_their_quota_even_without_a_new_delay()
     {
         var delays = new LockDelays(_clock);
         delays.Arm("k", TimeSpan.FromSeconds(15));

@@ -22,7 +22,7 @@ public sealed class SerfHealthWaitTests
     }
 
     [Fact]
-    public async Task Session_of_a_node_without_an_agent_is_refused()
+    public async Task Session_of_a_node_without_an_agent_is_rejected()
     {
         await using var server = await RunningServer.StartAsync();
         await server.RegisterAsync("external", "web");

@@ -15,7 +15,7 @@ namespace Praetor.Server.Tests.Sessions;
 public sealed class SessionExpiryTests
 {
     [Fact]
-    public async Task Session_whose_client_disconnected_before_the_answer_expires()
+    public async Task Session_whose_client_disconnected_before_the_response_expires()
     {
         await using var server = await StartAsync();
         await CreateForClientThatDisconnectsAsync(server);

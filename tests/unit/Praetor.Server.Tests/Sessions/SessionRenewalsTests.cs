@@ -8,7 +8,7 @@ public sealed class SessionRenewalsTests
     private readonly SessionRenewals _renewals = new();
 
     [Fact]
-    public void Session_does_not_expire_before_the_leader_has_taken_its_renewal()
+    public void Session_does_not_expire_while_its_renewal_waits_for_the_leader()
     {
         Assert.True(_renewals.TryRenew("a"));
         Assert.False(_renewals.TryBeginExpiry("a"));

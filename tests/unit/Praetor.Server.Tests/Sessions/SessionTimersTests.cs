@@ -19,7 +19,7 @@ public sealed class SessionTimersTests
     }
 
     [Fact]
-    public void Renewal_starts_the_time_anew()
+    public void Renewal_starts_the_time_again()
     {
         _timers.Reset("a", Ttl, now: TimeSpan.Zero);
         _timers.Reset("a", Ttl, now: TimeSpan.FromSeconds(15));
@@ -29,7 +29,7 @@ public sealed class SessionTimersTests
     }
 
     [Fact]
-    public void Session_that_was_not_destroyed_is_due_again_later_each_time_and_never_forgotten()
+    public void Failed_destruction_of_a_session_is_retried_with_a_growing_delay()
     {
         _timers.Reset("a", Ttl, now: TimeSpan.Zero);
 
@@ -70,7 +70,7 @@ public sealed class SessionTimersTests
     }
 
     [Fact]
-    public void Sessions_beyond_the_count_stay_due()
+    public void Sessions_above_the_batch_limit_stay_due()
     {
         _timers.Reset("late", Ttl, now: TimeSpan.FromSeconds(1));
         _timers.Reset("early", Ttl, now: TimeSpan.Zero);

@@ -19,7 +19,7 @@ public sealed class SnapshotHandlersTests
     );
 
     [Fact]
-    public async Task A_restored_state_replaces_what_was_written_since_and_writes_go_on()
+    public async Task A_restored_state_replaces_what_was_written_since_and_writes_continue()
     {
         await using var server = await RunningServer.StartAsync();
         await PutAsync(server, "kept", "1");
@@ -53,7 +53,7 @@ public sealed class SnapshotHandlersTests
     }
 
     [Fact]
-    public async Task Damaged_archive_is_refused_and_changes_nothing()
+    public async Task Damaged_archive_is_rejected_and_changes_nothing()
     {
         await using var server = await RunningServer.StartAsync();
         await PutAsync(server, "kept", "1");
@@ -67,7 +67,7 @@ public sealed class SnapshotHandlersTests
     }
 
     [Fact]
-    public async Task A_state_with_a_record_that_cannot_be_read_is_refused_and_changes_nothing()
+    public async Task A_state_with_a_record_that_cannot_be_read_is_rejected_and_changes_nothing()
     {
         await using var server = await RunningServer.StartAsync();
         await PutAsync(server, "kept", "1");
@@ -84,7 +84,7 @@ public sealed class SnapshotHandlersTests
     }
 
     [Fact]
-    public async Task Stale_state_cannot_be_restored_and_other_datacenters_are_not_known()
+    public async Task Restore_rejects_the_stale_option_and_an_unknown_datacenter()
     {
         await using var server = await RunningServer.StartAsync();
         var stale = await server.Snapshots.RestoreAsync(Restore with { AllowStale = true }, Stream.Null, default);
@@ -95,7 +95,7 @@ public sealed class SnapshotHandlersTests
 
     /// <summary>Bug: the last server of three, restarted alone, saved an empty state and reported success.</summary>
     [Fact]
-    public async Task Server_that_has_applied_nothing_refuses_to_save_an_empty_state()
+    public async Task Server_that_has_applied_nothing_rejects_to_save_an_empty_state()
     {
         await using var group = new ServerGroup();
         var server = await group.StartAsync(new GroupServerOptions("a", 8411));
@@ -113,7 +113,7 @@ public sealed class SnapshotHandlersTests
     /// becomes the leader and saves its own state, and the other one forwards its request again.
     /// </summary>
     [Fact]
-    public async Task Successor_of_a_hanging_leader_answers_a_save_and_is_not_sent_a_restore()
+    public async Task Successor_of_a_hanging_leader_responds_to_a_save_and_is_not_sent_a_restore()
     {
         await using var group = new ServerGroup();
         await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });

@@ -101,7 +101,7 @@ public sealed class SubscriptionTests
     }
 
     [Fact]
-    public async Task Subscription_for_another_datacenter_is_not_answered_with_the_local_instances()
+    public async Task Subscription_for_another_datacenter_does_not_get_the_local_instances()
     {
         await using var server = await RunningServer.StartAsync();
         await server.RegisterAsync("n1", "web");

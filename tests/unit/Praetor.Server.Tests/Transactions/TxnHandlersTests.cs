@@ -9,7 +9,7 @@ namespace Praetor.Server.Tests.Transactions;
 public sealed class TxnHandlersTests
 {
     [Fact]
-    public async Task Transaction_without_a_write_is_answered_without_a_log_entry()
+    public async Task Transaction_without_a_write_gets_a_response_without_a_log_entry()
     {
         const ulong Rounds = 100;
         await using var server = await RunningServer.StartAsync();

@@ -12,7 +12,7 @@ namespace Praetor.Server.Tests.Verification;
 public sealed class StateHashTests
 {
     [Fact]
-    public async Task Servers_of_a_group_have_the_same_hash_at_the_same_index()
+    public async Task Servers_of_a_cluster_have_the_same_hash_at_the_same_index()
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });

@@ -13,7 +13,7 @@ public sealed class NodeTests
     private readonly StateStoreTesting _state = new();
 
     [Fact]
-    public void A_node_query_has_its_own_index_and_answers_by_name_ID_or_the_beginning_of_an_ID()
+    public void Node_query_has_its_own_index_and_matches_by_name_ID_or_ID_prefix()
     {
         Node("n", IdA);
         Node("other", IdB);
@@ -45,7 +45,7 @@ public sealed class NodeTests
     [InlineData("i", "\u0130", "\u0130")]
     [InlineData("I", "i", "I")]
     [InlineData("\u212a", "k", "\u212a")]
-    public void Another_spelling_of_a_node_is_a_change_unless_it_folds_to_the_stored_one(
+    public void Another_spelling_of_a_node_is_a_change_unless_it_differs_only_in_case(
         string first,
         string second,
         string stored

@@ -19,7 +19,7 @@ public sealed class ServiceRulesTests
     [InlineData("", "a b", 'x', 1, "Key contains invalid characters")]
     [InlineData("", "consul-wan-federation", '1', 1, "Key prefix 'consul-' is reserved for internal use")]
     [InlineData(ServiceKinds.MeshGateway, "consul-wan-federation", '1', 1, null)]
-    public void Invalid_metadata_is_refused(string kind, string key, char filling, int length, string? fault)
+    public void Invalid_metadata_is_rejected(string kind, string key, char filling, int length, string? fault)
     {
         var value = new string(filling, length);
         var outcome = Register(

@@ -192,7 +192,7 @@ public sealed class KvTests
     /// steps.
     /// </summary>
     [Fact]
-    public void The_deletion_above_a_long_prefix_is_found_in_one_walk()
+    public void Tombstone_above_a_long_prefix_is_found_in_one_tree_walk()
     {
         var state = new StateStoreTesting();
         var prefix = new string('k', 20_000_000);

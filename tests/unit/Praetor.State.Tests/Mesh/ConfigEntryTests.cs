@@ -14,7 +14,7 @@ public sealed class ConfigEntryTests
     private readonly StateStoreTesting _state = new();
 
     [Fact]
-    public void Entry_without_a_name_is_refused() =>
+    public void Entry_without_a_name_is_rejected() =>
         Assert.Equal("serviceName is required", Set(ConfigEntryKinds.TerminatingGateway, EncodedRecord.Empty).Rejection);
 
     [Fact]

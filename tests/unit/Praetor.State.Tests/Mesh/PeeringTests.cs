@@ -35,7 +35,7 @@ public sealed class PeeringTests
     }
 
     [Fact]
-    public void Peering_that_is_being_deleted_takes_no_write()
+    public void Peering_that_is_being_deleted_rejects_writes()
     {
         Assert.Equal("cannot create a new peering marked for deletion", Set(Deleting).Rejection);
         Set(Accepting);

@@ -28,7 +28,7 @@ public sealed class VirtualIPTests
     }
 
     [Fact]
-    public void Name_that_a_gateway_without_instances_drops_is_released()
+    public void Virtual_IP_is_released_when_a_gateway_without_instances_drops_the_service()
     {
         SetGateway("out", "a", "b");
         SetGateway("out", "b");
@@ -36,7 +36,7 @@ public sealed class VirtualIPTests
     }
 
     [Fact]
-    public void Name_that_a_gateway_drops_is_kept_while_a_proxy_serves_it()
+    public void Virtual_IP_of_a_dropped_service_is_kept_while_a_proxy_serves_it()
     {
         SetGateway("out", "a");
         Register(
@@ -53,7 +53,7 @@ public sealed class VirtualIPTests
     }
 
     [Fact]
-    public void Name_is_kept_until_the_last_gateway_drops_it()
+    public void Virtual_IP_is_kept_until_the_last_gateway_drops_the_service()
     {
         SetGateway("one", "a");
         SetGateway("two", "a");

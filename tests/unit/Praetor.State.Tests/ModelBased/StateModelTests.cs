@@ -18,12 +18,12 @@ namespace Praetor.State.Tests.ModelBased;
 public sealed class StateModelTests
 {
     [Fact]
-    public void Store_answers_and_wakes_like_a_naive_model() =>
+    public void Store_returns_results_and_wakes_queries_like_a_naive_model() =>
         Command.Logs.Sample(log => Run(log), iter: 150, print: log => string.Join("\n", log.AsEnumerable()));
 
     /// <summary>Each third entry is discarded after it has written, beside those that are refused.</summary>
     [Fact]
-    public void Entries_that_are_published_together_make_the_state_that_they_make_one_by_one() =>
+    public void Entries_give_the_same_state_whether_published_together_or_one_by_one() =>
         Command.Logs.Sample(
             log => Assert.Equal(Answers(log, static it => it.Commit()), Answers(log, static it => it.Stage())),
             iter: 300,
@@ -31,7 +31,7 @@ public sealed class StateModelTests
         );
 
     [Fact]
-    public void Size_is_that_of_the_kept_entries_after_trials_and_discarded_entries() =>
+    public void State_size_excludes_trial_writes_and_discarded_entries() =>
         Command.Logs.Sample(
             static log =>
             {

@@ -44,7 +44,7 @@ public sealed class StoreObserversTests
     }
 
     [Fact]
-    public void Observer_that_has_paused_gets_no_change_and_the_other_goes_on()
+    public void Observer_that_has_paused_gets_no_change_and_the_other_continues()
     {
         _instances.IsObserving = false;
         _state.Register("n", "web");

@@ -42,7 +42,7 @@ public sealed class PreparedQueryTests
     }
 
     [Fact]
-    public void A_template_whose_expression_is_too_large_only_for_us_is_stored_as_by_Consul()
+    public void Template_that_only_Praetor_finds_too_large_is_stored_as_in_Consul()
     {
         var template = new QueryTemplateOptions
         {

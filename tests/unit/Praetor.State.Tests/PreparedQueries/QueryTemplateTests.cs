@@ -108,7 +108,7 @@ public sealed class QueryTemplateTests
         "${unknown.var}",
         "Bad evaluation for '${unknown.var}' in Service.Service: 1:3: unknown variable accessed: unknown.var"
     )]
-    public void A_template_that_cannot_be_rendered_is_refused(string type, string regexp, string service, string fault)
+    public void A_template_that_cannot_be_rendered_is_rejected(string type, string regexp, string service, string fault)
     {
         var query = Query(service) with
         {
@@ -127,7 +127,7 @@ public sealed class QueryTemplateTests
     /// Bug: servers ran out of memory, for a long name of the template itself while they applied the log.
     /// </summary>
     [Fact]
-    public void A_long_name_in_many_expressions_is_refused()
+    public void A_long_name_in_many_expressions_is_rejected()
     {
         var name = new string('a', 3000);
         var query = Query(string.Concat(Enumerable.Repeat("${name.prefix}${name.suffix}", 500))) with

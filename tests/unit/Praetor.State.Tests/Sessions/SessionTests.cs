@@ -62,7 +62,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void Locking_without_a_living_session_is_refused()
+    public void Locking_without_a_living_session_is_rejected()
     {
         Assert.Equal("missing session", Lock("k", "").Rejection);
         Assert.Equal("invalid session \"none\"", Lock("k", "none").Rejection);

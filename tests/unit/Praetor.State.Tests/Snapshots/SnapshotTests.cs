@@ -88,7 +88,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void A_large_registration_is_taken_only_when_all_its_bytes_have_arrived()
+    public void Large_registration_is_restored_only_when_all_its_bytes_have_arrived()
     {
         var request = new RegisterRequest
         {
@@ -126,14 +126,14 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void A_torn_record_is_left_over()
+    public void Incomplete_record_remains_unread()
     {
         var restore = new StateStore().BeginRestore();
         Assert.NotEqual(Consul.Length - 1, restore.Read(Consul.AsSpan(0, Consul.Length - 1)));
     }
 
     [Fact]
-    public void A_record_of_a_type_that_does_not_exist_is_refused()
+    public void A_record_of_a_type_that_does_not_exist_is_rejected()
     {
         var restore = new StateStore().BeginRestore();
         restore.Read(Consul.AsSpan(0, 14));
@@ -142,7 +142,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void Restored_state_answers_queries_with_the_indexes_of_the_snapshot()
+    public void Restored_state_has_the_query_indexes_of_the_snapshot()
     {
         var snapshot = Restore(Consul).View();
         var redis = snapshot.CheckServiceNodes(null, "redis", peer: "");
@@ -164,7 +164,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void A_version_is_saved_as_it_was_while_writes_go_on()
+    public void A_version_is_saved_as_it_was_while_writes_continue()
     {
         var store = Restore(Consul);
         var version = store.View();
@@ -218,7 +218,7 @@ public sealed class SnapshotTests
     /// </summary>
     [Fact]
     [FuzzTarget(typeof(StateRestore))]
-    public void Broken_records_are_refused_or_left_over_but_break_nothing() =>
+    public void Damaged_records_are_rejected_or_remain_unread_without_a_crash() =>
         DecoderFuzz.Run<WireFormatException>(
             [.. Records(Consul)],
             static bytes =>
@@ -231,7 +231,7 @@ public sealed class SnapshotTests
         );
 
     [Fact]
-    public void Empty_input_is_refused_as_a_snapshot()
+    public void Empty_input_is_rejected_as_a_snapshot()
     {
         var restore = new StateStore().BeginRestore();
         Assert.Equal(0, restore.Read([]));
@@ -258,7 +258,7 @@ public sealed class SnapshotTests
     /// Bugs: a registration of 250 KB made snapshots of 600 MB, and each restored check had its own copy of the tags.
     /// </summary>
     [Fact]
-    public void Checks_multiply_neither_a_long_node_in_the_file_nor_their_tags_in_memory()
+    public void Checks_duplicate_neither_a_large_node_in_the_snapshot_nor_their_tags_in_memory()
     {
         var state = new StateStoreTesting();
         var request = new RegisterRequest

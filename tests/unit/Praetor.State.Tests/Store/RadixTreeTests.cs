@@ -47,7 +47,7 @@ public sealed class RadixTreeTests
     }
 
     [Fact]
-    public void Holds_what_a_sorted_dictionary_holds_and_older_versions_never_change() =>
+    public void Tree_matches_a_sorted_dictionary_and_older_versions_never_change() =>
         Changes.Sample(
             changes =>
             {
@@ -74,7 +74,7 @@ public sealed class RadixTreeTests
         );
 
     [Fact]
-    public void Answers_every_kind_of_search_as_a_scan_would() =>
+    public void Every_kind_of_search_matches_a_linear_scan() =>
         Gen.Select(Keys.Array[0, 300], Keys.Array[1, 40])
             .Sample(
                 (keys, questions) =>

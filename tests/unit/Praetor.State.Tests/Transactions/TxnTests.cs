@@ -19,7 +19,7 @@ public sealed class TxnTests
     }
 
     [Fact]
-    public void Operations_see_what_those_before_them_wrote_and_writes_answer_without_values()
+    public void Operations_see_earlier_writes_and_write_results_omit_the_values()
     {
         var response = Run(Kv(KvOp.Set, "k"), Kv(KvOp.Get, "k"), Kv(KvOp.DeleteTree, "t/"), Kv(KvOp.GetTree, "t/"));
         Assert.Null(response.Errors);
@@ -114,7 +114,7 @@ public sealed class TxnTests
     }
 
     [Fact]
-    public void A_transaction_on_a_snapshot_reads_and_refuses_to_write()
+    public void A_transaction_on_a_snapshot_reads_and_rejects_to_write()
     {
         var now = _state.Now;
         Assert.Equal("1", ValueOf(Assert.Single(now.Txn([Kv(KvOp.Get, "a")]).Results!).KV!));

@@ -78,7 +78,7 @@ public sealed class LibraryTests
     [Theory]
     [InlineData("ecdsa")]
     [InlineData("ed25519")]
-    public void Signed_certificate_verifies_against_its_authority(string keyType)
+    public void Signed_certificate_verifies_against_its_CA(string keyType)
     {
         var pems = SampleLibrary
             .Render(

@@ -19,7 +19,7 @@ public sealed partial class RecordedLibraryTests
     [InlineData("sprig", 50)]
     [InlineData("printing", 6)]
     [InlineData("go-libraries", 200)]
-    public void Pure_cases_give_what_was_recorded(string file, int least)
+    public void Pure_functions_give_the_recorded_results(string file, int least)
     {
         var cases = File.ReadLines(Path.Combine(AppContext.BaseDirectory, "cases", file + ".jsonl"))
             .Select(static line => JsonSerializer.Deserialize<Case>(line, JsonSerializerOptions.Web))

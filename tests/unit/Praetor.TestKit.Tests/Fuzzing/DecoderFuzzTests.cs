@@ -6,7 +6,7 @@ namespace Praetor.TestKit.Tests.Fuzzing;
 public sealed class DecoderFuzzTests
 {
     [Fact]
-    public void Kept_messages_are_tried_after_the_good_ones_and_before_all_new_ones()
+    public void Saved_inputs_are_tried_after_the_valid_inputs_and_before_the_new_ones()
     {
         // Large enough from the start: memory for growing it would be counted as the decoder's.
         var tried = new List<byte[]>(DecoderFuzz.Rounds + 10);

@@ -10,7 +10,7 @@ public sealed class LinearizabilityCheckerTests
     private static readonly Read Absent = new(null, null);
 
     [Fact]
-    public void Answers_in_the_order_of_the_calls_are_linearizable() =>
+    public void Responses_in_the_order_of_the_calls_are_linearizable() =>
         Accepts(Absent.At(1, 2), new Put("a").At(3, 4), new Read("a", null).At(5, 6));
 
     [Fact]
@@ -21,7 +21,7 @@ public sealed class LinearizabilityCheckerTests
     }
 
     [Fact]
-    public void A_stale_read_is_found() =>
+    public void Stale_read_is_detected() =>
         Rejects(new Put("a").At(1, 2), new Put("b").At(3, 4), new Read("a", null).At(5, 6));
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class LinearizabilityCheckerTests
     public void A_lost_acknowledged_write_is_found() => Rejects(new Put("a").At(1, 2), Absent.At(3, 4));
 
     [Fact]
-    public void A_write_without_an_answer_takes_effect_late_or_never()
+    public void A_write_without_a_response_takes_effect_late_or_never()
     {
         Accepts(new Put("a").At(1), Absent.At(2, 3), new Read("a", null).At(4, 5));
         Accepts(new Put("a").At(1), Absent.At(2, 3), Absent.At(4, 5));
@@ -45,7 +45,7 @@ public sealed class LinearizabilityCheckerTests
     }
 
     [Fact]
-    public void A_write_without_an_answer_takes_effect_not_before_its_call() =>
+    public void A_write_without_a_response_takes_effect_not_before_its_call() =>
         Rejects(new Read("a", null).At(1, 2), new Put("a").At(3));
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class LinearizabilityCheckerTests
     /// Bug: any of the unanswered writes explains each refusal, and the search tried all their combinations, for hours.
     /// </summary>
     [Fact]
-    public void A_stale_read_is_found_after_many_writes_without_an_answer()
+    public void A_stale_read_is_found_after_many_writes_without_a_response()
     {
         var history = Enumerable.Range(0, 40).Select(static at => new Put($"lost {at}").At(at)).ToList();
         for (var at = 100; at < 300; at += 10)
@@ -73,7 +73,7 @@ public sealed class LinearizabilityCheckerTests
     }
 
     [Fact]
-    public void A_write_without_an_answer_takes_effect_only_once() =>
+    public void A_write_without_a_response_takes_effect_only_once() =>
         Rejects(new Put("a").At(1), new Read("a", null).At(2, 3), new Put("b").At(4, 5), new Read("a", null).At(6, 7));
 
     [Fact]
@@ -106,7 +106,7 @@ public sealed class LinearizabilityCheckerTests
         Rejects(new Acquire("s1", "a", true).At(1, 2), new Release("s2", "b", true).At(3, 4));
 
     [Fact]
-    public void A_violation_names_the_key_and_the_answer_that_nothing_explains()
+    public void Violation_names_the_key_and_the_response_that_cannot_be_linearized()
     {
         var lost = new Read("a", null).At(5, 6) with { Key = "bad" };
         var found = Assert.Single(

@@ -11,7 +11,7 @@ namespace Praetor.TestKit.Tests.Histories;
 public sealed class LinearizabilityPropertyTests
 {
     [Fact]
-    public void The_verdict_on_short_histories_is_that_of_trying_every_order()
+    public void Verdict_on_short_histories_matches_an_exhaustive_search()
     {
         var verdicts = new int[2];
         for (var seed = 0; seed < 30_000; seed++)

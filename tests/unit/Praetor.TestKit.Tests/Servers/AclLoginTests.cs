@@ -33,7 +33,7 @@ public sealed class AclLoginTests : IDisposable
         );
 
     [Fact]
-    public void Secondary_that_deletes_its_auth_method_copies_the_global_tokens_of_one_with_that_name_again() =>
+    public void Secondary_that_deletes_an_auth_method_replicates_the_global_tokens_of_the_same_name_again() =>
         AclDatacenter.Run(
             async (primary, secondary) =>
             {

@@ -58,7 +58,7 @@ public sealed partial class AclReplayTests
     private static partial Regex Varying { get; }
 
     [Fact]
-    public void Recorded_calls_are_answered_as_Consul_answered_them() =>
+    public void Recorded_calls_get_the_same_responses_as_from_Consul() =>
         AclDatacenter.Run(
             async servers =>
             {

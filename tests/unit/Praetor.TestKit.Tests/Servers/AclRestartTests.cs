@@ -11,7 +11,7 @@ public sealed class AclRestartTests
     [InlineData("token", "ACL not found")]
     [InlineData("role", null)]
     [InlineData("policy", null)]
-    public void Rights_that_were_revoked_after_the_snapshot_do_not_return_without_a_quorum(
+    public void Permissions_that_were_revoked_after_the_snapshot_do_not_return_without_a_quorum(
         string changed,
         string? laterError
     ) =>

@@ -33,7 +33,7 @@ public sealed class FollowerReadTests
     private SimulatedServer Follower => _world.Running.First(static it => !it.Server.Raft.IsLeader);
 
     [Fact]
-    public void Follower_answers_with_the_write_that_the_leader_has_just_acknowledged() =>
+    public void Follower_responds_with_the_write_that_the_leader_has_just_acknowledged() =>
         Run(async () =>
         {
             for (var value = 0; value < 20; value++)
@@ -62,7 +62,7 @@ public sealed class FollowerReadTests
         });
 
     [Fact]
-    public void Follower_that_is_cut_off_answers_no_consistent_read() =>
+    public void Follower_that_is_cut_off_responds_to_no_consistent_read() =>
         Run(async () =>
         {
             var follower = Follower.Address.Address;
@@ -130,7 +130,7 @@ public sealed class FollowerReadTests
         });
 
     [Fact]
-    public void Server_that_does_not_lead_refuses_the_call_for_a_read_index() =>
+    public void Server_that_does_not_lead_rejects_the_call_for_a_read_index() =>
         Run(async () =>
         {
             var result = await Follower.Server.Link.CallAsync(StatusMethods.ReadIndex, new(), CancellationToken.None);
@@ -183,7 +183,7 @@ public sealed class FollowerReadTests
     /// exists.
     /// </summary>
     [Fact]
-    public void Secondary_datacenter_without_its_primary_answers_with_the_rights_that_its_leader_has_cached() =>
+    public void Secondary_datacenter_without_its_primary_responds_with_the_permissions_that_its_leader_has_cached() =>
         AclDatacenter.Run(
             async (primary, secondary) =>
             {

@@ -66,7 +66,7 @@ public sealed class GatewayFailoverTests
         });
 
     [Fact]
-    public void Newer_fields_are_written_among_servers_of_Praetor_and_listed_for_the_way_back()
+    public void Newer_fields_are_accepted_among_Praetor_servers_and_listed_in_the_downgrade_report()
     {
         var world = new ServerWorld(seed: 1);
         world.Run(async () =>

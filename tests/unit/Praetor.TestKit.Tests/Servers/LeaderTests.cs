@@ -16,7 +16,7 @@ public sealed class LeaderTests
     /// ends before another leader has written.
     /// </summary>
     [Fact]
-    public void Leader_that_reaches_no_majority_answers_no_consistent_read() =>
+    public void Leader_that_reaches_no_majority_responds_to_no_consistent_read() =>
         _world.Pools.Run(async _ =>
         {
             var leader = await StartAsync();

@@ -12,7 +12,7 @@ public sealed class OtherDatacenterTests
     /// Bug: a fault of the WAN pool alone, such as a closed port 8302, stopped all requests to the datacenter.
     /// </summary>
     [Fact]
-    public void Servers_that_gossip_takes_for_failed_are_called_while_they_answer() =>
+    public void Servers_that_gossip_reports_as_failed_are_called_as_long_as_they_respond() =>
         AclDatacenter.Run(
             async (here, there) =>
             {

@@ -12,7 +12,7 @@ public sealed class RestartedServerTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Server_answers_stale_reads_only_when_it_has_applied_its_log(bool hasAccessControl) =>
+    public void Server_responds_to_stale_reads_only_when_it_has_applied_its_log(bool hasAccessControl) =>
         AclDatacenter.Run(
             async servers =>
             {

@@ -53,5 +53,5 @@ public sealed class ServerSimulationTests
     }
 
     [Fact]
-    public void A_run_follows_from_its_seed() => Assert.Equal(ServerScenario.Run(1), ServerScenario.Run(1));
+    public void Same_seed_gives_the_same_run() => Assert.Equal(ServerScenario.Run(1), ServerScenario.Run(1));
 }

@@ -11,7 +11,7 @@ public sealed class ExperimentTests
     [InlineData("payments/repair", "payments", 503, 200, 1)]
     [InlineData("checkout/deny", "checkout", 200, 403, 2)]
     [InlineData("checkout/allow", "checkout", 403, 200, 1)]
-    public void The_first_call_with_the_effect_stops_the_clock(
+    public void Measurement_stops_at_the_first_call_that_shows_the_effect(
         string action,
         string service,
         int before,

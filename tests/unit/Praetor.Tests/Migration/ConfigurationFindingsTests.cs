@@ -71,7 +71,7 @@ public sealed class ConfigurationFindingsTests : IDisposable
         ).AssertOnly("would-break", Files, "/missing/a.");
 
     [Fact]
-    public async Task Disabling_what_Praetor_never_does_is_no_finding() =>
+    public async Task Disabling_what_Praetor_never_does_is_not_a_finding() =>
         (await CheckAsync("disable_update_check = true, disable_anonymous_signature = true")).AssertClean();
 
     [Fact]

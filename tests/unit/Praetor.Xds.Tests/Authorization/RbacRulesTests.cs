@@ -74,7 +74,7 @@ public sealed class RbacRulesTests
     [InlineData(false, "spiffe://tdeast.consul/ns/default/dc/dc1/svc/web")]
     [InlineData(true, "spiffe://td.consul/ns/default/dc/dc1/svc/web")]
     [InlineData(true, "spiffe://td.consul/gateway/mesh/dc/dc1")]
-    public void Peer_gains_nothing_by_a_further_name_in_its_leaf(bool isHttp, string name)
+    public void Peer_gains_no_access_from_an_additional_name_in_its_leaf_certificate(bool isHttp, string name)
     {
         Intention local = new() { SourceName = "web", Action = "allow" };
         var rules = new Rendering<RBAC>(context =>

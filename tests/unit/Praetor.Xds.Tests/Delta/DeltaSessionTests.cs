@@ -96,7 +96,7 @@ public sealed class DeltaSessionTests
 
     /// <summary>Bug: the correction was not sent before a further change.</summary>
     [Fact]
-    public void A_change_that_overtakes_a_rejection_is_sent()
+    public void Change_that_happens_before_a_rejection_arrives_is_sent()
     {
         Settle(SetOf("db"));
         _session.Offer(SetOf("wrong"), isPartial: false);
@@ -123,7 +123,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Nothing_is_removed_while_a_node_is_missing()
+    public void No_resource_is_removed_while_a_graph_node_has_no_value()
     {
         Settle(SetOf("db"));
 
@@ -168,7 +168,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void A_gateway_loses_a_listener_also_while_a_node_is_missing()
+    public void Gateway_listener_is_removed_even_while_a_graph_node_has_no_value()
     {
         Settle(SetOf("db"));
 
@@ -178,7 +178,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void A_changed_listener_brings_its_unchanged_routes()
+    public void Changed_listener_is_sent_with_its_unchanged_routes()
     {
         _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Route.Url(), Subscribe = { "routes" } });
         Settle(SetOf("db"));
@@ -228,7 +228,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Names_count_before_they_are_acknowledged()
+    public void Resource_names_count_against_the_memory_limit_before_they_are_acknowledged()
     {
         Send(isAcknowledged: false);
 

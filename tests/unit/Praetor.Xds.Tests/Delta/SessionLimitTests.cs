@@ -22,7 +22,7 @@ public sealed class SessionLimitTests : IDisposable
     }
 
     [Fact]
-    public void Server_takes_its_share_and_a_tenth_more()
+    public void Server_accepts_its_share_of_the_streams_plus_a_tenth()
     {
         _cluster = (20, 2);
         var sessions = Open(11);
@@ -33,7 +33,7 @@ public sealed class SessionLimitTests : IDisposable
     }
 
     [Fact]
-    public void Proxy_without_a_stream_takes_the_place_of_the_older_one_of_a_proxy_with_two()
+    public void Proxy_without_a_stream_displaces_the_older_stream_of_a_proxy_that_has_two()
     {
         _cluster = (20, 2);
         var sessions = Open(10);

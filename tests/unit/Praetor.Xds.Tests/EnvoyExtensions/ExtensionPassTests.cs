@@ -31,7 +31,7 @@ public sealed class ExtensionPassTests
         "rbac header_to_metadata ext_authz router"
     )]
     [InlineData("'Location':'AfterFirstMatch','FilterName':'none'", Plain)]
-    public void A_filter_stands_after_the_intentions_and_before_the_router(string place, string filters) =>
+    public void Extension_filter_is_placed_after_the_intentions_and_before_the_router(string place, string filters) =>
         Assert.Equal(
             filters,
             With(Of("ext-authz", $"'InsertOptions':{{{place}}},'Config':{{{Grpc}}}")).FiltersOf(Public)
@@ -49,7 +49,7 @@ public sealed class ExtensionPassTests
     }
 
     [Fact]
-    public void Required_authorization_by_HTTP_refuses_a_service_without_HTTP()
+    public void Required_authorization_by_HTTP_rejects_a_service_without_HTTP()
     {
         var proxy = new RenderedSidecar(
             "'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'HttpService':{'Target':{'Service':{'Name':'a'}}}}}}]"
@@ -126,7 +126,7 @@ public sealed class ExtensionPassTests
     }
 
     [Fact]
-    public void Extensions_that_copy_too_much_are_left_out_and_the_proxy_is_still_served()
+    public void Extensions_that_copy_too_much_are_omitted_and_the_proxy_is_still_served()
     {
         var large = Of("lua", $"'Listener':'inbound','Script':'{new string('x', 100_000)}'");
 
@@ -238,7 +238,7 @@ public sealed class ExtensionPassTests
     [InlineData("'Delay':{'Duration':500,'Percentage':1}", "at least 1ms")]
     [InlineData("'Abort':{'HttpStatus':503,'GrpcStatus':14,'Percentage':1}", "either an HttpStatus")]
     [InlineData("'Abort':{'HttpStatus':503}", "Abort.Percentage")]
-    public void Faults_that_say_too_little_or_too_much_are_refused(string config, string cause) =>
+    public void Incomplete_or_contradictory_fault_settings_are_rejected(string config, string cause) =>
         Assert.Contains(
             cause,
             Assert.Single(With(Of("fault-injection", $"'Config':{{{config}}}")).State.Notes),

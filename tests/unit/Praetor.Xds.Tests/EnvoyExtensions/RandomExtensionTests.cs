@@ -43,7 +43,7 @@ public sealed class RandomExtensionTests
         """;
 
     [Fact]
-    public void No_extension_makes_the_renderer_throw_or_vary_or_weakens_the_proxy()
+    public void No_extension_makes_rendering_throw_or_nondeterministic_or_weakens_the_proxy()
     {
         var (keys, changed) = (new GivenNodes([]), 0);
         for (var seed = 0; seed < 120; seed++)

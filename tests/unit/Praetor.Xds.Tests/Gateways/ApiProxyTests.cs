@@ -73,7 +73,7 @@ public sealed class ApiProxyTests
     [InlineData("'Hostname':''", "|rule|rule service")]
     [InlineData("'Default':{JWT default}", "default|rule|rule service")]
     [InlineData("'Default':{JWT default},'Override':{JWT override}", "override|override|override")]
-    public void Each_route_requires_the_tokens_of_the_policies_that_count(string listener, string required)
+    public void Each_route_requires_the_JWTs_of_the_policies_that_apply(string listener, string required)
     {
         var gateway = Render(
             listener,
@@ -93,7 +93,7 @@ public sealed class ApiProxyTests
     [InlineData("{JWT missing}", "/admin", "a", "/admin")]
     [InlineData("{JWT rule}", "/admin", "tcp", "/admin")]
     [InlineData("{JWT rule}", "/admin(", "a", "")]
-    public void Guarded_rule_that_cannot_be_served_does_not_fall_to_an_open_one(
+    public void Protected_rule_that_cannot_be_served_does_not_fall_through_to_an_unprotected_rule(
         string filters,
         string path,
         string service,

@@ -33,7 +33,7 @@ public sealed class IngressProxyTests
     }
 
     [Fact]
-    public void Port_whose_leaf_is_refused_is_closed_alone()
+    public void Only_the_port_whose_leaf_certificate_is_denied_is_closed()
     {
         var gateway = new RenderedGateway(
             Kind,

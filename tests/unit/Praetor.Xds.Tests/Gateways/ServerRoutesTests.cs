@@ -29,7 +29,7 @@ public sealed class ServerRoutesTests
     }
 
     [Fact]
-    public void Gateway_without_the_mark_has_no_way_to_a_server()
+    public void Gateway_without_the_federation_metadata_has_no_route_to_a_server()
     {
         var gateway = Render("0", denies: static _ => false);
 

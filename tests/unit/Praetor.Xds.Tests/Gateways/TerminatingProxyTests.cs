@@ -17,7 +17,7 @@ public sealed class TerminatingProxyTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Service_whose_leaf_or_intentions_are_denied_is_left_out_alone(bool isLeaf)
+    public void Only_the_service_whose_leaf_certificate_or_intentions_are_denied_is_omitted(bool isLeaf)
     {
         NodeKey denied = isLeaf ? new ServiceLeafQuery("a") : new IntentionsQuery("a");
 
@@ -29,7 +29,7 @@ public sealed class TerminatingProxyTests
     }
 
     [Fact]
-    public void Resolver_that_Envoy_would_refuse_closes_its_service_and_keeps_no_old_intentions()
+    public void Resolver_that_Envoy_would_reject_closes_its_service_and_keeps_no_old_intentions()
     {
         var resolver = Entry<ServiceResolver>(
             ConfigEntryKinds.ServiceResolver,
@@ -53,7 +53,7 @@ public sealed class TerminatingProxyTests
     }
 
     [Fact]
-    public void Paths_are_normalized_and_no_handshake_reaches_a_cluster_past_the_intentions()
+    public void Paths_are_normalized_and_no_handshake_bypasses_the_intentions()
     {
         var chains = Assert
             .Single(new RenderedGateway(Kind, new([AllHttp]) { Links = Links("a") }).Listeners)

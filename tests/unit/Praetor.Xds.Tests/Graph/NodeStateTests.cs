@@ -10,7 +10,7 @@ public sealed class NodeStateTests
     [Theory]
     [InlineData("")]
     [InlineData("x")]
-    public void Long_note_keeps_its_cause_and_whole_characters(string padding)
+    public void Truncated_note_keeps_its_cause_and_splits_no_character(string padding)
     {
         var note = NodeState.Shorten(
             $"{padding}{string.Concat(Enumerable.Repeat("\U0001F600", 500))}{padding}: refused"

@@ -59,7 +59,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_token_with_fewer_rights_never_sees_the_shared_answer()
+    public async Task A_token_with_fewer_permissions_never_sees_the_shared_response()
     {
         using var all = Follow("all", Authorizer.ManageAll);
         QueryResult((await AskedAsync()).Node, "secret");
@@ -103,7 +103,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Another_datacenter_is_asked_for_global_tokens_only_with_one_of_them()
+    public async Task Shared_query_to_another_datacenter_for_global_tokens_uses_only_a_global_token()
     {
         var gateways = new MeshGatewaysQuery("dc2");
         var first = _graph.Follow(gateways, "first", PermissionsOf("global"), static () => { });
@@ -120,7 +120,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     /// Bug: all were asked with the oldest token, and waited for its turns behind thousands of queries of one proxy.
     /// </summary>
     [Fact]
-    public async Task A_common_query_is_asked_with_the_token_that_needed_it()
+    public async Task Shared_query_uses_the_token_that_requested_it()
     {
         using var older = _graph.Follow(new Capitals(), "older", Authorizer.ManageAll, static () => { });
         using var lease = Follow("own", Authorizer.ManageAll);
@@ -129,7 +129,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_query_goes_on_with_another_token_and_ends_with_its_last_reader()
+    public async Task A_query_continues_with_another_token_and_ends_with_its_last_reader()
     {
         var (one, two) = (Follow("one", Authorizer.ManageAll), Follow("two", Authorizer.ManageAll));
         var (node, ended) = await AskedAsync();

@@ -37,7 +37,7 @@ public sealed class UntrustedPeerTests
     [InlineData(".*", "west\n", "east.consul=east")]
     [InlineData("east.consul", "west\n", "")]
     [InlineData("east.consul", "east\n", "east.consul=east")]
-    public void Peer_vouches_only_for_a_trust_domain_of_its_own(string domain, string root, string trusted)
+    public void Peer_is_trusted_only_for_its_own_trust_domain(string domain, string root, string trusted)
     {
         PeerBundle[] bundles = [East, new("west", domain, "", [.. new[] { "west\n", root }.Distinct()])];
         var sidecar = new RenderedSidecar("'Mode':''") { Peers = it => it is CallerBundlesQuery ? bundles : null };

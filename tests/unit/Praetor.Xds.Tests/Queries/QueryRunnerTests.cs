@@ -99,7 +99,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
     /// <summary>Bug: a new proxy had the last answers of a kept one, whose token was deleted, for up to 15 s.</summary>
     [Fact]
-    public async Task Refused_query_is_due_when_a_new_token_may_ask_it()
+    public async Task Denied_query_is_retried_when_a_new_token_may_run_it()
     {
         var queryScopes = new QueryTokens(_graph, SharedQuery(), static (_, _, _, _) => new(RpcError.PermissionDenied));
         await queryScopes.FetchAsync(index: 0, TestContext.Current.CancellationToken);
@@ -111,7 +111,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Query_pauses_and_names_the_cause_when_all_tokens_are_refused()
+    public async Task Query_pauses_and_names_the_cause_when_all_tokens_are_rejected()
     {
         Hold(deletedTokens: 10);
 
@@ -144,7 +144,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     /// Bug: a service whose list the servers had no memory for kept all gateways from their listeners.
     /// </summary>
     [Fact]
-    public async Task Proxies_do_not_wait_for_instances_that_are_too_long() =>
+    public async Task Proxies_do_not_wait_for_an_instance_list_that_is_too_large() =>
         Assert.True(
             await FirstStateAsync(new MeshInstancesQuery("long", "", ""), Valid)
                 is { IsWaiting: false, IsPartial: true }

@@ -38,7 +38,7 @@ public sealed class EnvoyJsonTests
     }
 
     [Fact]
-    public void What_breaks_a_rule_of_Envoy_is_refused()
+    public void JSON_that_breaks_a_validation_rule_of_Envoy_is_rejected()
     {
         var fault = Assert.Throws<RenderException>(() =>
             EnvoyJson.Parse<Listener>(Sample.Replace(":80", ":80000", StringComparison.Ordinal))
@@ -49,7 +49,7 @@ public sealed class EnvoyJsonTests
 
     [Fact]
     [FuzzTarget(typeof(EnvoyJson))]
-    public void Any_text_is_a_listener_or_is_refused()
+    public void Arbitrary_text_is_parsed_as_a_listener_or_rejected()
     {
         Assert.True(IsListener(Sample));
         DecoderFuzz.RunTexts([Sample], IsListener, bytesAllowed: 4 * 1024 * 1024);

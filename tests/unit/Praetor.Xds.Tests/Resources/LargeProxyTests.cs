@@ -63,7 +63,7 @@ public sealed class LargeProxyTests
     }
 
     [Fact]
-    public void Sidecar_whose_upstreams_are_too_large_in_sum_gets_intentions_and_its_leaf_certificate()
+    public void Sidecar_whose_upstreams_are_too_large_in_total_gets_intentions_and_its_leaf_certificate()
     {
         _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 20 } : made;
         var rejections = Rejections.TotalOf(RejectionReason.ProxySize);

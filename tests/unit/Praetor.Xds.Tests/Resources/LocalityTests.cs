@@ -16,7 +16,7 @@ public sealed class LocalityTests
     [InlineData("failover", "north", "a", "0:1,2,3,4")]
     [InlineData("failover", "", "", "0:1,2,3,4")]
     [InlineData("none", "west", "a", "0:1,2,3,4")]
-    public void The_own_zone_comes_first_then_the_own_region(string mode, string region, string zone, string ports)
+    public void Local_zone_is_preferred_and_then_the_local_region(string mode, string region, string zone, string ports)
     {
         Place[] places = [Place.Unknown, new("east", "a"), new("west", "b"), new("west", "a")];
         var proxy = new RenderedSidecar(Http, Resolver($"'PrioritizeByLocality':{{'Mode':'{mode}'}}"))

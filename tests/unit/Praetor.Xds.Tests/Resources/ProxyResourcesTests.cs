@@ -35,7 +35,7 @@ public sealed class ProxyResourcesTests
     }
 
     [Fact]
-    public void Overdue_sidecar_goes_on_without_late_instances_and_never_without_its_intentions()
+    public void Overdue_sidecar_continues_without_late_instances_and_never_without_its_intentions()
     {
         var proxy = SidecarOf(["'DestinationName':'evil'"]);
         var overdue = proxy with { IsOverdue = true };

@@ -47,7 +47,7 @@ public sealed class RandomSidecarTests
         """;
 
     [Fact]
-    public void No_registration_or_entry_makes_the_renderer_throw_or_vary()
+    public void No_registration_or_config_entry_makes_rendering_throw_or_nondeterministic()
     {
         var routed = 0;
         for (var seed = 0; seed < 300; seed++)

@@ -40,7 +40,7 @@ public sealed class RenderCostTests
         Assert.False(new NodeState { Bytes = 1000 }.IsSameAs(new NodeState { Bytes = 4000 }, new RootsQuery()));
 
     [Fact]
-    public void A_long_setting_counts_for_each_upstream()
+    public void Long_setting_counts_against_the_render_budget_for_each_upstream()
     {
         Render($"{Upstreams},'AccessLogs':{{'TextFormat':'{new string('x', 400_000)}'}}");
 
@@ -48,17 +48,17 @@ public sealed class RenderCostTests
     }
 
     [Fact]
-    public void A_long_setting_counts_for_each_exposed_path() =>
+    public void Long_setting_counts_against_the_render_budget_for_each_exposed_path() =>
         AssertTooLarge(
             Render($"{Paths},'AccessLogs':{{'Enabled':true,'JSONFormat':'{{{new string(' ', 100_000)}}}'}}")
         );
 
     [Fact]
-    public void Searching_the_settings_counts() =>
+    public void Searching_the_settings_counts_against_the_render_budget() =>
         AssertTooLarge(Render($"{Paths},'Config':{{{Listed(20_000, it => $"'{it}':1")}}}"));
 
     [Fact]
-    public void Invalid_expressions_count()
+    public void Invalid_expressions_count_against_the_render_budget()
     {
         var routes = Listed(100, _ => "{'PathRegex':'(','RequestsPerSecond':1}");
         var defaults = Json<ServiceDefaults>(
@@ -75,7 +75,7 @@ public sealed class RenderCostTests
     [Theory]
     [InlineData(1500, 1, "order-by-locality")]
     [InlineData(80, 60_000, "sequential")]
-    public void A_failover_is_too_large_before_its_instances_are_asked_for(int count, int filterLength, string mode)
+    public void Oversized_failover_is_rejected_before_its_instances_are_queried(int count, int filterLength, string mode)
     {
         var subsets = Listed(count, it => $"'s{it}':{{'Filter':'{it}{new string('x', filterLength)}'}}");
         var targets = Listed(count, it => $"{{'ServiceSubset':'s{it}'}}");
@@ -89,7 +89,7 @@ public sealed class RenderCostTests
     }
 
     [Fact]
-    public void Extensions_that_fail_count()
+    public void Failed_extensions_count_against_the_render_budget()
     {
         const string Extension =
             "{'Name':'builtin/ext-authz','Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'none'}}}}}}";
@@ -100,7 +100,7 @@ public sealed class RenderCostTests
     }
 
     [Fact]
-    public void Intentions_count_for_each_list_of_filters_that_repeats_them()
+    public void Intentions_count_against_the_render_budget_for_each_filter_list_that_repeats_them()
     {
         var upgrades = Listed(20_000, _ => "{'filters':[{'name':'a'}]}");
         var listener =

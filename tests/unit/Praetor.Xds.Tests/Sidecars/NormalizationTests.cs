@@ -54,7 +54,7 @@ public sealed class NormalizationTests
     }
 
     [Fact]
-    public void Entry_of_the_mesh_can_turn_it_off() =>
+    public void Mesh_config_entry_can_disable_path_normalization() =>
         Assert.NotEqual(true, With(Http, "'InsecureDisablePathNormalization':true").ManagerOf(Public).NormalizePath);
 
     private static RenderedSidecar With(string fields, string rules) =>

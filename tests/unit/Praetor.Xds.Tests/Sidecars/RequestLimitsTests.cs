@@ -32,7 +32,7 @@ public sealed class RequestLimitsTests
     }
 
     [Fact]
-    public void A_route_that_Envoy_would_reject_is_left_out_alone()
+    public void Only_the_route_that_Envoy_would_reject_is_omitted()
     {
         var proxy = With(
             "'Routes':[{'PathRegex':'(','RequestsPerSecond':1},{'PathPrefix':'/a','RequestsPerSecond':2}]"
@@ -47,7 +47,7 @@ public sealed class RequestLimitsTests
     [Theory]
     [InlineData(96, 96u)]
     [InlineData(9000, null)]
-    public void The_size_of_headers_holds_in_both_directions_if_Envoy_allows_it(int setting, uint? sent)
+    public void Header_size_limit_applies_in_both_directions_if_Envoy_allows_it(int setting, uint? sent)
     {
         var proxy = new RenderedSidecar($"'Config':{{'protocol':'http','max_request_headers_kb':{setting}}}");
 
