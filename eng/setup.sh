@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what stages of the tests need beside the .NET SDK: Debian packages, which takes root or sudo, npm packages, and programs of conda-forge.
 #
-#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, image, kubernetes, console, other-tools, consul, mesh, s3, firewalls, clocks
+#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, image, kubernetes, web-ui, other-tools, consul, mesh, s3, firewalls, clocks
 set -euo pipefail
 # Stages run beside each other, and only one of them can install at a time.
 [ -n "${PRAETOR_SETUP_LOCKED:-}" ] || PRAETOR_SETUP_LOCKED=1 exec flock --close "$0" "$0" "$@"
@@ -48,7 +48,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need /usr/lib/python3/dist-packages/consul python3-consul
     need script bsdutils
     need_npm tests/end-to-end/Praetor.EndToEnd
-    # The OpenID provider of the console's tests.
+    # The OpenID provider of the web UI's tests.
     need victoria-metrics victoria-metrics
     need_npm ui
     ;;
@@ -144,7 +144,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     # Later kubelets do not start with version 1 of control groups, or with Debian 12's containerd.
     programs+=(kubernetes-{server,node,client}=1.34 kubernetes-helm etcd coredns)
     ;;
-  console)
+  web-ui)
     need chromium chromium
     need /usr/share/doc/fonts-inter fonts-inter
     need /usr/share/doc/fonts-wqy-microhei fonts-wqy-microhei

@@ -129,10 +129,10 @@ stage_samples() {
 }
 
 # The web UI in Chromium.
-stage_console() {
-  eng/setup.sh console
+stage_web-ui() {
+  eng/setup.sh web-ui
   use_executable
-  suite eng/console.sh
+  suite eng/web-ui.sh
 }
 
 # The files for systemd, containers and Prometheus.

@@ -17,9 +17,9 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 # Collecting the profile is about a third of the compiler's work.
 export DOTNET_TieredPGO=0
 
-# The stages that run alone come first. The longest of the others, `console`, follows, and the shorter ones run beside it.
-# The start of `console` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
-ci=(end-to-end field traffic console docs templates xds go dotnet deploy format)
+# The stages that run alone come first. The longest of the others, `web-ui`, follows, and the shorter ones run beside it.
+# The start of `web-ui` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
+ci=(end-to-end field traffic web-ui docs templates xds go dotnet deploy format)
 only_full=(walkthroughs samples containers packages mutants hunts)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
@@ -82,7 +82,7 @@ run_in_background() {
 
 for stage in "${stages[@]}"; do
   # These stages keep all cores busy, so they run alone. Beside `end-to-end`, agents of `field` have missed deadlines of 8 seconds.
-  # Beside `console`, proxies of `traffic` have needed more than 30 seconds to start.
+  # Beside `web-ui`, proxies of `traffic` have needed more than 30 seconds to start.
   if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|traffic|overload|trial|kubernetes)$ ]]; then
     wait
     echo "== $stage"

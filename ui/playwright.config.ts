@@ -3,7 +3,7 @@ import { defineConfig } from '@playwright/test';
 
 export default defineConfig({
   testDir: 'e2e',
-  outputDir: '../artifacts/console/results',
+  outputDir: '../artifacts/web-ui/results',
   globalSetup: './e2e/estate/setup.ts',
   // The tests share one estate. With one worker the projects run in the order below.
   workers: 1,

@@ -94,7 +94,7 @@ test('a remembered token is not sent below another prefix', async ({ page }) => 
 });
 
 test(
-  'keys with reported characters pass between the console and kv export and import',
+  'keys with reported characters pass between the web UI and kv export and import',
   reports(2759, 4070, 5194, 11925, 22822, 22835),
   async ({ page, estate }) => {
     const kv = (...words: [string, string]) =>

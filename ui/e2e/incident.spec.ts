@@ -70,7 +70,7 @@ test('an external service is registered and weighted, and its node is removed', 
   expect(await estate.get('/v1/catalog/service/mail')).toEqual([]);
 });
 
-test('the instances of a client agent are changed from the console of another datacenter', async ({ page, estate }) => {
+test('the instances of a client agent are changed from the web UI of another datacenter', async ({ page, estate }) => {
   await page.goto(`${urlOf(estate.agent('dr-1'))}/ui/dc1/services`);
   await act(page, 'Register', { 'Service name': 'cart', Address: '127.0.0.1', Port: '1', Node: 'app-1' });
   const id = 'cart-127.0.0.1-1';
@@ -87,7 +87,7 @@ test('the instances of a client agent are changed from the console of another da
 });
 
 // Serf with the tags of Consul simulates an agent of Consul.
-test('for an agent of Consul the console gives the command', { tag: '@full' }, async ({ page, estate }) => {
+test('for an agent of Consul the web UI gives the command', { tag: '@full' }, async ({ page, estate }) => {
   const { address } = estate.agent('app-1');
   const tags = ['role=node', 'dc=dc1', 'build=1.16.4:f8cda0a9', 'vsn=2', 'id=01d00000-0000-4000-8000-000000000001'];
   const rpc = `-rpc-addr=${address}:7373`;

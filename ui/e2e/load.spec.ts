@@ -1,7 +1,7 @@
 import { expect, test } from './fixtures';
 import { button, card, link } from './locators';
 
-test("a client agent's console shows the leader's load, and its own live log", async ({ page, estate }) => {
+test("a client agent's web UI shows the leader's load, and its own live log", async ({ page, estate }) => {
   const samples = async () =>
     (await estate.get<{ Samples: Record<string, number>[] }>('/v1/praetor/load/leader')).Samples;
   await estate.send('DELETE', '/v1/kv/load');

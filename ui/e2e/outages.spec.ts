@@ -29,7 +29,7 @@ test('a datacenter whose servers are gone is shown as unreachable', async ({ pag
   await expect(card(page, 'Needs attention')).toContainText('Datacenter dc2 is unreachable');
 });
 
-test('the console follows a killed leader, and names the outage before the lost server', async ({ page, estate }) => {
+test('the web UI follows a killed leader, and names the outage before the lost server', async ({ page, estate }) => {
   await page.goto('dc1/servers');
   await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
   const first = await estate.leader();
@@ -67,7 +67,7 @@ test('a dead instance and its node are removed, and the overview still names wha
   await expectLostServer(page, /^ntp lost its last instance/);
 });
 
-test('without a leader the console says since when, and still shows the catalog', async ({ page, estate }) => {
+test('without a leader the web UI says since when, and still shows the catalog', async ({ page, estate }) => {
   await page.goto('dc1/servers');
   await until('the second leader is killed', async () => process.kill((await estate.leader()).pid, 'SIGKILL'));
   await expect(connection(page)).toHaveText('No leader');

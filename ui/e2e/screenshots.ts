@@ -14,7 +14,7 @@ const looks = [
 for (const entry of pages) {
   test(entry.name, async ({ page, estate }) => {
     const save = (look: string) =>
-      page.screenshot({ path: `../artifacts/console/screenshots/${entry.name}-${look}.png`, fullPage: !entry.button });
+      page.screenshot({ path: `../artifacts/web-ui/screenshots/${entry.name}-${look}.png`, fullPage: !entry.button });
     await visit(page, estate, entry);
     await expectLoaded(page);
     for (const { look, viewport, theme } of looks) {

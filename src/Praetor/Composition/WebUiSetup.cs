@@ -13,7 +13,7 @@ namespace Praetor.Composition;
 /// </summary>
 internal static class WebUiSetup
 {
-    private const string ResourcePrefix = "console/";
+    private const string ResourcePrefix = "web-ui/";
 
     public static WebUiFiles Create(LocalAgent agent, ILoggerFactory loggers)
     {

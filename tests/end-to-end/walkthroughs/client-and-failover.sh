@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Three servers and a client agent that join by options; reads through the client, a folder as console, and the kill of the leader.
+# Three servers and a client agent that join by options; reads through the client, a folder as web UI, and the kill of the leader.
 source "$(dirname "$0")/lib.sh"
 hosts n1=10.77.2.11 n2=10.77.2.12 n3=10.77.2.13 n4=10.77.2.21
 mkdir "$work/ui"

@@ -27,7 +27,7 @@ export class Estate {
     return new Estate(this.agents, { name: 'mesh-1', secret: '' });
   }
 
-  /** The agent that serves the console in the tests. */
+  /** The agent that serves the web UI in the tests. */
   get url() {
     return urlOf(this.agent(this.entry.name));
   }

@@ -11,7 +11,7 @@ const artifacts = resolve(import.meta.dirname, '../../../artifacts');
 export const binary = process.env.PRAETOR_BINARY ?? join(artifacts, 'bin/Praetor/debug/praetor');
 
 /** Logs and data stay here until the next run. */
-const folder = join(artifacts, 'console/estate');
+const folder = join(artifacts, 'web-ui/estate');
 
 /** Each run has loopback addresses of its own, so every agent can use the default ports. */
 const network = `127.${randomInt(100, 250)}.${randomInt(1, 250)}`;

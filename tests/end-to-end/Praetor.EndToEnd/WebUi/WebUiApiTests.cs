@@ -11,7 +11,7 @@ public sealed partial class WebUiApiTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// The file has the requests of Consul 1.16.4's console, with the status, header names and member names of each
+    /// The file has the requests of Consul 1.16.4's web UI, with the status, header names and member names of each
     /// answer.
     /// </summary>
     [Fact]
@@ -29,7 +29,7 @@ public sealed partial class WebUiApiTests
         browser.DefaultRequestHeaders.Add("X-Consul-Token", "");
         foreach (
             var line in File.ReadLines(
-                Path.Combine(Repository.Root, "tests/end-to-end/Praetor.EndToEnd/WebUi/console-requests.jsonl")
+                Path.Combine(Repository.Root, "tests/end-to-end/Praetor.EndToEnd/WebUi/web-ui-requests.jsonl")
             )
         )
         {

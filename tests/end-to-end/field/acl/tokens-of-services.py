@@ -27,7 +27,7 @@ got = a.put("/v1/agent/service/register", WEB)
 check(got.status == 403, "798, 1313: the agent's token does not register for a client without one", got)
 check(a.get("/v1/agent/checks", headers=ROOT).json == {}, "1263: the refused check does not exist")
 check(a.put("/v1/catalog/deregister", {"Node": a.node}).status == 403, "842: a node is not removed without a token")
-check(a.get("/v1/internal/ui/nodes").json == [], "1383: the console shows no nodes without a token")
+check(a.get("/v1/internal/ui/nodes").json == [], "1383: the web UI shows no nodes without a token")
 
 token = a.put("/v1/acl/token", {"ServiceIdentities": [{"ServiceName": "web"}]}, headers=ROOT).json
 own = {"X-Consul-Token": token["SecretID"]}

@@ -179,7 +179,7 @@ expect(
 )
 check(
     not server.get("/v1/praetor/summary?services=9&search=web").json["Services"],
-    "consul 19820: and from the console's list",
+    "consul 19820: and from the web UI's list",
 )
 register("3")
 expect("nacos 14606: its successor is not in maintenance", lambda: instances("web", "?passing"), [(1, {"v": "3"})])

@@ -78,7 +78,7 @@ must(agent.put("/v1/connect/intentions/exact?source=dashboard&destination=counti
 got = agent.cli("intention", "create", "-allow", "-replace", "dashboard", "counting")
 check(
     got.returncode == 0 and agent.cli("intention", "check", "dashboard", "counting").returncode == 0,
-    "11353: the command replaces what the console has changed",
+    "11353: the command replaces what the web UI has changed",
     got.err,
 )
 for source in ("a", "b"):

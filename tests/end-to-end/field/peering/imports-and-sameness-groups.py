@@ -1,4 +1,4 @@
-"""What two peers export is found by HTTP, DNS, prepared queries and the console's lists, alone and as a sameness group, and only with the rights for imports."""
+"""What two peers export is found by HTTP, DNS, prepared queries and the web UI's lists, alone and as a sameness group, and only with the rights for imports."""
 
 from acl import *
 from mesh import *
@@ -57,7 +57,7 @@ check(
 )
 check(
     [it["Name"] for it in east.get("/v1/internal/ui/exported-services?peer=home").json] == ["db"],
-    "and so does the console's list",
+    "and so does the web UI's list",
 )
 imports = home.get("/v1/imported-services").json
 check(
@@ -79,7 +79,7 @@ check(
 listed = [(it["Name"], it.get("PeerName")) for it in home.get("/v1/internal/ui/services").json]
 check(
     listed == [("consul", None), ("db", "east"), ("db", "west")],
-    "the console's services have the imports, and nothing that is not exported",
+    "the web UI's services have the imports, and nothing that is not exported",
     listed,
 )
 listed = [(it["Node"], it.get("PeerName")) for it in home.get("/v1/internal/ui/nodes").json]
@@ -142,7 +142,7 @@ check(
 )
 check(
     [it.get("PeerName") for it in home.get("/v1/internal/ui/nodes", headers=named).json] == [None],
-    "also not in the console's lists",
+    "also not in the web UI's lists",
 )
 check(
     home.put("/v1/catalog/deregister", {"Node": "box", "PeerName": "east"}).status != 200 and addresses("peer=east"),

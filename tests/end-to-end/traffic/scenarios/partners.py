@@ -78,7 +78,7 @@ def partner_traefik(t):
 
 @scenario(needs=["grpcurl", "h2load", "chromium"])
 def partner_clients(t):
-    "Go's gRPC client and nghttp2 call the agent's gRPC port through two sidecars, and a browser loads its console."
+    "Go's gRPC client and nghttp2 call the agent's gRPC port through two sidecars, and a browser loads its web UI."
     agent = t.agent()
     (
         agent.config("service-defaults", "rpc", Protocol="grpc"),
@@ -125,7 +125,7 @@ def partner_clients(t):
         "--dump-dom",
         f"http://{console}/ui/",
     )
-    t.check("<nav" in page, "the browser shows the console", page[-200:])
+    t.check("<nav" in page, "the browser shows the web UI", page[-200:])
 
 
 @scenario(needs=["Aspire.Dashboard"], seconds=240)

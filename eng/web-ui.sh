@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests the web console: lint, types, unit tests, that ui/dist is what the sources build, and Chromium against real agents.
-# Ends with a line `N passed, N failed`, which eng/test.sh adds to its counts. Run `eng/setup.sh console` first.
+# Ends with a line `N passed, N failed`, which eng/test.sh adds to its counts. Run `eng/setup.sh web-ui` first.
 #
-#   PRAETOR_BINARY   the agent, with the console embedded; the debug build by default
+#   PRAETOR_BINARY   the agent, with the web UI embedded; the debug build by default
 set -euo pipefail
 cd "$(dirname "$0")/../ui"
 scratch=$(mktemp -d)
