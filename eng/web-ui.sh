@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the web console: lint, types, unit tests, that ui/dist is what the sources build, and Chromium against real agents.
+# Tests the web UI: lint, types, unit tests, that ui/dist is what the sources build, and Chromium against real agents.
 # Ends with a line `N passed, N failed`, which eng/test.sh adds to its counts. Run `eng/setup.sh web-ui` first.
 #
 #   PRAETOR_BINARY   the agent, with the web UI embedded; the debug build by default

@@ -35,7 +35,8 @@ internal sealed record FieldModel(string Property, string WireName, TypeModel Ty
     public string Value => GetValue("this");
 
     /// <summary>The C# expression of its value in another record of the same type.</summary>
-    public string GetValue(string record) => Owner.Length == 0 ? $"{record}.{Property}" : $"{record}.{Owner}.{Property}";
+    public string GetValue(string record) =>
+        Owner.Length == 0 ? $"{record}.{Property}" : $"{record}.{Owner}.{Property}";
 
     /// <summary>The C# statement that gives it a value while the record is constructed.</summary>
     public string Assign(string value) =>

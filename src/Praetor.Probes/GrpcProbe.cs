@@ -1,4 +1,3 @@
-using Praetor.Model.Checks;
 using System.Net.Security;
 using System.Net.Sockets;
 using Google.Protobuf;
@@ -7,6 +6,7 @@ using Grpc.Health.V1;
 using Grpc.Net.Client;
 using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 using ServingStatus = Grpc.Health.V1.HealthCheckResponse.Types.ServingStatus;
 
@@ -114,7 +114,10 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         }
 
         var step = broken.GetBaseException() is SocketException ? "Error while dialing: " : "";
-        return Failed(StatusCode.Unavailable, $"connection error: desc = \"transport: {step}{Reasons.Describe(broken)}\"");
+        return Failed(
+            StatusCode.Unavailable,
+            $"connection error: desc = \"transport: {step}{Reasons.Describe(broken)}\""
+        );
     }
 
     /// <summary>Go and .NET use the same names for status codes, except for the spelling of Canceled.</summary>

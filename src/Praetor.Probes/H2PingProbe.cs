@@ -1,8 +1,8 @@
-using Praetor.Model.Checks;
 using System.Net.Security;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 
 namespace Praetor.Probes;
 

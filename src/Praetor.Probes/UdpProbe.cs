@@ -1,7 +1,7 @@
-using Praetor.Model.Checks;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Sockets;
 
 namespace Praetor.Probes;

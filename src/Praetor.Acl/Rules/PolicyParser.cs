@@ -57,7 +57,9 @@ public static class PolicyParser
                 var repeated =
                     block.FirstReplacement
                     ?? block.Entries.FirstOrDefault(it =>
-                        ReadText(it.Value) is { } text && !firstValues.TryAdd(it.Key, text) && firstValues[it.Key] != text
+                        ReadText(it.Value) is { } text
+                        && !firstValues.TryAdd(it.Key, text)
+                        && firstValues[it.Key] != text
                     );
                 if (repeated is not null)
                 {

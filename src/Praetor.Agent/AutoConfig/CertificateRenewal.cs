@@ -115,7 +115,10 @@ internal sealed partial class CertificateRenewal(
 
         leaf = _source.SoonerValid(Leaf, leaf);
         var response = enrollment.Response.Clone();
-        (response.Certificate, response.CARoots) = (AutoConfigForms.From(leaf.Certificate), AutoConfigForms.From(reply));
+        (response.Certificate, response.CARoots) = (
+            AutoConfigForms.From(leaf.Certificate),
+            AutoConfigForms.From(reply)
+        );
         try
         {
             await enrollment.UseAsync(response);

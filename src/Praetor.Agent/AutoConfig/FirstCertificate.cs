@@ -18,7 +18,9 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
 {
     /// <summary>A key of the type that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
     public string NewKey() =>
-        ProviderSettings.Parse(config.Connect.CA with { Provider = ProviderSettings.BuiltIn }).TryGet(out var own, out _)
+        ProviderSettings
+            .Parse(config.Connect.CA with { Provider = ProviderSettings.BuiltIn })
+            .TryGet(out var own, out _)
             ? seams.Certificates.NewKey(own.PrivateKeyType, own.PrivateKeyBits)
             : seams.Certificates.NewKey("ec", 256);
 

@@ -1,8 +1,8 @@
-using Praetor.Model.Checks;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Checks;
@@ -274,7 +274,8 @@ internal sealed partial class CheckRunner
         ProbeResult result;
         try
         {
-            result = await _probes[CheckKinds.Get(type)].ProbeAsync(new ProbeRequest(type, OutputMaxOf(type)), stopping);
+            result = await _probes[CheckKinds.Get(type)]
+                .ProbeAsync(new ProbeRequest(type, OutputMaxOf(type)), stopping);
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {

@@ -453,7 +453,8 @@ internal static class ClusterFindings
             $"Set {open.Key}. See docs/howto/prepare-for-production.md"
         );
 
-    private static string FormatNames(IEnumerable<AgentStatus> agents) => FormatList([.. agents.Select(static it => it.Node)]);
+    private static string FormatNames(IEnumerable<AgentStatus> agents) =>
+        FormatList([.. agents.Select(static it => it.Node)]);
 
     public static string FormatList(List<string> names) =>
         string.Join(", ", names.Take(NamesMax))

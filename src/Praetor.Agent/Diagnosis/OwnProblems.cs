@@ -111,6 +111,8 @@ internal static class OwnProblems
         }
 
         var resolved = await agent.TokenResolver.ResolveAsync(token, cancellationToken);
-        return resolved.TryGet(out var permissions, out var error) ? RpcResult.Success(permissions.MissingForDns()) : error;
+        return resolved.TryGet(out var permissions, out var error)
+            ? RpcResult.Success(permissions.MissingForDns())
+            : error;
     }
 }

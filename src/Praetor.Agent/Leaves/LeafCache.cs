@@ -75,7 +75,9 @@ public sealed partial class LeafCache
     /// </summary>
     public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
     {
-        if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var rejection))
+        if (
+            !(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var rejection)
+        )
         {
             return new(rejection, Age: null);
         }

@@ -1,5 +1,5 @@
-using Praetor.Model.Checks;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Local;

@@ -1,8 +1,8 @@
-using Praetor.Model.Checks;
 using System.Collections.Immutable;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Network;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Proxies;
 using Praetor.Model.Services;
 

@@ -1,6 +1,6 @@
-using Praetor.Model.Checks;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;
@@ -9,7 +9,11 @@ namespace Praetor.Agent.Registration;
 internal static class CheckDefinitions
 {
     /// <summary>The definition of a standalone check, with its effective ID.</summary>
-    public static CheckType ToCheckType(CheckDefinition definition) => definition.Type with { CheckID = IdOf(definition) };
+    public static CheckType ToCheckType(CheckDefinition definition) =>
+        definition.Type with
+        {
+            CheckID = IdOf(definition),
+        };
 
     /// <summary>The ID of a standalone check, which defaults to its name.</summary>
     public static string IdOf(CheckDefinition definition) =>

@@ -1,9 +1,9 @@
-using Praetor.Model.Checks;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;

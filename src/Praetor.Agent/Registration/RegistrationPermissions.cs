@@ -1,8 +1,8 @@
-using Praetor.Model.Checks;
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
+using Praetor.Model.Checks;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Model.Services;

@@ -64,7 +64,10 @@ internal sealed class ServiceRegistrations(
         }
 
         var with = view.With(CreateEntry(definition, EntrySource.File, view, isSidecar: false));
-        return (null, sidecar is null ? with : with.With(CreateEntry(sidecar, EntrySource.File, view, isSidecar: true)));
+        return (
+            null,
+            sidecar is null ? with : with.With(CreateEntry(sidecar, EntrySource.File, view, isSidecar: true))
+        );
     }
 
     /// <summary>Adds a service that was read from disk.</summary>
@@ -193,7 +196,12 @@ internal sealed class ServiceRegistrations(
         ServiceDefinition[] definitions = sidecar is null ? [request.Definition] : [request.Definition, sidecar];
         foreach (var definition in definitions)
         {
-            var entry = CreateEntry(definition, request.Source, before, isSidecar: ReferenceEquals(definition, sidecar));
+            var entry = CreateEntry(
+                definition,
+                request.Source,
+                before,
+                isSidecar: ReferenceEquals(definition, sidecar)
+            );
             plan.Services.Add(entry);
             plan.Checks.AddRange(CheckEntries(definition, entry.Service, request.Source, before));
         }

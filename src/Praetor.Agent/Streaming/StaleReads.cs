@@ -90,7 +90,8 @@ public sealed class StaleReads(
         }
 
         var key = ViewKey.Of(read);
-        return TryReadView(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Success(reply))
+        return TryReadView(key, read, out var isCounted) is TReply reply
+                ? ValueTask.FromResult(RpcResult.Success(reply))
             : isCounted ? inner.CallAsync(method, request, cancellationToken)
             : CountAsync(key, inner.CallAsync(method, request, cancellationToken));
     }

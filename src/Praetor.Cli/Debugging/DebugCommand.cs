@@ -213,7 +213,12 @@ internal sealed class DebugCommand : ApiCommand
         await using (var file = new FileStream(ArchiveOf(directoryPath), FileMode.CreateNew))
         await using (var compressed = new GZipStream(file, CompressionLevel.Optimal))
         {
-            await TarFile.CreateFromDirectoryAsync(directoryPath, compressed, includeBaseDirectory: true, cancellationToken);
+            await TarFile.CreateFromDirectoryAsync(
+                directoryPath,
+                compressed,
+                includeBaseDirectory: true,
+                cancellationToken
+            );
         }
 
         Directory.Delete(directoryPath, recursive: true);

@@ -101,7 +101,12 @@ internal sealed class ExecSession : IAsyncDisposable
 
             await RenewAsync(cancellationToken);
             var options = reading with { WaitIndex = index, WaitTime = left < WaitMax ? left : WaitMax };
-            var (keys, newIndex) = await _client.Kv.KeysAsync(ByteString.From(DirectoryPath), "", options, cancellationToken);
+            var (keys, newIndex) = await _client.Kv.KeysAsync(
+                ByteString.From(DirectoryPath),
+                "",
+                options,
+                cancellationToken
+            );
             index = newIndex;
             foreach (var key in keys.Where(seen.Add))
             {

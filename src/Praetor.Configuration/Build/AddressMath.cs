@@ -51,7 +51,10 @@ internal static class AddressMath
     private static InterfaceAddress Shift(InterfaceAddress one, long offset) =>
         one with
         {
-            Address = ToAddress((Number(one.Address) + (UInt128)(Int128)offset) & HostMask(one.Address, 0), one.Address),
+            Address = ToAddress(
+                (Number(one.Address) + (UInt128)(Int128)offset) & HostMask(one.Address, 0),
+                one.Address
+            ),
         };
 
     /// <summary>

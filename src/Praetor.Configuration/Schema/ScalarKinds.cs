@@ -48,7 +48,9 @@ internal sealed class LongKind : ValueKind<long>
     public override object? DecodeFlag(string text, DecodeErrors errors)
     {
         var fault = GoNumber.ParseDecimal(text, out var value);
-        return fault == GoNumberFault.None ? value : ValueKinds.Rejected(GoNumber.Describe("Atoi", text, fault), errors);
+        return fault == GoNumberFault.None
+            ? value
+            : ValueKinds.Rejected(GoNumber.Describe("Atoi", text, fault), errors);
     }
 
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>

@@ -49,7 +49,8 @@ internal static class ValueKinds
         {
             if (
                 list.Items[at] is not NullNode
-                && ReadObject(list.Items[at], $"{path}[{at.ToString(CultureInfo.InvariantCulture)}]", errors) is { } item
+                && ReadObject(list.Items[at], $"{path}[{at.ToString(CultureInfo.InvariantCulture)}]", errors)
+                    is { } item
             )
             {
                 objects.Add(item);

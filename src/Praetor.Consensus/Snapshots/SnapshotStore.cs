@@ -47,7 +47,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
         }
 
         foreach (
-            var name in disk.List(_directory).Where(name => disk.FileExists(MetaPath(name)) && TryReadMeta(name) is null)
+            var name in disk.List(_directory)
+                .Where(name => disk.FileExists(MetaPath(name)) && TryReadMeta(name) is null)
         )
         {
             _damaged.Add(name);

@@ -84,7 +84,9 @@ internal sealed class Responder(
             case QueryOutcome.Ignore:
                 return Beginning.Answered(0);
             case QueryOutcome.NotImplemented:
-                return Beginning.Answered(ResponseAssembly.WriteRejection(query, ResponseCode.NotImplemented, response));
+                return Beginning.Answered(
+                    ResponseAssembly.WriteRejection(query, ResponseCode.NotImplemented, response)
+                );
             case QueryOutcome.Malformed:
                 return Beginning.Answered(ResponseAssembly.WriteRejection(query, ResponseCode.FormatError, response));
             default:
@@ -198,7 +200,13 @@ internal sealed class Responder(
         return _assembly.Write(query, _plan, ResponseLimits.For(query, transport, _settings), response);
     }
 
-    private int Write(in QueryMessage query, Transport transport, Question question, in Found found, Span<byte> response)
+    private int Write(
+        in QueryMessage query,
+        Transport transport,
+        Question question,
+        in Found found,
+        Span<byte> response
+    )
     {
         var limits = ResponseLimits.For(query, transport, _settings);
         (LastLookup, LastType) = (question.Lookup, query.Type);

@@ -15,7 +15,13 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     private readonly RandomOrder _order = new(random);
 
     /// <summary>Adds SRV records, each with its target's address.</summary>
-    public void AddServices(ResponsePlan plan, Question question, ReadOnlySpan<byte> name, in Found found, int answersMax)
+    public void AddServices(
+        ResponsePlan plan,
+        Question question,
+        ReadOnlySpan<byte> name,
+        in Found found,
+        int answersMax
+    )
     {
         _identities.Clear();
         var isOrdered = question.Lookup is Lookup.Query;

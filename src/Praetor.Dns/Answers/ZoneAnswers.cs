@@ -46,7 +46,12 @@ internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Rando
     /// Adds NS records for up to three random servers. For an SOA query, the SOA record is the answer and the NS
     /// records go into the authority section.
     /// </summary>
-    public void AddServers(ResponsePlan plan, Question question, RecordType type, IReadOnlyList<CheckServiceNode> servers)
+    public void AddServers(
+        ResponsePlan plan,
+        Question question,
+        RecordType type,
+        IReadOnlyList<CheckServiceNode> servers
+    )
     {
         if (type == RecordType.Soa)
         {

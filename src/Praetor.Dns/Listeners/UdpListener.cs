@@ -152,7 +152,12 @@ internal sealed partial class UdpListener(
         lookup.Dispose();
     }
 
-    private void Send(WildcardSocket? wildcard, ReadOnlySpan<byte> response, SocketAddress client, DestinationAddress asked)
+    private void Send(
+        WildcardSocket? wildcard,
+        ReadOnlySpan<byte> response,
+        SocketAddress client,
+        DestinationAddress asked
+    )
     {
         if (wildcard is null || !wildcard.TrySend(response, client, asked))
         {

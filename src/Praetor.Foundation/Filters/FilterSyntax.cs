@@ -111,7 +111,7 @@ internal sealed class FilterSyntax
             if (ReadOr() is { } expression)
             {
                 Space();
-                if (_cursor.Pass(")") || _cursor.Fail("grouping", "Unmatched parentheses", _cursor.At))
+                if (_cursor.Pass(")") || _cursor.Reject("grouping", "Unmatched parentheses", _cursor.At))
                 {
                     return expression;
                 }
@@ -144,7 +144,7 @@ internal sealed class FilterSyntax
                 return new Comparison(container, membership, member);
             }
 
-            _cursor.Fail("match", "Invalid selector", _cursor.At);
+            _cursor.Reject("match", "Invalid selector", _cursor.At);
         }
 
         _cursor.At = begin;
@@ -299,12 +299,12 @@ internal sealed class FilterSyntax
         var begin = _cursor.At;
         if (ReadText() is not { } key)
         {
-            _cursor.Fail("index", "Invalid index", begin);
+            _cursor.Reject("index", "Invalid index", begin);
             return null;
         }
 
         Space();
-        return _cursor.Pass("]") || _cursor.Fail("index", "Unclosed index expression", _cursor.At) ? key : null;
+        return _cursor.Pass("]") || _cursor.Reject("index", "Unclosed index expression", _cursor.At) ? key : null;
     }
 
     private string? ReadName()
@@ -344,7 +344,7 @@ internal sealed class FilterSyntax
             _cursor.At = whole;
         }
 
-        if (_cursor.EndsNumber() || _cursor.Fail("number", "Invalid number literal", _cursor.At))
+        if (_cursor.EndsNumber() || _cursor.Reject("number", "Invalid number literal", _cursor.At))
         {
             return _cursor.From(begin);
         }
@@ -372,7 +372,7 @@ internal sealed class FilterSyntax
 
         if (!_cursor.PassThrough(_cursor.From(begin)[0]))
         {
-            _cursor.Fail("string", "Unterminated string literal", _cursor.At);
+            _cursor.Reject("string", "Unterminated string literal", _cursor.At);
             _cursor.At = begin;
             return null;
         }
@@ -383,7 +383,7 @@ internal sealed class FilterSyntax
         }
 
         // Consul continues parsing after this error.
-        _cursor.Fail("string", "invalid syntax", begin);
+        _cursor.Reject("string", "invalid syntax", begin);
         return "";
     }
 

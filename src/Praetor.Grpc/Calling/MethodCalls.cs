@@ -98,7 +98,11 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
                 new() { ServiceName = query.ServiceName, Kind = query.Kind },
                 CreateOptions(query)
             ),
-            static it => new IndexedTrustBundles { Index = it.Index, Bundles = [.. it.Bundles.Select(TrustBundle.From)] }
+            static it => new IndexedTrustBundles
+            {
+                Index = it.Index,
+                Bundles = [.. it.Bundles.Select(TrustBundle.From)],
+            }
         );
 
     private Task<object> ExchangeSecretAsync(ExchangeSecretCall request) =>

@@ -119,7 +119,9 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             },
             (it, reply) =>
                 it.RespondWithJsonListAsync(
-                    agent.TranslatesFor(it) ? reply.ServiceNodes?.Select(WanAddresses.Translate).ToList() : reply.ServiceNodes,
+                    agent.TranslatesFor(it)
+                        ? reply.ServiceNodes?.Select(WanAddresses.Translate).ToList()
+                        : reply.ServiceNodes,
                     static (json, instance) => Normalized.Create(instance).WriteJson(json)
                 )
         );

@@ -15,7 +15,8 @@ internal static class Normalized
             Checks = [.. (instance.Checks ?? []).Select(Create)],
         };
 
-    public static NodeService Create(NodeService service) => service.Tags is null ? service with { Tags = [] } : service;
+    public static NodeService Create(NodeService service) =>
+        service.Tags is null ? service with { Tags = [] } : service;
 
     public static HealthCheck Create(HealthCheck check) =>
         check.ServiceTags is null ? check with { ServiceTags = [] } : check;

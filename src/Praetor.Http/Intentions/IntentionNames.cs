@@ -55,7 +55,8 @@ internal static class IntentionNames
             : ValidateNotMissing(query, "by")
                 ?? RpcError.Invalid("'by' parameter must be one of 'source' or 'destination'");
         var names = query.All("name").Select(static it => Read("name", it)).ToList();
-        return (rejection ?? names.Select(static it => it.Error).FirstOrDefault(static it => it is not null)) is { } error
+        return
+            (rejection ?? names.Select(static it => it.Error).FirstOrDefault(static it => it is not null)) is { } error
             ? error
             : new IntentionQueryMatch { Type = by, Entries = names.ConvertAll(static it => it.Value) };
     }

@@ -41,7 +41,9 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         request = request with { Operation = operation, Token = exchange.Token };
         if (!isList)
         {
-            if (await LargeBodies.AuthorizeWriteAsync(exchange, agent, AclResource.Keyring, name: default) is { } denial)
+            if (
+                await LargeBodies.AuthorizeWriteAsync(exchange, agent, AclResource.Keyring, name: default) is { } denial
+            )
             {
                 await exchange.RespondWithErrorAsync(denial);
                 return;

@@ -93,7 +93,8 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         [
             .. nodes.Select(node =>
                 LacksVersion(node)
-                && members[node.Address].Select(static it => MemberVersion.Parse(it.Tags)).LastOrDefault() is { } version
+                && members[node.Address].Select(static it => MemberVersion.Parse(it.Tags)).LastOrDefault()
+                    is { } version
                     ? node with
                     {
                         Meta = WireMap.From(

@@ -52,7 +52,10 @@ internal sealed record TargetName
             Subset = FirstNonEmpty(change.ServiceSubset, service == Service ? Subset : ""),
             Namespace = FirstNonEmpty(change.Namespace, Namespace),
             Partition = FirstNonEmpty(change.Partition, Partition),
-            Datacenter = change.Peer.Length > 0 ? "" : FirstNonEmpty(change.Datacenter, FirstNonEmpty(Datacenter, chainDatacenter)),
+            Datacenter =
+                change.Peer.Length > 0
+                    ? ""
+                    : FirstNonEmpty(change.Datacenter, FirstNonEmpty(Datacenter, chainDatacenter)),
             Peer = change.Peer,
         };
     }

@@ -28,7 +28,8 @@ public static class BuiltInProxySupport
     /// <returns>ASCII text for an HTTP header; null if no built-in proxy is affected.</returns>
     public static string? WarningOf(EnvoyExtension extension, IEnumerable<ProxyStatus> proxies, bool isComplete)
     {
-        var kind = EnvoyExtensionRules.ParseArguments(extension, out _) is LuaArguments { ProxyType: not "" and var type }
+        var kind = EnvoyExtensionRules.ParseArguments(extension, out _)
+            is LuaArguments { ProxyType: not "" and var type }
             ? type
             : ServiceKinds.ConnectProxy;
         var count = proxies.Count(it =>

@@ -65,7 +65,9 @@ public static class ApiGatewayPlan
     private static ConfigEntryRequest? BoundWrite(EntrySet entries, BoundApiGateway bound)
     {
         var stored = entries.Find(bound.Kind, bound.Name);
-        var entry = ConfigEntry.Create(bound.Kind, bound).WithIndexes(stored?.CreateIndex ?? 0, stored?.ModifyIndex ?? 0);
+        var entry = ConfigEntry
+            .Create(bound.Kind, bound)
+            .WithIndexes(stored?.CreateIndex ?? 0, stored?.ModifyIndex ?? 0);
         return stored is not null && stored.Content.Encoded.SequenceEqual(entry.Content.Encoded)
             ? null
             : new(entry, ConfigEntryOp.UpsertCas);

@@ -24,7 +24,9 @@ internal static class Damage
         JoinedChecks
             .Decisive(checks)
             .Where(static check => check.Status != HealthStatus.Passing)
-            .MinBy(static check => (GetSeverity(check) != Severity.Maintenance, GetSeverity(check), check.CheckID != SerfHealth));
+            .MinBy(static check =>
+                (GetSeverity(check) != Severity.Maintenance, GetSeverity(check), check.CheckID != SerfHealth)
+            );
 
     public static Severity GetSeverity(HealthCheck? cause)
     {

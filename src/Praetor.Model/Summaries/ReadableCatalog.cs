@@ -140,7 +140,9 @@ public sealed class ReadableCatalog(
             Meta = node.Meta,
             HasAgent = (node.Checks ?? []).Any(static check => check.CheckID == Damage.SerfHealth),
             ServerPort = node.Services?.FirstOrDefault(static service => service.ID == "consul")?.Port ?? 0,
-            Instances = Damage.Count(InstancesOf(node).Select(static it => Damage.GetSeverity(Damage.CauseOf(it.Checks)))),
+            Instances = Damage.Count(
+                InstancesOf(node).Select(static it => Damage.GetSeverity(Damage.CauseOf(it.Checks)))
+            ),
             Cause = Shortened(OwnCauseOf(node.Checks)),
         };
 

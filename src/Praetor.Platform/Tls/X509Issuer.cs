@@ -114,7 +114,9 @@ public sealed class X509Issuer : ICertificateIssuer
         }
 
         using var issuer = issuerPem is null ? null : MeshCertificates.FromPem(issuerPem);
-        var issuerKey = issuer is null ? MeshCertificates.GetKeyId(request.PublicKey) : MeshCertificates.GetKeyId(issuer);
+        var issuerKey = issuer is null
+            ? MeshCertificates.GetKeyId(request.PublicKey)
+            : MeshCertificates.GetKeyId(issuer);
         foreach (var extension in extensions)
         {
             request.CertificateExtensions.Add(extension);

@@ -1,6 +1,6 @@
-using Praetor.Model.Checks;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 using Praetor.RestClient.Connecting;
 

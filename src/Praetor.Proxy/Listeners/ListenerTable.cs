@@ -76,7 +76,10 @@ internal sealed class ListenerTable
     /// <param name="serverName">The SNI in lower case. Empty for TLS without SNI, and null if no TLS was seen.</param>
     public FilterChainTable? ChainOf(EndPoint? destination, string? serverName, EndPoint? source)
     {
-        var byName = Best(At(destination), chain => ScoreMatch(chain.ServerNames, name => ScoreMatch(name, serverName ?? "")));
+        var byName = Best(
+            At(destination),
+            chain => ScoreMatch(chain.ServerNames, name => ScoreMatch(name, serverName ?? ""))
+        );
         var transport = serverName is null ? "raw_buffer" : "tls";
         var byTransport = Best(byName, chain => ScoreMatch(chain.Transports, it => it == transport ? 1 : NoFit));
         return Best(byTransport, chain => ScoreMatch(chain.Sources, it => ScoreMatch(it, source))) is [var first, ..]

@@ -247,7 +247,10 @@ internal sealed class ApiResources
         var tls = _tls.Clone();
         tls.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = expected.ToString() });
         var addresses = found.Instances.Select(static it =>
-            CreateAddress(it.Service?.Address is { Length: > 0 } own ? own : it.Node?.Address ?? "", it.Service?.Port ?? 0)
+            CreateAddress(
+                it.Service?.Address is { Length: > 0 } own ? own : it.Node?.Address ?? "",
+                it.Service?.Port ?? 0
+            )
         );
         var cluster = ClusterOf(NameOf(upstream), addresses, TimeoutOf(upstream.Config, "connect_timeout_ms", 10_000));
         var sni = $"{expected.Service}.default.{expected.Datacenter}.internal.{expected.Host}";

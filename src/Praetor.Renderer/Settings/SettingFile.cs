@@ -123,7 +123,8 @@ internal sealed class SettingFile
             : WaitRange.Parse(block.Find("max") is { } max ? $"{ReadText(min)}:{ReadText(max)}" : ReadText(min));
     }
 
-    private static string ReadText(ValueNode node) => node is TextNode text ? text.Text : throw Mismatch("string", node);
+    private static string ReadText(ValueNode node) =>
+        node is TextNode text ? text.Text : throw Mismatch("string", node);
 
     private static FormatException Mismatch(string type, ValueNode node) =>
         new($"expected type '{type}', got unconvertible type '{node.GoType}', value: '{GoValue.Show(node)}'");

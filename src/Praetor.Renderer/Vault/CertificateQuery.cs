@@ -37,7 +37,8 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
                 ? servers.Vault.Times.UntilReplacement(leaf.NotBefore, leaf.NotAfter, servers.Time.GetUtcNow())
                 : TimeSpan.Zero;
 
-        _pem ??= WrittenText() is var text && PemBundle.Parse(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
+        _pem ??=
+            WrittenText() is var text && PemBundle.Parse(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
         if (RestOf(_pem) <= TimeSpan.Zero)
         {
             var issued = Parse(

@@ -43,7 +43,9 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
     /// <summary>Creates a directory and its parents, with the mode 0755.</summary>
     public static void CreateParentDirectory(string path) =>
-        _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, DirectoryMode);
+        _ = OperatingSystem.IsWindows()
+            ? Directory.CreateDirectory(path)
+            : Directory.CreateDirectory(path, DirectoryMode);
 
     /// <summary>
     /// Opens a file for writing. If it is created, no other user can open it before it has its final mode.
@@ -189,7 +191,9 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
         if (!Directory.Exists(DirectoryPath))
         {
-            CreateParentDirectory(settings.CreatesDirectories ? DirectoryPath : throw new IOException("parent directory is missing"));
+            CreateParentDirectory(
+                settings.CreatesDirectories ? DirectoryPath : throw new IOException("parent directory is missing")
+            );
         }
     }
 

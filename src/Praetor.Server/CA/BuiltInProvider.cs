@@ -109,7 +109,9 @@ internal sealed class BuiltInProvider(
         var terms = await store.NewTermsAsync(settings.LeafCertTTL.ToTimeSpan(), author, cancellationToken);
         return new IssuedCert
         {
-            SerialNumber = ColonHex.Format(new BigInteger(terms.Serial).ToByteArray(isUnsigned: true, isBigEndian: true)),
+            SerialNumber = ColonHex.Format(
+                new BigInteger(terms.Serial).ToByteArray(isUnsigned: true, isBigEndian: true)
+            ),
             CertPEM = _issuer.Sign(new(CertificateRole.Leaf, request.Key, request.Names, terms), Signer),
             ValidAfter = GoTime.From(terms.NotBefore),
             ValidBefore = GoTime.From(terms.NotAfter),

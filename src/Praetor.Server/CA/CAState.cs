@@ -18,7 +18,8 @@ internal sealed class CAState
         (Roots, RootsIndex) = view.StoredCARoots();
         Providers = view.CAProviderStates;
         Active = Roots.Select(static root => root.Value).FirstOrDefault(static root => root.Active);
-        Settings = Configuration is { } stored && ProviderSettings.Parse(stored).TryGet(out var read, out _) ? read : null;
+        Settings =
+            Configuration is { } stored && ProviderSettings.Parse(stored).TryGet(out var read, out _) ? read : null;
         var isVault = Configuration?.Provider == ProviderSettings.Vault;
         Provider = (Settings is null || isVault ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
             .Select(id => Providers.FirstOrDefault(provider => provider.ID == id))

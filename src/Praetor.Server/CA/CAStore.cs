@@ -115,7 +115,9 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     private async ValueTask ProposeAsync(CARequest request, CommandAuthor author, CancellationToken cancellationToken)
     {
         if (
-            !GetValueOrThrow(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken))
+            !GetValueOrThrow(
+                await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken)
+            )
         )
         {
             throw new CAException(new RpcError(RpcErrorCode.Conflict, WellKnownErrors.CAConfigurationChanged));

@@ -26,7 +26,10 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
     public async ValueTask<CARoot> InstallAsync(PendingIntermediate pending, string pem, CARoot root, string uri)
     {
         var (details, now) = (issuer.GetDetails(pem), time.GetUtcNow());
-        if ((Validate(details, uri, issuer.RequestOf(pending.Request).Key) ?? ValidateChain(pem, root, now)) is { } fault)
+        if (
+            (Validate(details, uri, issuer.RequestOf(pending.Request).Key) ?? ValidateChain(pem, root, now)) is
+            { } fault
+        )
         {
             throw new CAException(fault);
         }

@@ -60,7 +60,10 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             return SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records");
         }
 
-        return NameLength.Validate(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
+        return NameLength.Validate(
+            ("SourceName", requested.SourceName),
+            ("DestinationName", requested.DestinationName)
+        );
     }
 
     /// <summary>

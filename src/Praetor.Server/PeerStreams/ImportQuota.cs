@@ -39,7 +39,10 @@ internal sealed class ImportQuota(
         }
 
         var stored = view.CheckServiceNodes(null, name, peer).Value;
-        var (before, after) = (stored.Sum(GetWeight), wanted.Sum(static it => GetWeight(it.Node, it.Service, it.Checks)));
+        var (before, after) = (
+            stored.Sum(GetWeight),
+            wanted.Sum(static it => GetWeight(it.Node, it.Service, it.Checks))
+        );
         after += wanted.DistinctBy(static it => it.Node.Name).Sum(it => GrowthOn(view, it.Node));
         if (after > before)
         {

@@ -138,7 +138,9 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
 
         StreamOutcome? failure = null;
         foreach (
-            var address in PeerAddresses.ToDial(view, null, peering).TakeWhile(_ => FindSecret(id, watch: null) == secret)
+            var address in PeerAddresses
+                .ToDial(view, null, peering)
+                .TakeWhile(_ => FindSecret(id, watch: null) == secret)
         )
         {
             await Task.Delay(failure is null ? TimeSpan.Zero : BetweenAddresses, parts.Time, term);

@@ -60,7 +60,10 @@ internal sealed partial class StreamSession
             case PeerRequest request:
                 return _subscribed.Contains(request.Url) ? NoteResponse(request) : Subscribe(request);
             case PeerResponse { Nonce.Length: > EchoLengthMax } or PeerResponse { Url.Length: > EchoLengthMax }:
-                return StreamOutcome.Create(CallCode.InvalidArgument, "the nonce or the type of a response is too long");
+                return StreamOutcome.Create(
+                    CallCode.InvalidArgument,
+                    "the nonce or the type of a response is too long"
+                );
             case PeerResponse response:
                 return await RespondAsync(response, cancellationToken);
             case PeerHeartbeat:

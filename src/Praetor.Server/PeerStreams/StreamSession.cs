@@ -225,7 +225,9 @@ internal sealed partial class StreamSession
     {
         if (_outbox.Writer.TryWrite(work) && _outbox.Reader.Count > UnsentMax)
         {
-            End(StreamOutcome.Create(CallCode.ResourceExhausted, "the peer keeps sending but does not read the replies"));
+            End(
+                StreamOutcome.Create(CallCode.ResourceExhausted, "the peer keeps sending but does not read the replies")
+            );
         }
     }
 

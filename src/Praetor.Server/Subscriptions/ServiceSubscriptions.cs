@@ -100,7 +100,12 @@ internal sealed partial class ServiceSubscriptions(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var permissions, out var rejection))
+        if (
+            !(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(
+                out var permissions,
+                out var rejection
+            )
+        )
         {
             yield return new SubscriptionEnd(new CallStatus(CallCode.Unknown, rejection.Text));
             yield break;

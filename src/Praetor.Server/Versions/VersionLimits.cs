@@ -55,7 +55,11 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     public IEnumerable<VersionLimit> OfRaising() => OfCluster().Concat(AliveServers().Select(VersionLimit.From));
 
     public IEnumerable<VersionLimit> OfOtherDatacenters() =>
-        directory.Datacenters().Skip(1).SelectMany(directory.GetServers).Select(static it => VersionLimit.From(it.Server));
+        directory
+            .Datacenters()
+            .Skip(1)
+            .SelectMany(directory.GetServers)
+            .Select(static it => VersionLimit.From(it.Server));
 
     public IEnumerable<ServerMember> AliveServers() =>
         directory.Own().Where(static it => it.IsAlive).Select(static it => it.Server);

@@ -139,7 +139,10 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome SetAclRole(AclRole role, bool allowMissingLinks)
     {
-        if (Schema.AclRolesByName.Find(_store, Keys.Create(role.Name)) is { } named && !NameCase.Same(named.ID, role.ID))
+        if (
+            Schema.AclRolesByName.Find(_store, Keys.Create(role.Name)) is { } named
+            && !NameCase.Same(named.ID, role.ID)
+        )
         {
             return WriteOutcome.Rejected($"A role with name \"{role.Name}\" already exists");
         }

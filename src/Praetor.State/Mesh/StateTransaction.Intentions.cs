@@ -18,7 +18,8 @@ public sealed partial class StateTransaction
         PutRecord(Schema.Intentions, intention, IndexTable.Intentions);
 
     /// <summary>Deletes an intention from the old table, if it exists.</summary>
-    public void DeleteLegacyIntention(string id) => RemoveRecord(Schema.Intentions, Keys.Create(id), IndexTable.Intentions);
+    public void DeleteLegacyIntention(string id) =>
+        RemoveRecord(Schema.Intentions, Keys.Create(id), IndexTable.Intentions);
 
     /// <summary>Empties the old table: from now on intentions are config entries.</summary>
     public void DeleteLegacyIntentions()

@@ -87,7 +87,10 @@ public sealed partial class StateTransaction
             return service;
         }
 
-        var gateway = Schema.ConfigEntries.Find(_store, Keys.Create(ConfigEntryKinds.TerminatingGateway, service.Service));
+        var gateway = Schema.ConfigEntries.Find(
+            _store,
+            Keys.Create(ConfigEntryKinds.TerminatingGateway, service.Service)
+        );
         return WithGatewayAddresses(service, NamesListedBy(gateway));
     }
 

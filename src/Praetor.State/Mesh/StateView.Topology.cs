@@ -51,7 +51,10 @@ public sealed partial class StateView
     {
         var changes = IndexTable.OfKindNames(IndexTable.KindDestination);
         WatchIndex(watch, changes);
-        return new(IndexTable.Max(_view, changes), Destinations.Get(_view, Keys.Create(ConfigEntryKinds.ServiceDefaults)));
+        return new(
+            IndexTable.Max(_view, changes),
+            Destinations.Get(_view, Keys.Create(ConfigEntryKinds.ServiceDefaults))
+        );
     }
 
     /// <summary>

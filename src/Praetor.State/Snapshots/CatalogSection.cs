@@ -130,7 +130,10 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
 
     private static void PutNode(StoreTransaction content, RegisterRequest request)
     {
-        if (request.ID.Length > 0 && Schema.NodesById.Find(content, Keys.Create(request.PeerName, request.ID)) is { } other)
+        if (
+            request.ID.Length > 0
+            && Schema.NodesById.Find(content, Keys.Create(request.PeerName, request.ID)) is { } other
+        )
         {
             throw new WireFormatException(
                 0,

@@ -134,7 +134,11 @@ public static class TimeValues
         Add("Sub", [TimeType], static (time, all) => ToDuration(time.Since(ToMoment(all[1]))));
         Add("Add", [DurationType], static (time, all) => From(time.Add(ToInteger(all[1]))));
         Add("Truncate", [DurationType], static (time, all) => From(Rounded(time, ToInteger(all[1]), 0)));
-        Add("Round", [DurationType], static (time, all) => From(Rounded(time, ToInteger(all[1]), ToInteger(all[1]) / 2)));
+        Add(
+            "Round",
+            [DurationType],
+            static (time, all) => From(Rounded(time, ToInteger(all[1]), ToInteger(all[1]) / 2))
+        );
         Add(
             "AddDate",
             [GoType.Int, GoType.Int, GoType.Int],

@@ -28,7 +28,9 @@ internal sealed class DeltaSession
 
     /// <summary>The resource types whose last response the proxy has rejected, each with the proxy's reason.</summary>
     public IEnumerable<(ResourceType Type, string Reason)> Rejections =>
-        ResourceTypes.All.Where(type => Find(type)?.Rejection is not null).Select(type => (type, Find(type)!.Rejection!)); // Just tested.
+        ResourceTypes
+            .All.Where(type => Find(type)?.Rejection is not null)
+            .Select(type => (type, Find(type)!.Rejection!)); // Just tested.
 
     /// <summary>Processes a request from the proxy. A request for an unsupported type is ignored.</summary>
     public void Receive(DeltaRequest request)

@@ -23,7 +23,8 @@ internal static class StreamEnds
     public static RpcException TooManyNames =>
         Create(StatusCode.ResourceExhausted, "the xDS stream has subscribed to too many resource names");
 
-    public static RpcException Stalled => Create(StatusCode.DeadlineExceeded, "the proxy did not read a response in time");
+    public static RpcException Stalled =>
+        Create(StatusCode.DeadlineExceeded, "the proxy did not read a response in time");
 
     public static RpcException LongName => Create(StatusCode.InvalidArgument, "the node's ID or name is too long");
 

@@ -138,6 +138,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         };
         return EnvoyRules.Checked(ChainRoutes.MatchOf(http, context.Budget));
 
-        static string GetValue(NamedValueMatch condition, string kind) => condition.Match == kind ? condition.Value : "";
+        static string GetValue(NamedValueMatch condition, string kind) =>
+            condition.Match == kind ? condition.Value : "";
     }
 }

@@ -84,7 +84,9 @@ internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Inst
             },
             static reply =>
                 (reply.Nodes ?? [])
-                    .Select(static it => (Node: it.Node?.Name ?? "", Port: Instance.Create(it, Service, isRemote: false)))
+                    .Select(static it =>
+                        (Node: it.Node?.Name ?? "", Port: Instance.Create(it, Service, isRemote: false))
+                    )
                     .DistinctBy(static it => it.Node, StringComparer.Ordinal)
                     .OrderBy(static it => it.Node, StringComparer.Ordinal)
                     .ToArray(),

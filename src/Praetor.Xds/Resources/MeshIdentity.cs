@@ -34,7 +34,11 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     /// certificate, the gateway continues without it.
     /// </summary>
     public static MeshIdentity? OfMeshGateway(RenderContext renderContext) =>
-        (renderContext.Read(new MeshGatewayLeafQuery()), renderContext.Require(new RootsQuery()), FindMesh(renderContext))
+        (
+            renderContext.Read(new MeshGatewayLeafQuery()),
+            renderContext.Require(new RootsQuery()),
+            FindMesh(renderContext)
+        )
             is ({ } leaf, { } roots, { } mesh)
             ? new(leaf, roots, mesh)
             : null;

@@ -183,7 +183,10 @@ internal sealed class OutboundListener(
         {
             var statPrefix = $"upstream.{target.Service}.default.default.{context.AgentSettings.Datacenter}";
             resources.Add(cluster);
-            AddChain(CreateMatch(addresses), style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single()));
+            AddChain(
+                CreateMatch(addresses),
+                style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single())
+            );
         }
     }
 
@@ -257,7 +260,12 @@ internal sealed class OutboundListener(
     }
 
     private List<IPAddress> Claim(IReadOnlyList<string> addresses) =>
-        [.. addresses.Select(Basics.ParseIP).OfType<IPAddress>().Where(address => _claimed.Add((address.ToString(), 0)))];
+        [
+            .. addresses
+                .Select(Basics.ParseIP)
+                .OfType<IPAddress>()
+                .Where(address => _claimed.Add((address.ToString(), 0))),
+        ];
 
     private void AddChain(FilterChainMatch match, Filter filter)
     {

@@ -6,6 +6,5 @@ namespace Praetor.Configuration.Tests;
 public sealed class ConfigReferenceTests
 {
     [Fact]
-    public void Reference_page_matches_the_declared_keys() =>
-        ReferencePage.Verify("config.md", ConfigReference.Page());
+    public void Reference_page_matches_the_declared_keys() => ReferencePage.Verify("config.md", ConfigReference.Page());
 }

@@ -153,7 +153,11 @@ public sealed class ComparisonTests
     [InlineData("on-success", 3, true)]
     [InlineData("on-success", 143, false)]
     [InlineData("never", 0, true)]
-    public void Exit_code_decides_whether_the_service_stays_until_the_cleanup_issue_128(string when, int exitCode, bool keeps)
+    public void Exit_code_decides_whether_the_service_stays_until_the_cleanup_issue_128(
+        string when,
+        int exitCode,
+        bool keeps
+    )
     {
         var scene = Running(Plain, "-deregister", when, "-cleanup");
 

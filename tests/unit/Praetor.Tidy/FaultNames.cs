@@ -15,7 +15,7 @@ public sealed partial class FaultNames
             from line in Repository.Lines("src", ".cs")
             let retired = RetiredName().Match(line.Line)
             where retired.Success
-            select $"{line.Place}: {retired.Groups[1].Value}; call it FaultOf..., or Authorize... if it checks rights";
+            select $"{line.Place}: {retired.Groups[1].Value}; call it Validate..., or Authorize... if it checks permissions";
 
         Assert.Empty(wrong);
     }

@@ -44,7 +44,9 @@ public sealed partial class PureCores
     {
         var cores = Repository
             .Files("src", ".cs")
-            .Where(static file => Directories.Any(directory => IsIn(file.Path, directory)) || SaysPure().IsMatch(file.Text))
+            .Where(static file =>
+                Directories.Any(directory => IsIn(file.Path, directory)) || SaysPure().IsMatch(file.Text)
+            )
             .ToList();
 
         Assert.All(Directories.Concat(Exceptions), place => Assert.Contains(cores, file => IsIn(file.Path, place)));

@@ -61,7 +61,11 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
                 "Service Identities:",
                 grants.Services,
                 service =>
-                    IdentityAsync(GrantText.Format(service), ("builtin/service", service.ServiceName), cancellationToken)
+                    IdentityAsync(
+                        GrantText.Format(service),
+                        ("builtin/service", service.ServiceName),
+                        cancellationToken
+                    )
             ),
             .. await SectionAsync(
                 "Node Identities:",

@@ -40,7 +40,10 @@ internal static class InlineCertificateRules
             using var rsa = certificate.GetRSAPublicKey();
             return (rsa?.KeySize < RsaBitsMin ? $"key length must be at least {RsaBitsMin} bits" : null)
                 ?? ValidateKey(entry)
-                ?? EntryRules.ValidateFirst(HostsOf(certificate), static (host, _) => RouteRules.ValidateHostName(host));
+                ?? EntryRules.ValidateFirst(
+                    HostsOf(certificate),
+                    static (host, _) => RouteRules.ValidateHostName(host)
+                );
         }
         catch (CryptographicException malformed)
         {

@@ -52,7 +52,8 @@ internal sealed partial class BootstrapHandler(
         var token = writer.Management("Bootstrap Token (Global Management)", request.BootstrapSecret);
         if (
             (
-                ValidateRepetition(view.AclBootstrapIndex) ?? TokenValidation.ValidateId("SecretID", view, token.SecretID)
+                ValidateRepetition(view.AclBootstrapIndex)
+                ?? TokenValidation.ValidateId("SecretID", view, token.SecretID)
             ) is
             { } fault
         )

@@ -31,7 +31,9 @@ internal static class TokenValidation
         }
 
         var end =
-            token.ExpirationTtl == GoDuration.Zero ? GetExpiration(token) : GoTime.From(now + token.ExpirationTtl.ToTimeSpan());
+            token.ExpirationTtl == GoDuration.Zero
+                ? GetExpiration(token)
+                : GoTime.From(now + token.ExpirationTtl.ToTimeSpan());
         if (end?.ToDateTimeOffset() - now is { } lifetime && lifetime < LifetimeMin.ToTimeSpan())
         {
             return RpcError.Invalid(

@@ -82,5 +82,8 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
         string route,
         (string, object?)[]? body,
         CancellationToken cancellationToken
-    ) => VaultApi.ParseJson(await vault.SendAsync(new(method, $"{path}/{route}", space, body), cancellationToken))["data"];
+    ) =>
+        VaultApi.ParseJson(await vault.SendAsync(new(method, $"{path}/{route}", space, body), cancellationToken))[
+            "data"
+        ];
 }

@@ -29,7 +29,10 @@ internal static class SprigLists
             .Alias("append", "push")
             .Add("prepend", static (object? list, object? item) => ToList(GetItems(list, "prepend on").Prepend(item)))
             .Add("reverse", static (object? list) => ToList(GetItems(list, "find reverse on").Reverse()))
-            .Add("uniq", static (CancellationToken token, object? list) => Unique(GetItems(list, "find uniq on"), token))
+            .Add(
+                "uniq",
+                static (CancellationToken token, object? list) => Unique(GetItems(list, "find uniq on"), token)
+            )
             .Add(
                 "without",
                 static (CancellationToken token, object? list, object?[] unwanted) =>

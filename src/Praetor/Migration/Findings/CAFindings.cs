@@ -36,7 +36,9 @@ internal static class CAFindings
             ];
         }
 
-        return stored.Provider == ProviderSettings.Vault ? OfVault(subject, VaultSettings.Parse(stored).Value, local) : [];
+        return stored.Provider == ProviderSettings.Vault
+            ? OfVault(subject, VaultSettings.Parse(stored).Value, local)
+            : [];
     }
 
     private static IEnumerable<Finding> OfVault(string subject, VaultConfig vault, AgentConfig? local)

@@ -57,7 +57,11 @@ internal static partial class ConfigurationFindings
             .. OfTlsFiles(GetSubject(""), local.TlsFault),
             .. OfJoinEntries(GetSubject(config.GetSource("retry_join")), config.Join.RetryJoin, faultOfJoin),
             .. OfJoinEntries(GetSubject(config.GetSource("retry_join_wan")), config.Join.RetryJoinWan, faultOfJoin),
-            .. OfJoinEntries(GetSubject(config.GetSource("primary_gateways")), config.Join.PrimaryGateways, faultOfJoin),
+            .. OfJoinEntries(
+                GetSubject(config.GetSource("primary_gateways")),
+                config.Join.PrimaryGateways,
+                faultOfJoin
+            ),
             .. config
                 .WarningsAboutIgnoredKeys()
                 .Select(warning => new Finding(

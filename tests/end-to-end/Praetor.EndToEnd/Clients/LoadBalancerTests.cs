@@ -135,7 +135,11 @@ public sealed class LoadBalancerTests
             }
             """
         );
-        return Program.Start("nginx", ["-p", agent.DirectoryPath, "-c", "nginx.conf", "-e", "stderr"], agent.DirectoryPath);
+        return Program.Start(
+            "nginx",
+            ["-p", agent.DirectoryPath, "-c", "nginx.conf", "-e", "stderr"],
+            agent.DirectoryPath
+        );
     }
 
     private static Program StartWatch(AgentProcess agent)

@@ -101,7 +101,10 @@ public sealed class ProcessKeyTests
         await using var second = Program.Start(Repository.Binary, ["agent", "-config-dir", agent.ConfigDir]);
         await second.ExitedAsync(TimeSpan.FromSeconds(60));
 
-        Assert.Equal($"{agent.Process.Id}", await File.ReadAllTextAsync(Path.Combine(agent.DirectoryPath, "agent.pid")));
+        Assert.Equal(
+            $"{agent.Process.Id}",
+            await File.ReadAllTextAsync(Path.Combine(agent.DirectoryPath, "agent.pid"))
+        );
     }
 
     /// <summary>Bug: each loop that logged ended, and the agent went on without it.</summary>

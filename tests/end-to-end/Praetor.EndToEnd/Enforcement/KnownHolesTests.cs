@@ -411,7 +411,10 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [Theory]
     [InlineData(0, "")]
     [InlineData(200_000, Management)]
-    public async Task Authorized_chunked_body_arrives_whole_and_a_small_body_may_contain_its_token(int length, string token)
+    public async Task Authorized_chunked_body_arrives_whole_and_a_small_body_may_contain_its_token(
+        int length,
+        string token
+    )
     {
         var body = $$"""{"Node":"absent",{{new string(' ', length)}}"Token":"{{Management}}"}""";
 

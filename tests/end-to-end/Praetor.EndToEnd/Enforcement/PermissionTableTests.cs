@@ -65,7 +65,8 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
     }
 
     [Fact]
-    public Task HTTP_routes_of_a_server_need_exactly_their_permissions() => CheckAsync(estate.Server, "alpha", isHttp: true);
+    public Task HTTP_routes_of_a_server_need_exactly_their_permissions() =>
+        CheckAsync(estate.Server, "alpha", isHttp: true);
 
     [Fact]
     public Task HTTP_routes_of_a_client_agent_need_exactly_their_permissions() =>

@@ -41,7 +41,10 @@ public sealed class HostilePeerTests
         var before = await one.MeasureAsync();
         await AttackAsync(mutator, [one.Address, other.Address]);
         var after = await one.MeasureAsync();
-        Assert.True(after.Rejected > before.Rejected + Streams / 4, $"refused {before.Rejected}, then {after.Rejected}");
+        Assert.True(
+            after.Rejected > before.Rejected + Streams / 4,
+            $"refused {before.Rejected}, then {after.Rejected}"
+        );
         Assert.True(after.Bytes < before.Bytes + GrowthMax, $"{before.Bytes} bytes, then {after.Bytes}");
 
         await pool.AgreeAsync();

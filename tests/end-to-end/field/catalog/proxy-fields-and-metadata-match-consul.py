@@ -1,5 +1,5 @@
 """Compared with Consul 1.16.4. Expected: a transaction keeps all of a service's Proxy and Connect; the catalog refuses metadata over 512 characters; the
-console's node has the version of the member at its address; Consul's log lines for services and checks; only the names of metrics that such an agent of Consul lists.
+web UI's node has the version of the member at its address; Consul's log lines for services and checks; only the names of metrics that such an agent of Consul lists.
 """
 
 from field import *

@@ -49,7 +49,8 @@ public sealed class ScriptedMachine : IConfigFiles, IHostNetwork
     {
         reason = "no such file or directory";
         return _files.ContainsKey(path) ? ConfigPathKind.File
-            : _files.Keys.Any(file => file.StartsWith(path + "/", StringComparison.Ordinal)) ? ConfigPathKind.DirectoryPath
+            : _files.Keys.Any(file => file.StartsWith(path + "/", StringComparison.Ordinal))
+                ? ConfigPathKind.DirectoryPath
             : ConfigPathKind.Unreadable;
     }
 

@@ -51,7 +51,8 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
 
     /// <inheritdoc/>
     public string? ValidateChain(string certificate, string root, DateTimeOffset now) =>
-        GetDetails(certificate).AuthorityKeyId != GetDetails(root).KeyId ? "x509: certificate signed by unknown authority"
+        GetDetails(certificate).AuthorityKeyId != GetDetails(root).KeyId
+            ? "x509: certificate signed by unknown authority"
         : GetDetails(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
         : null;
 

@@ -142,7 +142,9 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
                 return Done(true);
             case "root/sign-self-issued":
                 var root = $"{body["certificate"]}";
-                return Data(new { certificate = issuer.CrossSign(root, issuer.GetDetails(root).Terms, mount.Default!) });
+                return Data(
+                    new { certificate = issuer.CrossSign(root, issuer.GetDetails(root).Terms, mount.Default!) }
+                );
             case "root/sign-intermediate":
                 return Signed(mount, CertificateRole.Intermediate, body);
             case "sign/leaf-cert":

@@ -50,7 +50,12 @@ public sealed class TokenResolverTests
     [InlineData("extend-cache", "deny", "a", "")]
     [InlineData("extend-cache", "allow", "ac", "abc")]
     [InlineData("async-cache", "deny", "a", "")]
-    public void Down_policy_decides_while_no_server_responds(string down, string byDefault, string known, string unknown)
+    public void Down_policy_decides_while_no_server_responds(
+        string down,
+        string byDefault,
+        string known,
+        string unknown
+    )
     {
         _settings = _settings with { DownPolicy = down, DefaultPolicy = byDefault };
         Run(async tokens =>

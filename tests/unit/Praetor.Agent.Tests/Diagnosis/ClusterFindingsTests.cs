@@ -118,7 +118,11 @@ public sealed class ClusterFindingsTests
     [InlineData(999, 10_000, "warning disk")]
     [InlineData(1000, 10_000, "")]
     [InlineData(20_000, 1_000_000, "")]
-    public void Free_disk_space_is_evaluated_as_a_percentage_and_as_a_size(long freeMebibytes, long mebibytes, string kinds) =>
+    public void Free_disk_space_is_evaluated_as_a_percentage_and_as_a_size(
+        long freeMebibytes,
+        long mebibytes,
+        string kinds
+    ) =>
         Assert.Equal(
             kinds,
             KindsOf(WithLeaderReport(new() { DiskBytes = mebibytes << 20, DiskBytesFree = freeMebibytes << 20 }))

@@ -42,7 +42,10 @@ public sealed class KeyringFileTests
     [InlineData("", 0)]
     [InlineData(First, 0)]
     [InlineData(Second, 1)]
-    public void Configured_key_that_is_not_in_the_keyring_causes_a_warning_that_omits_the_key(string configured, int warnings)
+    public void Configured_key_that_is_not_in_the_keyring_causes_a_warning_that_omits_the_key(
+        string configured,
+        int warnings
+    )
     {
         using var log = new LogRecorder();
         var (ring, _) = Keyring.Create(Bytes(First), []);

@@ -19,7 +19,10 @@ public sealed class ClusterDnsTokenTests : IServerLink
     [Theory]
     [InlineData(AgentTokenKind.Dns, "local")]
     [InlineData(AgentTokenKind.Default, "cluster")]
-    public async Task Only_a_locally_configured_DNS_token_overrides_the_token_of_the_cluster(AgentTokenKind kind, string expected)
+    public async Task Only_a_locally_configured_DNS_token_overrides_the_token_of_the_cluster(
+        AgentTokenKind kind,
+        string expected
+    )
     {
         var tokens = new AgentTokens();
         tokens.Set(kind, "local");
@@ -42,7 +45,11 @@ public sealed class ClusterDnsTokenTests : IServerLink
         TRequest request,
         CancellationToken cancellationToken
     ) =>
-        new(_secret is null ? RpcError.NoLeader : RpcResult.Success((TReply)(object)new DnsTokenReply { Secret = _secret }));
+        new(
+            _secret is null
+                ? RpcError.NoLeader
+                : RpcResult.Success((TReply)(object)new DnsTokenReply { Secret = _secret })
+        );
 
     private async Task<string> DnsTokenAfterStartAsync(AgentTokens tokens)
     {

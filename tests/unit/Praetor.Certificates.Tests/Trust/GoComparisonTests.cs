@@ -102,7 +102,13 @@ public sealed class GoComparisonTests
         sent.ImportFromPem(chain.Certificates);
         var purpose = chain.IsServer ? CertificatePurpose.Server : CertificatePurpose.Client;
         return CertificateTrust.FromPem(chain.CACertificates) is { } trust
-            ? trust.Validate(sent[0], sent.Skip(1), purpose, chain.Host == "" ? null : chain.Host, DateTimeOffset.UtcNow)
+            ? trust.Validate(
+                sent[0],
+                sent.Skip(1),
+                purpose,
+                chain.Host == "" ? null : chain.Host,
+                DateTimeOffset.UtcNow
+            )
             : "no authority";
     }
 

@@ -37,7 +37,13 @@ public sealed class LoginCommandTests
         await creation.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         var run = await CliRun.OfAsync(
-            ["login", "-method=m", "-token=old", $"-bearer-token-file={directory}/jwt", $"-token-sink-file={directory}/sink"],
+            [
+                "login",
+                "-method=m",
+                "-token=old",
+                $"-bearer-token-file={directory}/jwt",
+                $"-token-sink-file={directory}/sink",
+            ],
             [
                 new("POST /v1/acl/login", HttpStatusCode.OK, """{"SecretID":"new"}"""),
                 new("POST /v1/acl/logout", HttpStatusCode.OK, "true"),

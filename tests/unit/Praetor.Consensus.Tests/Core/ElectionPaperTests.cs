@@ -282,7 +282,11 @@ public sealed class ElectionPaperTests
         bench.Receive(Entries("c", 2, 1, 1, 1));
         Assert.Equal(RaftRole.Leader, bench.Core.Role.Kind);
         Assert.False(bench.Only<RaftMessage.AppendReply>("c").IsSuccess);
-        Assert.Contains("a is the leader in that term", Assert.Single(bench.Rejections).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "a is the leader in that term",
+            Assert.Single(bench.Rejections).Reason,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

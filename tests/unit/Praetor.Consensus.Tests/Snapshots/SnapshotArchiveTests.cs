@@ -169,7 +169,8 @@ public sealed class SnapshotArchiveTests
 
     [Fact]
     [FuzzTarget(typeof(SnapshotArchive))]
-    public async Task Broken_compression_is_rejected() => Fuzz([Gzip(await ShortTarAsync())], static archive => archive);
+    public async Task Broken_compression_is_rejected() =>
+        Fuzz([Gzip(await ShortTarAsync())], static archive => archive);
 
     /// <summary>The layers below the compression, whose checksum lets nothing through that is broken.</summary>
     [Fact]

@@ -108,7 +108,10 @@ public sealed class TcpGroupTests
         var reader = fourth.Server with { Suffrage = Suffrage.NonVoter };
         Assert.Equal(GroupStatus.Done, await leader.Node.PutServerAsync(reader, CancellationToken.None));
         Assert.Equal(GroupStatus.Rejected, await leader.Node.PutServerAsync(reader, CancellationToken.None));
-        Assert.Equal(GroupStatus.Rejected, await leader.Node.TransferLeadershipAsync(reader.Id, CancellationToken.None));
+        Assert.Equal(
+            GroupStatus.Rejected,
+            await leader.Node.TransferLeadershipAsync(reader.Id, CancellationToken.None)
+        );
         await UntilAsync(() => fourth.Node.Applied >= leader.Node.Applied, () => $"{fourth.Node.View}");
         Assert.Equal(10, fourth.Machine.Commands.Count());
 

@@ -606,7 +606,11 @@ public sealed class ResponderTests
     [InlineData("", "10.0.0.9", "")]
     [InlineData("0007000118000a0102", "10.1.2.0", " 00080007000118180a0102")]
     [InlineData("000a00023000200100000db8", "2001:0:db8::", " 0008000a00023030200100000db8")]
-    public void Prepared_query_is_executed_with_the_address_of_the_DNS_client(string subnet, string client, string returned)
+    public void Prepared_query_is_executed_with_the_address_of_the_DNS_client(
+        string subnet,
+        string client,
+        string returned
+    )
     {
         var instance = _catalog.Add("a", "10.1.0.1", "web", 80);
         _catalog.Queries["near"] = new PreparedQueryExecuteResponse { Service = "web", Nodes = [instance] };

@@ -50,7 +50,14 @@ public sealed class RecursorTests
         var closed = new IPEndPoint(IPAddress.Loopback, 1);
         var question = Client.Query("www.example.org", RecordType.A);
 
-        var response = await AskAsync(question, Transport.Udp, rejecting.Address, silent.Address, closed, knowing.Address);
+        var response = await AskAsync(
+            question,
+            Transport.Udp,
+            rejecting.Address,
+            silent.Address,
+            closed,
+            knowing.Address
+        );
 
         Assert.Equal(Reply.Empty(question, ResponseCode.NameError), response);
         Assert.Equal((1, 1), (rejecting.Questions.Count, silent.Questions.Count));

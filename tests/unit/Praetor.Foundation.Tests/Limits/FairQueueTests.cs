@@ -189,7 +189,10 @@ public sealed class FairQueueTests
     [Theory]
     [InlineData(0.83, 0)]
     [InlineData(0.87, 26)]
-    public async Task Memory_pressure_closes_an_eighth_of_the_streams_of_clients_with_few_streams(double share, int expected)
+    public async Task Memory_pressure_closes_an_eighth_of_the_streams_of_clients_with_few_streams(
+        double share,
+        int expected
+    )
     {
         var closed = 0;
         for (var number = 0; number < 200; number++)

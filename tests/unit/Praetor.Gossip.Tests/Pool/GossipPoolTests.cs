@@ -82,7 +82,10 @@ public sealed class GossipPoolTests
             var members = await world.StartPoolAsync(4);
             await members[2].StopAsync();
             await members[3].StopAsync();
-            await world.UntilAsync("two have failed", () => members[0].Pool.View.CountMembers(MemberStatus.Failed) == 2);
+            await world.UntilAsync(
+                "two have failed",
+                () => members[0].Pool.View.CountMembers(MemberStatus.Failed) == 2
+            );
             await members[0].Pool.ForceLeaveAsync("node-3", prune: false, CancellationToken.None);
             await members[0].Pool.ForceLeaveAsync("node-4", prune: true, CancellationToken.None);
             Assert.Equal(MemberStatus.Left, members[0].StatusOf(members[2]));

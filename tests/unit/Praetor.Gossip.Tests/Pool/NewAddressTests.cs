@@ -63,7 +63,11 @@ public sealed class NewAddressTests
     [InlineData(1, OldAddress.IsSilent, "id")]
     [InlineData(3, OldAddress.IsSilent, "id")]
     [InlineData(1, OldAddress.Refuses, "other")]
-    public void Moved_member_waits_half_a_minute_if_its_old_address_is_silent_or_its_ID_differs(int moved, OldAddress old, string id) =>
+    public void Moved_member_waits_half_a_minute_if_its_old_address_is_silent_or_its_ID_differs(
+        int moved,
+        OldAddress old,
+        string id
+    ) =>
         new PoolWorld().Run(async world =>
         {
             var (members, disks) = await StartAsync(world, 4);

@@ -250,7 +250,8 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
                     AllowStale: true,
                     MaxQueryTime.Nanoseconds: 600_000_000_000
                 } query
-                ? (RpcResult<TReply>)(object)RpcResult.Success(new IndexedTrustBundles { Index = query.MinQueryIndex + 1 })
+                ? (RpcResult<TReply>)
+                    (object)RpcResult.Success(new IndexedTrustBundles { Index = query.MinQueryIndex + 1 })
             : RpcError.PermissionDenied
         );
 

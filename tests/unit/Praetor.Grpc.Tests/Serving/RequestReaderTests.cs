@@ -85,10 +85,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     [InlineData(Once, "00000000000000000000")]
     [InlineData(Each, "0000000000000000")]
     [InlineData(Each, "00000000000000000002ffff")]
-    public async Task Truncated_or_malformed_request_is_rejected_without_a_log_line(
-        string path,
-        string body
-    )
+    public async Task Truncated_or_malformed_request_is_rejected_without_a_log_line(string path, string body)
     {
         Assert.Equal(Malformed, await _server.SendAsync(path, Convert.FromHexString(body)));
         Assert.Empty(_server.Lines);

@@ -37,7 +37,10 @@ public sealed class AgentMembershipEndpointsTests
     )]
     [InlineData("force-leave/missing", "agent: No node found with name 'missing'")]
     [InlineData("force-leave/missing?wan&prune", "agent: No node found with name 'missing'")]
-    public async Task Failed_membership_operation_gets_a_response_with_the_error_text_of_Consul(string path, string words)
+    public async Task Failed_membership_operation_gets_a_response_with_the_error_text_of_Consul(
+        string path,
+        string words
+    )
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var response = await agent.Client.PutAsync("/v1/agent/" + path, null);

@@ -72,7 +72,9 @@ public sealed class ResponseBudgetTests
         reply = new IndexedDirEntries();
         ReplyCopies.Add(reply, 300_000);
 
-        var rejection = Assert.Throws<BadHttpRequestException>(() => second.Keep(KvMethods.List, RpcResult.Success(reply)));
+        var rejection = Assert.Throws<BadHttpRequestException>(() =>
+            second.Keep(KvMethods.List, RpcResult.Success(reply))
+        );
         first.End();
 
         Assert.Equal((429, 0L), (rejection.StatusCode, _queue.Memory.Buffers.Held));

@@ -32,7 +32,11 @@ public sealed class KeyringEndpointsTests
     [InlineData("GET", "?relay-factor=x", "Error parsing relay factor: strconv.Atoi: parsing \"x\": invalid syntax")]
     [InlineData("GET", "?local-only=x", "Error parsing local-only: strconv.ParseBool: parsing \"x\": invalid syntax")]
     [InlineData("DELETE", "?local-only=1", "Invalid use of local-only: local-only can only be set for list requests")]
-    public async Task Invalid_parameters_are_rejected_without_calling_a_server(string method, string query, string words)
+    public async Task Invalid_parameters_are_rejected_without_calling_a_server(
+        string method,
+        string query,
+        string words
+    )
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new KeyringResponses());
         using var response = await SendAsync(agent, method, query);

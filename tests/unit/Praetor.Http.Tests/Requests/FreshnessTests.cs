@@ -28,7 +28,11 @@ public sealed class FreshnessTests
     [InlineData("catalog/services?max_stale=5s", 6, 2)]
     [InlineData("catalog/services?max_stale=5s", 4, 1)]
     [InlineData("catalog/services?stale", 6, 1)]
-    public async Task Leader_is_asked_if_the_response_is_older_than_the_client_allows(string path, int age, int requests)
+    public async Task Leader_is_asked_if_the_response_is_older_than_the_client_allows(
+        string path,
+        int age,
+        int requests
+    )
     {
         await using var agent = await ScriptedAgent.StartAsync(
             "",

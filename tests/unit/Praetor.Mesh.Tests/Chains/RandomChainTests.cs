@@ -65,7 +65,10 @@ public sealed class RandomChainTests
             Service,
             Split.List[0, 3],
             static (name, splits) =>
-                ConfigEntry.Create(ConfigEntryKinds.ServiceSplitter, new ServiceSplitter { Name = name, Splits = splits })
+                ConfigEntry.Create(
+                    ConfigEntryKinds.ServiceSplitter,
+                    new ServiceSplitter { Name = name, Splits = splits }
+                )
         ),
         Gen.Select(Service, Target.List[0, 3], RouterOf),
         Gen.Select(Service, Subset, Target.List[0, 3], Gen.Bool, ResolverOf),

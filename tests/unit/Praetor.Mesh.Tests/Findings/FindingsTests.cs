@@ -211,7 +211,9 @@ public sealed class FindingsTests
         var defaults = new ServiceDefaults { Name = "api", EnvoyExtensions = [new() { Name = name }] };
         var proxy = new ProxyStatus { Kind = ServiceKinds.ConnectProxy, Build = build };
 
-        var extension = BuiltInProxySupport.UnsupportedIn(ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, defaults));
+        var extension = BuiltInProxySupport.UnsupportedIn(
+            ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, defaults)
+        );
 
         Assert.Equal(
             warns,

@@ -13,7 +13,11 @@ public sealed class TagConditionTests
     [InlineData("a", "d", true)]
     [InlineData("a", "C", false)]
     [InlineData("", "d", true)]
-    public void Tag_matching_gives_the_same_result_for_few_and_for_many_tags(string required, string excluded, bool isMet)
+    public void Tag_matching_gives_the_same_result_for_few_and_for_many_tags(
+        string required,
+        string excluded,
+        bool isMet
+    )
     {
         string[] tags = ["A", "a", "b", "c"];
         foreach (var times in (int[])[1, 10])

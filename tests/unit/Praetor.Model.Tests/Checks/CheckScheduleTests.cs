@@ -1,6 +1,6 @@
-using Praetor.Model.Checks;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 using Xunit;
 

@@ -70,7 +70,8 @@ public sealed class ConfigEntryTextTests
         """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"default","Peer":"p"}]}]}""",
         "Services[0].Consumers[0]: must define at most one of Peer, Partition, or SamenessGroup"
     )]
-    public void Invalid_config_entry_gets_the_error_text_of_Consul(string text, string fault) => Assert.Equal(fault, Read(text).Fault);
+    public void Invalid_config_entry_gets_the_error_text_of_Consul(string text, string fault) =>
+        Assert.Equal(fault, Read(text).Fault);
 
     [Theory]
     [InlineData(

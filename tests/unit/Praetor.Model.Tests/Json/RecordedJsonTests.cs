@@ -43,7 +43,12 @@ public sealed class RecordedJsonTests
 
     [Theory]
     [MemberData(nameof(Requests))]
-    public void Requests_are_taken_or_rejected_with_the_error_text_of_Consul(string id, string type, string body, string? error)
+    public void Requests_are_taken_or_rejected_with_the_error_text_of_Consul(
+        string id,
+        string type,
+        string body,
+        string? error
+    )
     {
         var rejection = Record.Exception(() => JsonRecords.All[type](Encoding.UTF8.GetBytes(body)));
         Assert.Equal($"{id}: {error}", $"{id}: {(rejection as JsonFormatException)?.Message ?? rejection?.ToString()}");

@@ -17,7 +17,10 @@ public sealed class ServedDirectoryTests : IDisposable
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         socket.Bind(new UnixDomainSocketEndPoint(Path.Combine(_directory.FullName, "s")));
 
-        var content = await new ServedDirectory(_directory.FullName).ReadAsync("s", TestContext.Current.CancellationToken);
+        var content = await new ServedDirectory(_directory.FullName).ReadAsync(
+            "s",
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(0, content?.Length);
     }

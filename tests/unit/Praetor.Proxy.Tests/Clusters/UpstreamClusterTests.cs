@@ -35,7 +35,10 @@ public sealed class UpstreamClusterTests
     [InlineData(2, 70)]
     [InlineData(1, 35)]
     [InlineData(0, 0)]
-    public void Failover_target_receives_its_healthy_share_times_the_overprovisioning_factor(int healthyOfFour, int percent)
+    public void Failover_target_receives_its_healthy_share_times_the_overprovisioning_factor(
+        int healthyOfFour,
+        int percent
+    )
     {
         ClusterOf(
             "near",

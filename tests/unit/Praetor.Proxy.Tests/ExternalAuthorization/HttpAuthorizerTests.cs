@@ -187,7 +187,10 @@ public sealed class HttpAuthorizerTests
     [Theory]
     [InlineData("GET", "close")]
     [InlineData("POST", null)]
-    public async Task Connection_is_not_reused_after_a_body_that_the_service_may_have_ignored(string method, string? expected)
+    public async Task Connection_is_not_reused_after_a_body_that_the_service_may_have_ignored(
+        string method,
+        string? expected
+    )
     {
         await using var service = await TestAuthorizer.HttpAsync(401);
         var config = Sidecar(service).With("ExtAuthz", "'withRequestBody':{'maxRequestBytes':4}");

@@ -16,7 +16,10 @@ public sealed class TrustDomainTests
     [InlineData("west.consul", true)]
     [InlineData("east.consul", false)]
     [InlineData("north.consul", false)]
-    public async Task Root_certificates_of_a_peer_are_trusted_only_for_its_own_trust_domain(string claimed, bool isAccepted)
+    public async Task Root_certificates_of_a_peer_are_trusted_only_for_its_own_trust_domain(
+        string claimed,
+        bool isAccepted
+    )
     {
         using var east = TestCA.Root("CN=east");
         using var west = TestCA.Root("CN=west");

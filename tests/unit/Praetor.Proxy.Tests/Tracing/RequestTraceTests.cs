@@ -116,7 +116,12 @@ public sealed class RequestTraceTests : IDisposable
     [Theory]
     [InlineData("RBAC", "'rules':{}", ActivityStatusCode.Unset, 1)]
     [InlineData("route", "'cluster':'missing'", ActivityStatusCode.Error, 2)]
-    public async Task Span_of_a_failed_request_records_the_cause(string message, string fields, ActivityStatusCode status, int count)
+    public async Task Span_of_a_failed_request_records_the_cause(
+        string message,
+        string fields,
+        ActivityStatusCode status,
+        int count
+    )
     {
         var config = ProxyConfig.HttpSidecar().With(message, fields);
         await using var proxy = await TestProxy.StartAsync(config, spans: _source);

@@ -44,7 +44,10 @@ public sealed class Http1ExchangeTests
     [Theory]
     [InlineData("GET", 2)]
     [InlineData("POST", 1)]
-    public async Task Connection_is_not_reused_after_a_body_that_the_application_may_have_ignored(string method, int connections)
+    public async Task Connection_is_not_reused_after_a_body_that_the_application_may_have_ignored(
+        string method,
+        int connections
+    )
     {
         await using var proxy = await TestProxy.StartAsync(ProxyConfig.HttpSidecar());
         proxy.Application.ReadsBodies = true;

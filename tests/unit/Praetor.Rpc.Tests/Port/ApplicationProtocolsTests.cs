@@ -24,5 +24,6 @@ public sealed class ApplicationProtocolsTests
     }
 
     [Fact]
-    public void Unknown_ALPN_name_selects_no_protocol() => Assert.Null(ApplicationProtocols.KindOf(SslApplicationProtocol.Http2));
+    public void Unknown_ALPN_name_selects_no_protocol() =>
+        Assert.Null(ApplicationProtocols.KindOf(SslApplicationProtocol.Http2));
 }

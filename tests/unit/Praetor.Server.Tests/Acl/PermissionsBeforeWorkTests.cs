@@ -250,7 +250,10 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     {
         for (var directory = 0; directory < 8; directory++)
         {
-            await ApplyAsync(Management, [.. Enumerable.Range(0, 1000).Select(it => Kv(KvOp.Set, $"k/{directory}/{it}"))]);
+            await ApplyAsync(
+                Management,
+                [.. Enumerable.Range(0, 1000).Select(it => Kv(KvOp.Set, $"k/{directory}/{it}"))]
+            );
         }
 
         var token = await TokenAsync("""key "k/0/0" { policy = "write" }""");
@@ -419,7 +422,9 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     [Theory]
     [InlineData(double.NaN)]
     [InlineData(double.NegativeInfinity)]
-    public async Task Number_that_JSON_cannot_represent_is_rejected_and_breaks_no_response_if_Consul_has_stored_it(double number)
+    public async Task Number_that_JSON_cannot_represent_is_rejected_and_breaks_no_response_if_Consul_has_stored_it(
+        double number
+    )
     {
         var config = new SortedList<string, object?> { ["a"] = new List<object?> { number } };
         var service = new NodeService

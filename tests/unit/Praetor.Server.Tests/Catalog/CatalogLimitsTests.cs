@@ -29,7 +29,9 @@ public sealed class CatalogLimitsTests
 
     [Fact]
     public void Instance_can_have_100_tags_and_100_checks() =>
-        Assert.Null(Validate(Web with { Tags = [.. Enumerable.Repeat(new string('t', 100), 100)] }, Checks(100, "web")));
+        Assert.Null(
+            Validate(Web with { Tags = [.. Enumerable.Repeat(new string('t', 100), 100)] }, Checks(100, "web"))
+        );
 
     [Theory]
     [InlineData(640, false)]

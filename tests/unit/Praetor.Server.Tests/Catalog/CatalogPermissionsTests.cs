@@ -13,7 +13,10 @@ public sealed class CatalogPermissionsTests
     [InlineData("""service "web" { policy = "read" }""", false)]
     [InlineData("""service_prefix "" { policy = "read" }""", true)]
     [InlineData("""service "other" { policy = "write" }""", true)]
-    public void Consul_CVE_2022_3920_imported_service_is_filtered_regardless_of_local_rules_for_its_name(string policy, bool isReadable) =>
+    public void Consul_CVE_2022_3920_imported_service_is_filtered_regardless_of_local_rules_for_its_name(
+        string policy,
+        bool isReadable
+    ) =>
         Assert.Equal(isReadable, PermissionsOf(policy).CanRead(new NodeService { Service = "web", PeerName = "east" }));
 
     [Fact]
@@ -33,7 +36,12 @@ public sealed class CatalogPermissionsTests
     [InlineData("a", "other", "web", false)]
     [InlineData("a", "n", "other", false)]
     [InlineData("a", "n", "", false)]
-    public void Proxy_state_needs_read_permission_on_its_agent_node_and_service(string agent, string node, string service, bool reads)
+    public void Proxy_state_needs_read_permission_on_its_agent_node_and_service(
+        string agent,
+        string node,
+        string service,
+        bool reads
+    )
     {
         var permissions = PermissionsOf(
             """

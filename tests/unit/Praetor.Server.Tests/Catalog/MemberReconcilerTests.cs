@@ -111,10 +111,7 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
     [Theory]
     [InlineData("beta", Id)]
     [InlineData("other", OldId)]
-    public async Task With_ACLs_a_member_does_not_take_over_a_node_that_others_registered(
-        string name,
-        string id
-    )
+    public async Task With_ACLs_a_member_does_not_take_over_a_node_that_others_registered(string name, string id)
     {
         var settings = RunningServer.Settings with
         {

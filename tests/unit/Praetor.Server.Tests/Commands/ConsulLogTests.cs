@@ -73,7 +73,10 @@ public sealed class ConsulLogTests
             ],
             rejected.Where(static text => !RejectedByTheMesh.Contains(text.Split(' ')[0]))
         );
-        Assert.Equal(RejectedByTheMesh, rejected.Select(static text => text.Split(' ')[0]).Except(["92", "108", "187"]));
+        Assert.Equal(
+            RejectedByTheMesh,
+            rejected.Select(static text => text.Split(' ')[0]).Except(["92", "108", "187"])
+        );
         var expected = ConsulState.Records(ConsulState.Captured);
         var actual = ConsulState.Records(ConsulState.Save(_store, SnapshotIndex));
         var differing = expected.Except(actual).Concat(actual.Except(expected)).Select(record => record.Key);

@@ -302,10 +302,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Theory]
     [InlineData("a2", "a-d1")]
     [InlineData("a1", "a-d2")]
-    public async Task Full_state_rejects_a_rename_but_accepts_a_deletion(
-        string name,
-        string destination
-    )
+    public async Task Full_state_rejects_a_rename_but_accepts_a_deletion(string name, string destination)
     {
         Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
         await OverfillAsync();

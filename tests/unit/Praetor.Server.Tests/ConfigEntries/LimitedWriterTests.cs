@@ -338,7 +338,11 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData("'UpstreamConfig':{'Overrides':[{'Name':'db','Protocol':'LONG'}]}", 1000, "each upstream")]
     [InlineData("'UpstreamConfig':{'Defaults':{'Protocol':'LONG'},'Overrides':[MANY]}", 600, "each proxy")]
     [InlineData("'Expose':{'Paths':[{'Path':'/LONG','ListenerPort':2,'LocalPathPort':1}]}", 270_000, "each proxy")]
-    public async Task Size_of_the_defaults_that_are_merged_into_a_proxy_is_limited(string fields, int length, string where)
+    public async Task Size_of_the_defaults_that_are_merged_into_a_proxy_is_limited(
+        string fields,
+        int length,
+        string where
+    )
     {
         var entry = Entry(
             "service-defaults",

@@ -82,7 +82,10 @@ public sealed class OversizedChainTests
         var routes = Enumerable
             .Range(0, count)
             .Select(static it => new ServiceRoute { Destination = new() { Service = $"s{it}" } });
-        return ConfigEntry.Create(ConfigEntryKinds.ServiceRouter, new ServiceRouter { Name = "web", Routes = [.. routes] });
+        return ConfigEntry.Create(
+            ConfigEntryKinds.ServiceRouter,
+            new ServiceRouter { Name = "web", Routes = [.. routes] }
+        );
     }
 
     private bool Apply(ConfigEntry entry)

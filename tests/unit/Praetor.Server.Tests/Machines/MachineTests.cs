@@ -24,7 +24,11 @@ public sealed class MachineTests : IAsyncLifetime
     [Theory]
     [InlineData(ForClients, false, "")]
     [InlineData(ForServers, true, "the key")]
-    public async Task Each_machine_gets_its_own_identity_and_only_a_server_gets_the_CA_key(string token, bool isServer, string key)
+    public async Task Each_machine_gets_its_own_identity_and_only_a_server_gets_the_CA_key(
+        string token,
+        bool isServer,
+        string key
+    )
     {
         var admission = (await JoinAsync(token, "new", isServer)).Value;
 

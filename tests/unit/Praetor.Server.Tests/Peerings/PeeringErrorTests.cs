@@ -14,7 +14,10 @@ public sealed class PeeringErrorTests
         PlayedPeer.Run(static async peer =>
         {
             var mesh = new MeshConfig { Peering = new() { PeerThroughMeshGateways = true } };
-            await peer.Server.CallAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(ConfigEntry.Create("mesh", mesh)));
+            await peer.Server.CallAsync(
+                ConfigEntryMethods.Apply,
+                new ConfigEntryRequest(ConfigEntry.Create("mesh", mesh))
+            );
 
             var result = await peer.Server.TryAsync(
                 PeeringMethods.GenerateToken,

@@ -205,7 +205,8 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
                 {
                     return method.Name == StatusMethods.RaftServerIds.Name
                         ? (RpcResult<TReply>)
-                            (object)RpcResult.Success<IReadOnlyList<string>?>([.. guarded.Select(static id => id.Value)])
+                            (object)
+                                RpcResult.Success<IReadOnlyList<string>?>([.. guarded.Select(static id => id.Value)])
                         : RpcError.PermissionDenied;
                 }
 

@@ -15,7 +15,10 @@ public sealed class ConfigEntryTests
 
     [Fact]
     public void Entry_without_a_name_is_rejected() =>
-        Assert.Equal("serviceName is required", Set(ConfigEntryKinds.TerminatingGateway, EncodedRecord.Empty).Rejection);
+        Assert.Equal(
+            "serviceName is required",
+            Set(ConfigEntryKinds.TerminatingGateway, EncodedRecord.Empty).Rejection
+        );
 
     [Fact]
     public void New_entry_that_was_replicated_has_no_status()

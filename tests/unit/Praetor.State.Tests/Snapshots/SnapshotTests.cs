@@ -44,7 +44,9 @@ public sealed class SnapshotTests
             {
                 Conditions = [.. types.Select(static it => new EntryCondition { Type = it })],
             };
-            return new(ConfigEntry.Create(ConfigEntryKinds.ApiGateway, new ApiGateway { Name = "edge", Status = status }));
+            return new(
+                ConfigEntry.Create(ConfigEntryKinds.ApiGateway, new ApiGateway { Name = "edge", Status = status })
+            );
         }
     }
 

@@ -208,7 +208,10 @@ public sealed class ApiProxyTests
             AllHttp,
             ConfigEntry.Create(gateway.Kind, gateway.Normalize()),
             ConfigEntry.Create(route.Kind, route.Normalize()),
-            ConfigEntry.Create(ConfigEntryKinds.BoundApiGateway, new BoundApiGateway { Name = "gw", Listeners = [bound] }),
+            ConfigEntry.Create(
+                ConfigEntryKinds.BoundApiGateway,
+                new BoundApiGateway { Name = "gw", Listeners = [bound] }
+            ),
             .. Providers.Select(it =>
                 Entry<JwtProvider>(
                     ConfigEntryKinds.JwtProvider,

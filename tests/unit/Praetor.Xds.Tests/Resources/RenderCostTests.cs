@@ -75,7 +75,11 @@ public sealed class RenderCostTests
     [Theory]
     [InlineData(1500, 1, "order-by-locality")]
     [InlineData(80, 60_000, "sequential")]
-    public void Oversized_failover_is_rejected_before_its_instances_are_queried(int count, int filterLength, string mode)
+    public void Oversized_failover_is_rejected_before_its_instances_are_queried(
+        int count,
+        int filterLength,
+        string mode
+    )
     {
         var subsets = Listed(count, it => $"'s{it}':{{'Filter':'{it}{new string('x', filterLength)}'}}");
         var targets = Listed(count, it => $"{{'ServiceSubset':'s{it}'}}");
