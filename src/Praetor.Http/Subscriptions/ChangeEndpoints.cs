@@ -60,11 +60,10 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
         for (var request = first; request is not null; )
         {
             request = await SendNextAsync(exchange, events, request);
-            if (request is { StateAfter.IsEmpty: false })
-            {
-                // At a server, a fast client would otherwise keep its seat in the fair queue for the whole state.
-                await Task.Yield();
-            }
+
+            // The other streams send their events before this one prepares its next call. A fast client also cannot
+            // keep its seat in the fair queue for a whole state.
+            await Task.Yield();
         }
     }
 
@@ -88,7 +87,9 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
         }
 
         await events.SendAsync(result.Value);
-        return request.ContinueAfter(result.Value);
+
+        // The operator may have replaced the agent's default token.
+        return request.ContinueAfter(result.Value) with { Token = exchange.Token };
     }
 
     /// <summary>A local reply counts too, because a slow client keeps its records after the history drops them.</summary>

@@ -144,7 +144,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     /// token could otherwise store a definition just before the node becomes external.
     /// </summary>
     private RpcError? WriteDefinition(HealthCheck check, HealthCheck? replaced) =>
-        ExternalCatalog.HasTarget(check)
+        (ExternalCatalog.HasTarget(check) || (replaced is not null && ExternalCatalog.HasTarget(replaced)))
         && !check.Definition.SameContent(replaced?.Definition)
         && ExternalCatalog.IsOn(view)
             ? WriteNode(check.Node)

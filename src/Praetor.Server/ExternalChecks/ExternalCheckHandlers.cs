@@ -12,7 +12,7 @@ using Praetor.State;
 namespace Praetor.Server.ExternalChecks;
 
 /// <summary>The methods that read and replace the networks which the servers may probe.</summary>
-internal sealed class ExternalCheckHandlers(Proposals proposals, BlockingQuery queries, ServerDirectory servers)
+internal sealed class ExternalCheckHandlers(StateStore store, Proposals proposals, BlockingQuery queries, ServerDirectory servers)
 {
     public void AddTo(MethodTable table)
     {
@@ -86,7 +86,9 @@ internal sealed class ExternalCheckHandlers(Proposals proposals, BlockingQuery q
             Op = networks.Count > 0 ? "upsert" : "delete",
             Entry = new() { Key = ExternalCheckSetting.MetadataKey, Value = string.Join(',', networks) },
         };
-        return servers.RejectionOfSettings()
+
+        // A member that claims to be an old server must not keep the operator from stopping the probes.
+        return (ExternalCatalog.IsOn(store.View()) ? null : servers.RejectionOfSettings())
             ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
     }
 }

@@ -5,7 +5,7 @@ internal static class ExternalChecksFeature
 {
     public static void AddTo(ServerCore core)
     {
-        new ExternalCheckHandlers(core.Proposals, core.Queries, core.Directory).AddTo(core.Methods);
+        new ExternalCheckHandlers(core.Store, core.Proposals, core.Queries, core.Directory).AddTo(core.Methods);
         if (core.Seams.Prober is { } prober)
         {
             new ExternalCheckLoop(

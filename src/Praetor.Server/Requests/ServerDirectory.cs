@@ -61,11 +61,15 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             )
             : null;
 
-    /// <summary>Lists the IP addresses of the Raft peers and of the servers in both gossip pools.</summary>
+    /// <summary>
+    /// Lists the IP addresses of the Raft peers and of the live servers in both gossip pools. Gossip remembers a failed
+    /// server for days, and another host may have its address by then.
+    /// </summary>
     public IReadOnlyList<IPAddress> ListAddresses() =>
         [
             .. Own()
                 .Concat(Others())
+                .Where(static it => it.IsAlive)
                 .Select(static it => it.Server.Address.Address)
                 .Concat(RaftPeers().Servers.Select(static it => it.Address))
                 .Select(static it => IPEndPoint.TryParse(it, out var endpoint) ? endpoint.Address : null)

@@ -37,6 +37,19 @@ public sealed class AgentTokenTests(GuardedEstate estate)
     }
 
     [Fact]
+    public async Task Change_stream_without_a_token_loses_the_default_token_when_the_agent_does()
+    {
+        var reader = await estate.Server.IssueAsync("key:read:vault/key");
+        await SetAsync(estate.Client, "default", reader.Secret);
+        using var stream = new EventStream(await estate.Client.OpenAsync("", "GET /v1/praetor/watch?prefix=vault/"));
+        Assert.Equal(["reset", "state", "synced"], (await stream.ReadUntilAsync("synced")).Select(it => it.Name));
+
+        await SetAsync(estate.Client, "default", "");
+
+        Assert.Equal(["reset", "synced"], (await stream.ReadUntilAsync("synced")).Select(it => it.Name));
+    }
+
+    [Fact]
     public Task Config_entries_are_replicated_with_the_replication_token() =>
         estate.Secondary.UntilAsync(
             Management,

@@ -49,6 +49,7 @@ public sealed class ExternalCheckServerTests : IAsyncLifetime
         foreach (
             var check in new[]
             {
+                Check with { Definition = new() },
                 Check with
                 {
                     CheckID = "new",

@@ -81,6 +81,8 @@ public sealed class ServerDirectoryTests
             await pools.UntilAsync("it has failed", () => own.StatusOf(far) == MemberStatus.Failed);
             var directory = new ServerDirectory(own.Pool, own.Pool, "dc1");
             Assert.Single(directory.GetServers("dc2"));
+            // Bug: the leader did not probe an external service that had taken the failed server's address.
+            Assert.Single(directory.ListAddresses().Distinct());
 
             var successor = pools.Start(
                 1,
