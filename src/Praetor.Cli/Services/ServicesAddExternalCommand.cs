@@ -91,6 +91,9 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
             );
     }
 
+    /// <param name="flag">The value of <c>-node</c>, which is empty by default.</param>
+    public static string GetNodeName(string service, string flag) => flag.Length > 0 ? flag : $"{service}-external";
+
     private async Task<int> AddAsync(
         CommandContext context,
         ApiClient client,
@@ -103,11 +106,9 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
             return Fail(context, $"External checks are off. First run {EnableCommand}.");
         }
 
-        var node = _node.Value.Length > 0 ? _node.Value : $"{service.Name}-external";
-        if (
-            (await client.Catalog.NodeAsync(node, new(), cancellationToken)).Value is { } stored
-            && !ExternalNodes.IsExternal(stored.Node)
-        )
+        var node = GetNodeName(service.Name, _node.Value);
+        var stored = (await client.Catalog.NodeAsync(node, new(), cancellationToken)).Value;
+        if (stored is not null && !ExternalNodes.IsExternal(stored.Node))
         {
             return Fail(context, $"The node {node} exists, and is not an external node. Pass another -node.");
         }
@@ -117,8 +118,12 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
         {
             Node = node,
             Address = _address.Value,
-            NodeMeta = new Dictionary<string, string> { [ExternalNodes.MetaKey] = "true" },
-            SkipNodeUpdate = true,
+            ID = stored?.Node?.ID ?? "",
+            TaggedAddresses = stored?.Node?.TaggedAddresses,
+            NodeMeta = stored?.Node?.Meta ?? new Dictionary<string, string> { [ExternalNodes.MetaKey] = "true" },
+
+            // Other services may depend on the address of a node that the user has named.
+            SkipNodeUpdate = _node.IsSet,
             Service = new()
             {
                 Service = service.Name,
@@ -128,8 +133,10 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
             Check = CreateCheck(service, checks.Value),
         };
         await client.Catalog.RegisterAsync(registration, cancellationToken);
+        var verb = stored?.Services?.ContainsKey(service.Id) == true ? "Replaced" : "Registered";
+        context.Output.WriteLine($"{verb} the service {service.Name} on the external node {node}.");
         context.Output.WriteLine(
-            $"Registered the service {service.Name} on the external node {node}. The leader checks {service.Check} every {_interval.Value}."
+            $"If its network is allowed, the leader checks {service.Check} every {_interval.Value}. To see the result, run `praetor health {service.Name}`."
         );
         return ExitCodes.Success;
     }
@@ -147,15 +154,21 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
         }
     }
 
-    /// <summary>An existing check keeps its result, so that a repeated command leaves the service in DNS.</summary>
+    /// <summary>An unchanged target keeps its result, so that a repeated command leaves the service in DNS.</summary>
     private HealthCheck CreateCheck(NewService service, IReadOnlyList<HealthCheck> stored)
     {
         var id = $"service:{service.Id}";
-        var before = stored.FirstOrDefault(it => it.CheckID == id);
+        var tcp = service.CheckUrl() is { Scheme: "tcp" } url ? url.Authority : "";
+        var http = tcp.Length == 0 ? service.Check : "";
+        var before = stored.FirstOrDefault(it =>
+            (it.CheckID, it.Definition.Tcp, it.Definition.Http) == (id, tcp, http)
+        );
 
         // With the default timeout of 10 s, a service that drops packets could stay in DNS for many short intervals.
-        var timing = new HealthCheckDefinition
+        var definition = new HealthCheckDefinition
         {
+            Tcp = tcp,
+            Http = http,
             Interval = _interval.Value,
             Timeout = new GoDuration(_interval.Value.Nanoseconds / 2),
         };
@@ -166,15 +179,7 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
             ServiceID = service.Id,
             Status = before?.Status ?? HealthStatus.Critical,
             Output = before?.Output ?? $"The check has not run yet. It runs only after {EnableCommand}.",
-            Definition = service.CheckUrl() is { Scheme: "tcp" } url
-                ? timing with
-                {
-                    Tcp = url.Authority,
-                }
-                : timing with
-                {
-                    Http = service.Check,
-                },
+            Definition = definition,
         };
     }
 }

@@ -18,6 +18,11 @@ internal static class ServicesCommands
                 "Registers a service that the servers check",
                 () => new ServicesAddExternalCommand()
             ),
+            new(
+                "services remove-external",
+                "Removes a service that the servers check",
+                () => new ServicesRemoveExternalCommand()
+            ),
             new("services deregister", "Removes services", () => new ServicesDeregisterCommand()),
             new("services export", "Exports a service to peers", () => new ServicesExportCommand()),
             new(

@@ -35,7 +35,10 @@ internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                     var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, id);
                     return await setup.RemoveAsync(context.Output.WriteLine, cancellationToken)
                         ? ExitCodes.Success
-                        : Fail(context, $"There is no service {id} on this node.");
+                        : Fail(
+                            context,
+                            $"There is no service {id} on this node. To undo `services add-external`, run `praetor services remove-external {id}`."
+                        );
                 }
             );
 }

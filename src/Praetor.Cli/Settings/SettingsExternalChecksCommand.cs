@@ -65,7 +65,9 @@ internal sealed class SettingsExternalChecksCommand : ApiCommand
         context.Output.WriteLine(SettingsText.Describe(report));
         if (report.Checks is { Count: > 0 } checks)
         {
-            var rows = checks.Select(static it => new[] { it.Node, it.External ? "yes" : "no", it.CheckID, it.Target }.Select(Columns.Printable).ToArray());
+            var rows = checks.Select(static it =>
+                new[] { it.Node, it.External ? "yes" : "no", it.CheckID, it.Target }.Select(Columns.Printable).ToArray()
+            );
             context.Output.WriteLine("");
             context.Output.WriteLine(
                 Columns.Format([

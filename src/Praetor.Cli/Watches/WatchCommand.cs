@@ -105,9 +105,7 @@ internal sealed class WatchCommand : ApiCommand
         {
             return await RequestAsync(
                 context,
-                _stream.Value
-                    ? "Error reading the change stream, which only Praetor serves"
-                    : "Error querying Consul agent",
+                _stream.Value ? "Error reading the change stream" : "Error querying Consul agent",
                 client =>
                 {
                     if (_stream.Value)

@@ -89,7 +89,10 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
         await events.SendAsync(result.Value);
 
         // The operator may have replaced the agent's default token.
-        return request.ContinueAfter(result.Value) with { Token = exchange.Token };
+        return request.ContinueAfter(result.Value) with
+        {
+            Token = exchange.Token,
+        };
     }
 
     /// <summary>A local reply counts too, because a slow client keeps its records after the history drops them.</summary>

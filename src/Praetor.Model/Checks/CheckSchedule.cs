@@ -47,10 +47,10 @@ public sealed class CheckSchedule(Random random)
         };
         Remove(id);
         _checks.Add(id, check);
-        Arm(
-            check,
-            check.Kind == CheckKind.Ttl ? now + type.Ttl.ToTimeSpan() : now + check.Interval * random.NextDouble()
-        );
+#pragma warning disable RS0030 // The caller supplies the random numbers, and the state machine never uses this class.
+        var firstRun = check.Kind == CheckKind.Ttl ? type.Ttl.ToTimeSpan() : check.Interval * random.NextDouble();
+#pragma warning restore RS0030
+        Arm(check, now + firstRun);
     }
 
     /// <summary>Removes a check with its deadline.</summary>

@@ -45,7 +45,7 @@ public static class KvTtl
     public static bool IsUsed(DirEntry entry, string ttl) => ttl.Length > 0 || entry.ExpiresAt is not null;
 
     public static string DescribeInvalid(string ttl) =>
-        $"Invalid TTL {GoQuote.Quote(ttl)}: use a duration of at least {Min}, such as 30s or 24h";
+        $"Invalid TTL {GoQuote.Quote(ttl)}: use a duration of at least {Min}, such as 30s or 24h. The largest unit is h";
 
     /// <summary>Returns the KV entry of a validated write, with its deadline in UTC.</summary>
     public static DirEntry SetDeadline(DirEntry entry, string ttl, DateTimeOffset now)

@@ -12,7 +12,12 @@ using Praetor.State;
 namespace Praetor.Server.ExternalChecks;
 
 /// <summary>The methods that read and replace the networks which the servers may probe.</summary>
-internal sealed class ExternalCheckHandlers(StateStore store, Proposals proposals, BlockingQuery queries, ServerDirectory servers)
+internal sealed class ExternalCheckHandlers(
+    StateStore store,
+    Proposals proposals,
+    BlockingQuery queries,
+    ServerDirectory servers
+)
 {
     public void AddTo(MethodTable table)
     {

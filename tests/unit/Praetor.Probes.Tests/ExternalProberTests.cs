@@ -10,6 +10,8 @@ namespace Praetor.Probes.Tests;
 
 public sealed class ExternalProberTests
 {
+    private const string OtherServer = "192.0.2.8";
+
     [Theory]
     [InlineData("127.0.0.1")]
     [InlineData("localhost")]
@@ -18,7 +20,8 @@ public sealed class ExternalProberTests
     [InlineData("2130706433")]
     [InlineData("[::ffff:127.0.0.1]")]
     [InlineData("192.0.2.7")]
-    public async Task Own_host_is_denied_under_every_name(string host)
+    [InlineData(OtherServer)]
+    public async Task Servers_are_denied_under_every_name(string host)
     {
         await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
         var target = $"{host}:{server.Address.Split(':')[1]}";
@@ -80,7 +83,7 @@ public sealed class ExternalProberTests
             new Host(),
             openFilesMax: null,
             NullLogger<ExternalProber>.Instance
-        ).ProbeAsync(check, new([IPNetwork.Parse(allowed)], []), CancellationToken.None);
+        ).ProbeAsync(check, new([IPNetwork.Parse(allowed)], [IPAddress.Parse(OtherServer)]), CancellationToken.None);
 
     private sealed class Host : IHostNetwork
     {

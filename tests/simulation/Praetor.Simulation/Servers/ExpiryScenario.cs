@@ -109,7 +109,7 @@ public sealed class ExpiryScenario
 
             // Read shortly before the deadline. Write again shortly after it, when the leader is deleting the key.
             var renewal = Task.Delay(TimeSpan.FromMilliseconds(1000 * seconds + _random.Next(500)), _world.Time);
-            await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(1000 * seconds - 500, 500)), _world.Time);
+            await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(1000 * seconds - _random.Next(500), 500)), _world.Time);
             if (!isWritten)
             {
                 // The write may still be applied at any time, so the client can expect nothing more of this key.

@@ -23,7 +23,8 @@ internal sealed class StreamClient(ServerWorld world, Random random, ChangeReque
     public static string Describe(DirEntry entry) => $"{entry.Key}={entry.Flags}@{entry.ModifyIndex}";
 
     public static string Describe(CheckServiceNode it) =>
-        $"{it.Service?.Service}/{it.Node?.Name}={it.Service?.Port},{it.Node?.Address}";
+        $"{it.Service?.Service}/{it.Node?.Name}={it.Service?.Port},{it.Node?.Address},"
+        + string.Concat(it.Checks?.Select(static check => check.Status) ?? []);
 
     public async Task RunAsync(Func<bool> isOver)
     {

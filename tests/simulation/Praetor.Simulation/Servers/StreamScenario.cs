@@ -187,6 +187,12 @@ public sealed class StreamScenario
             Service = _random.Next(4) == 0 ? "db" : "web",
             Port = _random.Next(1, 9999),
         };
+        var check = new HealthCheck
+        {
+            Node = group,
+            CheckID = "up",
+            Status = _random.Next(2) == 0 ? HealthStatus.Passing : HealthStatus.Critical,
+        };
         return _random.Next(20) switch
         {
             0 => [CreateKvOperation(KvOp.DeleteTree, new() { Key = $"app/{group}" })],
@@ -212,6 +218,17 @@ public sealed class StreamScenario
                         Node = group,
                         Service = service,
                     },
+                },
+            ],
+            8 or 9 =>
+            [
+                new()
+                {
+                    Node = new() { Verb = "set", Node = node },
+                },
+                new()
+                {
+                    Check = new() { Verb = "set", Check = check },
                 },
             ],
 

@@ -103,13 +103,18 @@ public sealed class ExternalCheckCoreTests
     [InlineData(HealthStatus.Critical, false, true)]
     [InlineData(HealthStatus.Critical, true, false)]
     [InlineData(HealthStatus.Passing, false, false)]
-    public void Service_is_deregistered_only_after_a_minute_of_real_failures(
+    [InlineData(HealthStatus.Critical, false, false, 3600)]
+    public void Service_is_deregistered_only_after_real_failures_for_its_limit_and_at_least_a_minute(
         string status,
         bool isDenied,
-        bool isRemoved
+        bool isRemoved,
+        int limitSeconds = 1
     )
     {
-        var definition = Check.Definition with { DeregisterCriticalServiceAfter = GoDuration.FromSeconds(1) };
+        var definition = Check.Definition with
+        {
+            DeregisterCriticalServiceAfter = GoDuration.FromSeconds(limitSeconds),
+        };
         Register(Registration with { Check = Check with { Definition = definition } });
         Run(Rejected);
         Run(new(status, "") { IsDenied = isDenied });

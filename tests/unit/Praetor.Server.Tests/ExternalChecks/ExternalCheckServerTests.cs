@@ -49,7 +49,10 @@ public sealed class ExternalCheckServerTests : IAsyncLifetime
         foreach (
             var check in new[]
             {
-                Check with { Definition = new() },
+                Check with
+                {
+                    Definition = new(),
+                },
                 Check with
                 {
                     CheckID = "new",

@@ -71,6 +71,24 @@ public sealed class KeyExpiryTests
             Assert.True(await ListAsync() is [{ ExpiresAt: not null, Session: "" }]);
         });
 
+    /// <summary>The deadlines are spread over a whole interval between two rounds of the leader.</summary>
+    [Fact]
+    public void Every_key_still_exists_just_before_its_deadline() =>
+        Run(() =>
+            Task.WhenAll(
+                Enumerable
+                    .Range(0, 50)
+                    .Select(async number =>
+                    {
+                        var milliseconds = 2000 + (20 * number);
+                        var almostDue = Task.Delay(TimeSpan.FromMilliseconds(milliseconds - 1), _world);
+                        await PutAsync($"{number}/", $"{milliseconds}ms");
+                        await almostDue;
+                        Assert.Single(await ListAsync($"{number}/"));
+                    })
+            )
+        );
+
     [Fact]
     public void Backlog_expires_in_consecutive_batches() =>
         Run(async () =>

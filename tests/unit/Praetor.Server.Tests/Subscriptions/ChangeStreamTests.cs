@@ -95,6 +95,21 @@ public sealed class ChangeStreamTests
         });
 
     [Fact]
+    public void Nested_prefixes_do_not_share_an_event() =>
+        Run(async server =>
+        {
+            await PutAsync(server, "app/a");
+            await PutAsync(server, "app/b");
+            var outer = await ContinueAsync(server, First);
+            var inner = await ContinueAsync(server, First with { Prefix = "app/a" });
+
+            await server.CallAsync(KvMethods.Apply, new() { Token = Root, Op = KvOp.DeleteTree });
+
+            Assert.Equal(2, (await ReadAsync(server, outer)).Changes![0].DeletedKeys!.Count);
+            Assert.Single((await ReadAsync(server, inner)).Changes![0].DeletedKeys!);
+        });
+
+    [Fact]
     public void Idle_stream_gets_an_empty_reply_with_the_newest_index() =>
         Run(async server =>
         {
