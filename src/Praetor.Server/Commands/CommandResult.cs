@@ -27,7 +27,7 @@ internal abstract record CommandResult : ApplyResult
     /// <summary>Whether the entry's transaction is rolled back.</summary>
     public bool IsRejected => this is Rejected or Transaction { Response.Errors.Count: > 0 };
 
-    public static CommandResult From(WriteOutcome outcome) =>
+    public static CommandResult Create(WriteOutcome outcome) =>
         outcome.IsRejected ? new Rejected(outcome.Rejection)
         : outcome.IsDone ? Done
         : NotDone;

@@ -64,14 +64,14 @@ internal static class MeshCommands
         switch (request.Op)
         {
             case "set-config" when configuration.Value.ModifyIndex != 0:
-                return CommandResult.From(transaction.SetCAConfigurationIfUnchanged(configuration));
+                return CommandResult.Create(transaction.SetCAConfigurationIfUnchanged(configuration));
             case "set-config":
                 transaction.SetCAConfiguration(configuration);
                 return CommandResult.Done;
             case "set-roots":
-                return CommandResult.From(transaction.SetCARoots(request.Roots ?? [], request.Index));
+                return CommandResult.Create(transaction.SetCARoots(request.Roots ?? [], request.Index));
             case "set-roots-config":
-                return CommandResult.From(
+                return CommandResult.Create(
                     transaction.SetCARootsAndConfiguration(request.Roots ?? [], request.Index, configuration)
                 );
             case "set-provider-state":

@@ -62,7 +62,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
             case >= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite:
                 return DoneUnlessRejected(PeeringCommands.Apply(transaction, type, record));
             case MessageType.ResourceOperation when ResourceCommands.Apply(transaction, record) is { } outcome:
-                return CommandResult.From(outcome);
+                return CommandResult.Create(outcome);
             case MessageType.UpdateVirtualIP:
                 return ManualVirtualIPs(transaction, Read<ServiceVirtualIP>(record));
             case MessageType.RaftLogVerifierCheckpoint:
@@ -86,7 +86,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
     private CommandResult Kvs(StateTransaction transaction, KvsRequest request)
     {
         metrics?.Operation(request.Op);
-        return CommandResult.From(KvCommands.Apply(transaction, request));
+        return CommandResult.Create(KvCommands.Apply(transaction, request));
     }
 
     private CommandResult Tombstones(StateTransaction transaction, TombstoneRequest request)
@@ -99,7 +99,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
     private CommandResult ConfigEntry(StateTransaction transaction, ConfigEntryRequest request)
     {
         metrics?.Operation(request.Op);
-        return CommandResult.From(MeshCommands.ApplyConfigEntry(transaction, request));
+        return CommandResult.Create(MeshCommands.ApplyConfigEntry(transaction, request));
     }
 
     private CommandResult PreparedQuery(StateTransaction transaction, PreparedQueryRequest request)
@@ -177,7 +177,7 @@ internal sealed class StateCommands(CommandMetrics? metrics)
     {
         if (request.CompareAndSet)
         {
-            return CommandResult.From(
+            return CommandResult.Create(
                 transaction.SetAutopilotConfigIfUnchanged(request.Config, request.Config.ModifyIndex)
             );
         }
