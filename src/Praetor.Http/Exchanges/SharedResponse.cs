@@ -21,9 +21,11 @@ internal sealed class SharedResponse(byte[] json)
     /// <summary>A cache holds this value for a response that is too large to share.</summary>
     public static readonly SharedResponse TooLarge = new([]);
 
-    private readonly Lazy<byte[]> _gzip = new(() => GzipEncoder.EncodeWhole(json));
+    private byte[]? _gzip;
+    private object? _compressing;
 
-    public ReadOnlyMemory<byte> Json { get; } = json;
+    public ReadOnlyMemory<byte> Json => json;
 
-    public ReadOnlyMemory<byte> Gzip => _gzip.Value;
+    public ReadOnlyMemory<byte> Gzip =>
+        _gzip ?? LazyInitializer.EnsureInitialized(ref _gzip, ref _compressing, () => GzipEncoder.EncodeWhole(json));
 }

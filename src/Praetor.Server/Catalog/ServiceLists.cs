@@ -92,6 +92,7 @@ internal sealed class ServiceLists
     /// <summary>With a filter, the index also changes when a node changes.</summary>
     private sealed record Key(ulong Index, ulong RulesHash, string Filter, string NodeMeta);
 
+#pragma warning disable RS0030 // All request threads share this cache, and no code enumerates it.
     private sealed class Selections
     {
         // This holds about 60 different selections of 1,000 services. At the limit, all selections are dropped.
@@ -116,4 +117,5 @@ internal sealed class ServiceLists
             _replies[key] = reply;
         }
     }
+#pragma warning restore RS0030
 }

@@ -26,22 +26,10 @@ internal sealed class BranchValues<
         {
             null => _empty,
             // An open transaction can still modify its nodes in place, so its values are not cached.
-            var branch => view is StoreRoot ? GetOrCompute(branch) : Compute(branch),
+            var branch => view is StoreRoot
+                ? _values.GetOrAdd(branch, static (it, values) => values.Compute(it), this)
+                : Compute(branch),
         };
-
-    private TValue GetOrCompute(RadixNode branch)
-    {
-        if (_values.TryGetValue(branch, out var value))
-        {
-            return value;
-        }
-
-        // A change wakes all watchers together, and each thread would compute the same value.
-        lock (branch)
-        {
-            return _values.GetOrAdd(branch, static (it, values) => values.Compute(it), this);
-        }
-    }
 
     private TValue Compute(RadixNode branch) =>
         compute(StateView.ToList(new TableCursor<TRecord>(RadixCursor.Below(branch))));

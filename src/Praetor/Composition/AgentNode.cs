@@ -109,7 +109,6 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _pools = _parts.Add(await pools.OpenAsync(NodeId, data.Disk));
 
         // 3. The role: a server reads its log and state, then its loops start.
-        await using var extension = _systemd.ExtendStartTimeout();
         var report = ReportOf(_pools, certificates);
         var role = await StartRoleAsync(data.Disk, _pools, certificates, access, report);
         var links = new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics);
@@ -269,6 +268,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         OwnReport report
     )
     {
+        await using var extension = _systemd.ExtendStartTimeout();
         var tls = new ServerPortTls(certificates, _config.Node);
         _role = _config.Node.Server
             ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
