@@ -109,6 +109,7 @@ stage_dotnet() {
   # The tests mostly wait.
   OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4 -trait- Needs=Time
   is_full || return 0
+  check eng/check-client-growth.sh
   OUTPUT=artifacts/dotnet xunit Tests -trait Needs=Time
   eng/setup.sh consul
   OUTPUT=artifacts/dotnet PRAETOR_BINARY=$PWD/artifacts/programs/consul/bin/consul xunit Tests -trait- Needs=Consul1.9

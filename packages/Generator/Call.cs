@@ -25,24 +25,44 @@ internal sealed class Call
     private readonly List<Parameter> _parameters = [];
     private readonly List<string> _request = [];
     private readonly bool _isQuery;
-    private readonly string _returned;
-    private readonly string _send;
+    private readonly string _returned = "";
+    private readonly string _send = "";
 
     public Call(Method method, Models models)
     {
         _method = method;
         _models = models;
         var parameters = method.Operation.Items("parameters").Select(OpenApi.Parameter).ToList();
-        _isQuery = parameters.Exists(it => OfQueryOptions.Contains(it.Text("name")));
+
+        // This does not depend on the parameters, so that a new parameter cannot change the signature.
+        _isQuery = (method.Verb is "GET" && !method.Has("stream")) || method.Has("read");
         AddPath(parameters);
         parameters.FindAll(it => it.Text("in") == "query").ForEach(AddQuery);
-        AddBody();
-        (_returned, _send) = Response();
+        if (!method.IsHandWritten)
+        {
+            AddBody();
+            (_returned, _send) = Response();
+        }
     }
+
+    public Method Method => _method;
+
+    public List<Option> Options { get; } = [];
+
+    public string CommonOptions => _isQuery ? "QueryOptions" : "RequestOptions";
+
+    public string OwnOptions =>
+        $"{_method.ValueOf("options") ?? Names.Pascal(_method.Operation.Text("operationId"))}Options";
+
+    /// <summary>
+    /// Whether the signature names <see cref="OwnOptions"/>. A released method that gets its first optional parameter
+    /// keeps its signature, and accepts the new class because that class derives from <see cref="CommonOptions"/>.
+    /// </summary>
+    public bool DeclaresOwnOptions => _method.Has("options") || _method.ValueOf("options") is not null;
 
     private string Endpoint => $"`{_method.Verb} {_method.Path}`";
 
-    public void WriteDeclaration(Code code)
+    public void Write(Code code)
     {
         code.Gap();
         code.Comment("summary", $"{_method.Operation.Text("description").Split("\n\n")[0]} {Endpoint}.");
@@ -52,37 +72,32 @@ internal sealed class Call
             code.Comment($"param name=\"{parameter.Name}\"", parameter.Description);
         }
 
+        if (Options.Count > 0 && !DeclaresOwnOptions)
+        {
+            code.Comment("param name=\"options\"", $"Pass `{OwnOptions}` to set the options of this operation.");
+        }
+
         if (_returned is not "Task")
         {
             var absent = _returned.Contains('?') && !_returned.Contains("IReadOnly", StringComparison.Ordinal);
             code.Comment("returns", Success.Text("description") + (absent ? " Null if it does not exist." : ""));
         }
 
-        code.Line($"{Signature(hasDefaults: true)};");
-    }
-
-    public void WriteBody(Code code)
-    {
-        code.Gap();
-        code.Line($"public {Signature(hasDefaults: false)} =>");
+        code.Line($"public virtual {Signature()} =>");
         code.Line("    " + _send.Replace("REQUEST", $"\n        {string.Join("\n            ", _request)}"));
     }
 
     private JsonNode Success => _method.Operation["responses"]!["200"]!;
 
-    private string Signature(bool hasDefaults)
+    private string Signature()
     {
-        Parameter[] all =
+        string[] all =
         [
-            .. _parameters
-                .OrderBy(it => it.Default is not null)
-                .ThenBy(it => it is { Name: "modifyIndex", Default: null }),
-            new(_isQuery ? "QueryOptions?" : "RequestOptions?", "options", "", "null"),
-            new("CancellationToken", "cancellationToken", "", "default"),
+            .. _parameters.OrderBy(it => it.Name is "modifyIndex" or "sessionId").Select(it => $"{it.Type} {it.Name}"),
+            $"{(DeclaresOwnOptions ? OwnOptions : CommonOptions)}? options = null",
+            "CancellationToken cancellationToken = default",
         ];
-        var list = all.Select(it =>
-            $"\n    {it.Type} {it.Name}{(hasDefaults && it.Default is not null ? $" = {it.Default}" : "")}"
-        );
+        var list = all.Select(it => $"\n    {it}");
         return $"{_returned} {_method.Name}({string.Join(',', list)}\n)";
     }
 
@@ -95,7 +110,7 @@ internal sealed class Call
         {
             if (parameters.Find(it => it.Text("in") == "path" && segment == $"{{{it.Text("name")}}}") is { } parameter)
             {
-                var name = Names.OfParameter(parameter.Text("name"));
+                var name = parameter.Text("name") is "query" ? "id" : Names.OfParameter(parameter.Text("name"));
                 _parameters.Add(new("string", name, parameter.Text("description")));
                 _request.Add($".For({name})");
             }
@@ -109,7 +124,7 @@ internal sealed class Call
     private void AddQuery(JsonNode parameter)
     {
         var key = parameter.Text("name");
-        if (key is "dc" or "praetor-agent" || OfQueryOptions.Contains(key) || _method.Lists("omit", key))
+        if (key is "dc" or "praetor-agent" || (_isQuery && OfQueryOptions.Contains(key)) || _method.Lists("omit", key))
         {
             return;
         }
@@ -120,29 +135,38 @@ internal sealed class Call
             return;
         }
 
-        var type = _models.TypeOf(parameter["schema"]!, isSent: true, Endpoint);
+        // The OpenAPI file describes these two parameters as plain strings.
+        var type = key switch
+        {
+            "ttl" => "TimeSpan",
+            "expires-at" => "DateTimeOffset",
+            _ => _models.TypeOf(parameter["schema"]!, isSent: true, Endpoint),
+        };
         var isRequired = (bool?)parameter["required"] == true || _method.Lists("require", key);
         var name = Names.OfParameter(key) + (parameter["schema"]!.Type() == "array" ? "s" : "");
         var description = parameter.Text("description");
-        _parameters.Add(
-            (isRequired, type) switch
-            {
-                (true, _) => new(type, name, description),
-                (_, "bool") => new(type, name, description, "false"),
-                _ => new($"{type}?", name, description, "null"),
-            }
-        );
-        _request.Add(
+        if (isRequired)
+        {
+            _parameters.Add(new(type, name, description));
+            var value = type is "string" or "IReadOnlyList<string>" ? $"ApiRequest.Require({name})" : name;
+            _request.Add(type is "bool" ? $".With(\"{key}\", {name} ? \"true\" : \"false\")" : Apply(value));
+        }
+        else
+        {
+            var property = Names.Pascal(name);
+            Options.Add(new(type is "bool" ? type : $"{type}?", property, description, Apply(property)));
+        }
+
+        string Apply(string value) =>
             type switch
             {
-                "string" => $".With(\"{key}\", {name})",
-                "bool" when isRequired => $".With(\"{key}\", {name} ? \"true\" : \"false\")",
-                "bool" => $".WithFlag(\"{key}\", {name})",
-                "TimeSpan" => $".WithDuration(\"{key}\", {name})",
-                "IReadOnlyList<string>" => $".WithEach(\"{key}\", {name})",
-                _ => $".WithNumber(\"{key}\", {name})",
-            }
-        );
+                "string" => $".With(\"{key}\", {value})",
+                "bool" => $".WithFlag(\"{key}\", {value})",
+                "DateTimeOffset" => $".WithTime(\"{key}\", {value})",
+                "TimeSpan" => $".WithDuration(\"{key}\", {value})",
+                "IReadOnlyList<string>" => $".WithEach(\"{key}\", {value})",
+                _ => $".WithNumber(\"{key}\", {value})",
+            };
     }
 
     private void AddBody()
@@ -163,16 +187,33 @@ internal sealed class Call
             var field = wrapped.TrimEnd('?');
             var description = OpenApi.Schema(schema.Reference()!)["properties"]![field]!.Text("description");
             var name = Names.Camel(field);
-            _parameters.Add(
-                field == wrapped ? new("string", name, description) : new("string?", name, description, "null")
-            );
-            _request.Add($".WithField(\"{field}\", {name})");
+            if (field == wrapped)
+            {
+                _parameters.Add(new("string", name, description));
+                _request.Add($".WithField(\"{field}\", ApiRequest.Require({name}))");
+            }
+            else
+            {
+                Options.Add(new("string?", field, description, $".WithField(\"{field}\", {field})"));
+                _request.Add($".WithField(\"{field}\", null)");
+            }
         }
         else
         {
-            var type = _models.TypeOf(schema, isSent: true, $"the request body of {Endpoint}");
+            var type =
+                _method.ValueOf("body")
+                ?? _models.TypeOf(
+                    schema,
+                    isSent: true,
+                    $"The input of the operation \"{_method.Operation.Text("summary")}\"."
+                );
+            _models.AddBodyType(type);
             _parameters.Add(new(type, Names.OfBody(type), "The request body. Fields that are null are not sent."));
-            _request.Add($".WithJson({Names.OfBody(type)}, {_models.JsonTypeOf(type)})");
+            _request.Add($".WithJson({Names.OfBody(type)})");
+            if (_method.Has("cas"))
+            {
+                _request.Add($".WithNumber(\"cas\", {Names.OfBody(type)}.ModifyIndex)");
+            }
         }
     }
 
@@ -183,7 +224,7 @@ internal sealed class Call
         var isAlwaysTrue = Success.Text("description").Contains("always `true`", StringComparison.OrdinalIgnoreCase);
         if (Success["content"] is null || isAlwaysTrue || _method.Has("void"))
         {
-            return ("Task", "transport.SendAsync(REQUEST,\n        cancellationToken);");
+            return ("Task", "Transport.SendAsync(REQUEST,\n        cancellationToken);");
         }
 
         if (_method.ValueOf("returns") is { } name)
@@ -194,15 +235,8 @@ internal sealed class Call
         var (type, function, decoded, then) = Result(
             schema ?? throw new InvalidOperationException($"{Endpoint} does not return JSON. Write its method by hand.")
         );
-        var json = _models.JsonTypeOf(decoded);
-        if (decoded.Contains('?'))
-        {
-            // The JSON source generator of .NET 8 drops the nullability of type arguments.
-            function += $"<{decoded}>";
-            json += "!";
-        }
-
-        var send = $"transport.{function}(REQUEST,\n        {json},\n        cancellationToken)";
+        _models.AddBodyType(function is "ListAsync" ? $"{decoded}[]" : decoded);
+        var send = $"Transport.{function}<{decoded}>(REQUEST,\n        cancellationToken)";
         send += then is null ? "" : $"\n        .SelectAsync(static it => {then})";
         return _isQuery
             ? ($"Task<QueryResult<{type}>>", $"{send};")
@@ -211,7 +245,7 @@ internal sealed class Call
 
     private (string Type, string Function, string Decoded, string? Then) Result(JsonNode schema)
     {
-        var usage = $"the response of {Endpoint}";
+        var usage = $"{Success.Text("description")} See {Endpoint}.";
         var responses = _method.Operation["responses"]!;
         if (responses["429"] is not null)
         {
@@ -239,14 +273,14 @@ internal sealed class Call
         {
             var item = type["IReadOnlyList<".Length..^1];
             return _method.Has("first")
-                ? ($"{item}?", "ListAsync", $"{item}[]", "it.FirstOrDefault()")
-                : (type, "ListAsync", $"{item}[]", null);
+                ? ($"{item}?", "ListAsync", item, "it.FirstOrDefault()")
+                : (type, "ListAsync", item, null);
         }
 
-        return mayBeAbsent || schema["anyOf"] is not null
+        return mayBeAbsent || schema["anyOf"] is not null || _method.Has("nullable")
             ? ($"{type}?", "FindAsync", type, null)
             : (type, "QueryAsync", type, null);
     }
 
-    private sealed record Parameter(string Type, string Name, string Description, string? Default = null);
+    private sealed record Parameter(string Type, string Name, string Description);
 }

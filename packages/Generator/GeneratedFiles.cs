@@ -15,7 +15,9 @@ public sealed class GeneratedFiles
         var models = new Models();
         models.AddHandWritten();
 
-        Check($"{Repository.Generated}/Clients.g.cs", WriteClients(methods, models));
+        var calls = methods.FindAll(it => !it.IsSkipped).ConvertAll(it => new Call(it, models));
+        Check($"{Repository.Generated}/Clients.g.cs", WriteClients(calls));
+        Check($"{Repository.Generated}/Options.g.cs", WriteOptions(calls));
         Check($"{Repository.Generated}/Models.g.cs", models.WriteClasses());
         Check($"{Repository.Generated}/ModelJson.g.cs", models.WriteJsonContext());
         Check(Page, Repository.Read(Page).Split(TableHeading)[0] + TableHeading + WriteTables(methods));
@@ -31,63 +33,60 @@ public sealed class GeneratedFiles
         Assert.True(Repository.Read(path) == text, $"{path} is out of date. Run eng/generate-client.sh.");
     }
 
-    private static string WriteClients(List<Method> methods, Models models)
+    private static string WriteClients(List<Call> calls)
     {
-        var code = new Code("System.Text.Json.Nodes");
-        WriteProperties(code, [.. Area.All.Where(it => it.Summary is not null)]);
-        foreach (var area in Area.All)
-        {
-            var calls = methods
-                .FindAll(it => it.Area == area && !it.IsHandWritten)
-                .ConvertAll(it => new Call(it, models));
-            if (calls.Count > 0)
-            {
-                WriteArea(code, area, calls);
-            }
-        }
-
+        var code = new Code("Praetor.Client", "System.Text.Json.Nodes");
+        var areas = Area.All.Where(it => it.Property is not "").ToList();
+        code.Gap();
+        code.Block("public partial class PraetorClient", () => areas.ForEach(WriteProperty));
+        areas.ForEach(area =>
+            WriteArea(code, area, calls.FindAll(it => it.Method.Area == area && !it.Method.IsHandWritten))
+        );
         return code.ToString();
-    }
 
-    private static void WriteProperties(Code code, List<Area> areas)
-    {
-        code.Gap();
-        code.Block("public partial interface IPraetorClient", () => areas.ForEach(Declare));
-        code.Gap();
-        code.Block("public sealed partial class PraetorClient", () => areas.ForEach(Implement));
-
-        void Declare(Area area)
+        void WriteProperty(Area area)
         {
             code.Gap();
-            code.Comment("summary", area.Summary!);
-            code.Line($"I{area.Class} {area.Property} {{ get; }}");
-        }
-
-        void Implement(Area area)
-        {
-            code.Gap();
-            code.Line(
-                $"/// <inheritdoc/>\npublic I{area.Class} {area.Property} => field ??= new {area.Class}(_transport);"
-            );
+            code.Comment("summary", area.Summary);
+            code.Line($"public virtual {area.Class} {area.Property} => field ??= new(_transport);");
         }
     }
 
     private static void WriteArea(Code code, Area area, List<Call> calls)
     {
         code.Gap();
-        if (area.Summary is not null)
+        code.Comment("summary", area.Summary);
+        code.Line("/// <remarks>Every call can fail with a <see cref=\"PraetorException\"/>.</remarks>");
+        code.Block(
+            $"public partial class {area.Class}",
+            () =>
+            {
+                code.Line(
+                    $$"""
+                    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+                    protected {{area.Class}}() { }
+
+                    internal {{area.Class}}(ApiTransport transport) => Transport = transport;
+
+                    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+                    """
+                );
+                calls.ForEach(it => it.Write(code));
+            }
+        );
+    }
+
+    private static string WriteOptions(List<Call> calls)
+    {
+        var code = new Code("Praetor.Client");
+        foreach (
+            var users in calls.Where(it => it.DeclaresOwnOptions || it.Options.Count > 0).GroupBy(it => it.OwnOptions)
+        )
         {
-            code.Comment("summary", area.Summary);
-            code.Line("/// <remarks>Every call can fail with a <see cref=\"PraetorException\"/>.</remarks>");
+            OptionsClass.Write(code, users);
         }
 
-        code.Block($"public partial interface I{area.Class}", () => calls.ForEach(it => it.WriteDeclaration(code)));
-        code.Gap();
-        var constructor = area.Summary is null ? "" : $"(ApiTransport transport) : I{area.Class}";
-        code.Block(
-            $"internal sealed partial class {area.Class}{constructor}",
-            () => calls.ForEach(it => it.WriteBody(code))
-        );
+        return code.ToString();
     }
 
     private static string WriteTables(List<Method> methods)
@@ -95,11 +94,15 @@ public sealed class GeneratedFiles
         var tables =
             from area in Area.All
             let rows = methods
-                .Where(it => it.Area == area)
+                .Where(it => it.Area == area && !it.IsSkipped)
                 .GroupBy(it => $"`{it.Verb} {it.Path}` | {it.Operation.Text("summary")}", it => $"`{it.Name}`")
                 .Select(it => $"| {it.Key} | {string.Join(", ", it)} |\n")
-            select $"\n### {(area.Property is "" ? "IPraetorClient" : area.Property)}\n\n"
+            select $"\n### {(area.Property is "" ? "PraetorClient" : area.Property)}\n\n"
                 + $"| Endpoint | Purpose | Methods |\n| --- | --- | --- |\n{string.Concat(rows)}";
-        return "\n<!-- The rest of this page is generated by eng/generate-client.sh. -->\n" + string.Concat(tables);
+        var skipped = methods.Where(it => it.IsSkipped).Select(it => $"- `{it.Verb} {it.Path}`\n");
+        return "\n<!-- The rest of this page is generated by eng/generate-client.sh. -->\n"
+            + string.Concat(tables)
+            + "\n### Endpoints without a method\n\nThese endpoints serve the web UI and the diagnostic commands, or repeat "
+            + $"another endpoint. To call one, [send a raw request](#send-a-raw-request).\n\n{string.Concat(skipped)}";
     }
 }

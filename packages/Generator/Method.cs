@@ -5,7 +5,9 @@ namespace Praetor.Packages.Generator;
 /// <summary>A method of the client: an operation, with its line of methods.txt if it has one.</summary>
 internal sealed record Method(string Verb, string Path, JsonNode Operation, string Name, string[] Options)
 {
-    public Area Area => Area.Of(Path);
+    public Area Area => ValueOf("area") is { } name ? Area.All.Single(it => it.Property == name) : Area.Of(Path);
+
+    public bool IsSkipped => Name is "-Async";
 
     public bool IsHandWritten => Has("hand");
 
@@ -35,7 +37,7 @@ internal sealed record Method(string Verb, string Path, JsonNode Operation, stri
     public bool Has(string option) => Options.Contains(option);
 
     public string? ValueOf(string option) =>
-        Options.Select(it => it.Split('=')).FirstOrDefault(it => it[0] == option)?[1];
+        Options.Select(it => it.Split('=')).FirstOrDefault(it => it[0] == option)?.ElementAtOrDefault(1);
 
     public bool Lists(string option, string item) => ValueOf(option)?.Split(',').Contains(item) ?? false;
 }

@@ -6,8 +6,44 @@ namespace Praetor.Packages.Generator;
 /// <summary>A class of the client. If a part of it is written by hand, only the missing fields are generated.</summary>
 internal sealed class Model(string name, string summary)
 {
-    // Every stored object has these fields, and the agent treats an empty value like an absent one.
-    private static readonly string[] NeverNull = ["Id", "AccessorId", "SecretId", "Name", "CreateIndex", "ModifyIndex"];
+    // The agent treats an empty value of these fields like an absent one, so they are not nullable in any class.
+    public static readonly string[] NeverNull =
+    [
+        "AccessorId",
+        "Address",
+        "CheckId",
+        "CreateIndex",
+        "Id",
+        "Meta",
+        "ModifyIndex",
+        "Name",
+        "Node",
+        "Output",
+        "Port",
+        "SecretId",
+        "ServiceId",
+        "Tags",
+    ];
+
+    // Required fields whose descriptions do not say so.
+    private static readonly string[] Required =
+    [
+        "AclAuthMethod.Name",
+        "AclAuthMethod.Type",
+        "AclPolicy.Name",
+        "AclRole.Name",
+        "CatalogNode.Node",
+        "CheckRegistration.Name",
+        "CheckUpdate.Status",
+        "Intention.DestinationName",
+        "Intention.SourceName",
+        "KeyValueEntry.Key",
+        "PreparedQuery.Service",
+        "ServiceEntry.Node",
+        "ServiceEntry.Service",
+        "ServiceInstance.Service",
+        "ServiceRegistration.Name",
+    ];
 
     private readonly string _ownSource = Repository.HandWrittenPartOf(name);
 
@@ -39,6 +75,7 @@ internal sealed class Model(string name, string summary)
 
         var parent = (Kind, IsSent) switch
         {
+            (not null, _) when _ownSource is not "" => "",
             (not null, _) => $"() : ConfigEntry(\"{Kind}\")",
             (_, true) => " : ApiObject",
             _ => "",
@@ -57,7 +94,7 @@ internal sealed class Model(string name, string summary)
 
     private void WriteField(Code code, string field, string type, JsonNode schema)
     {
-        var property = Names.Pascal(field);
+        var property = Names.GetProperty(name, field);
         code.Gap();
         code.Comment("summary", schema.Text("description"));
         if (property != field)
@@ -65,22 +102,28 @@ internal sealed class Model(string name, string summary)
             code.Line($"[JsonPropertyName(\"{field}\")]");
         }
 
-        if (IsSent && property is "CreateIndex" or "ModifyIndex")
+        var isRequired =
+            Required.Contains($"{name}.{field}")
+            || (IsSent && schema.Text("description").Contains("field is required.", StringComparison.Ordinal));
+        var isNullable = IsSent && !isRequired && !NeverNull.Contains(property) && !IsWord(type);
+        var empty = isNullable ? null : EmptyValueOf(type);
+        var modifiers = isRequired ? "public required" : "public";
+        if (IsSent && empty is "default")
         {
             code.Line("[JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]");
         }
 
-        var setter = IsSent && !_ownSource.Contains("init;", StringComparison.Ordinal) ? "set" : "init";
-        var empty = IsSent && !NeverNull.Contains(property) ? null : EmptyValueOf(type);
         code.Line(
             empty switch
             {
-                null => $"public {type}? {property} {{ get; {setter}; }}",
-                "default" => $"public {type} {property} {{ get; {setter}; }}",
-                _ => $"public {type} {property} {{ get => field ?? {empty}; {setter}; }}",
+                null when !isRequired => $"public {type}? {property} {{ get; set; }}",
+                null or "default" => $"{modifiers} {type} {property} {{ get; set; }}",
+                _ => $"{modifiers} {type} {property} {{ get => field ?? {empty}; set; }}",
             }
         );
     }
+
+    private static bool IsWord(string type) => Array.Exists(Words.All, it => it.Name == type);
 
     /// <summary>What an omitted field of a response means. Objects, times and durations have no such value.</summary>
     private static string? EmptyValueOf(string type) =>
@@ -90,6 +133,6 @@ internal sealed class Model(string name, string summary)
             "IReadOnlyList" => "[]",
             "IReadOnlyDictionary" => $"{type[1..]}.Empty",
             "bool" or "int" or "long" or "ulong" or "double" or "ReadOnlyMemory" => "default",
-            _ => null,
+            _ => IsWord(type) ? "default" : null,
         };
 }

@@ -11,13 +11,17 @@ internal sealed class Models
         "CheckResult.Interval",
         "CheckResult.Timeout",
         "QueryDnsOptions.TTL",
+        "SessionDefinition.TTL",
         "SessionEntry.TTL",
-        "StoredBackupPlan.Interval",
+        "BackupPlan.Interval",
     ];
 
     // Fields that only the agent sets, and fields that repeat another field.
     private static readonly string[] Omitted =
     [
+        "CatalogRegistration.Check",
+        "CatalogRegistration.CreateIndex",
+        "CatalogRegistration.ModifyIndex",
         "CheckDefinition.ProxyGRPC",
         "CheckDefinition.ProxyHTTP",
         "ServiceRegistration.Check",
@@ -42,19 +46,34 @@ internal sealed class Models
 
     private readonly SortedDictionary<string, Model> _models = new(StringComparer.Ordinal);
     private readonly HashSet<(string Class, string Schema, bool IsSent)> _visited = [];
-    private readonly SortedDictionary<string, string> _roots = new(StringComparer.Ordinal);
+
+    // The types that are whole request or response bodies. The first ones belong to hand-written methods.
+    private readonly SortedSet<string> _roots = new(StringComparer.Ordinal)
+    {
+        "CatalogRemoval",
+        "ChangeEvent",
+        "JsonObject[]",
+        "KeyValueEntry[]",
+        "SemaphoreState",
+        "ServiceInstance",
+        "TransactionResponse",
+        "TransactionStep[]",
+        "UnknownConfigEntry",
+    };
     private readonly List<(string Kind, string Class)> _entries = [];
 
     /// <summary>Adds the classes that only hand-written methods use.</summary>
     public void AddHandWritten()
     {
         // These two come first because they have more fields than the schemas that are merged with them.
-        Add("ServiceInstance", "NodeService", isSent: true, "");
-        Add("CheckResult", "HealthCheck", isSent: true, "");
-        Add("CatalogNode", "Node", isSent: true, "");
-        Add("ServiceRegistration", "ServiceDefinition", isSent: true, "");
-        Add("SessionDefinition", "Session", isSent: true, "");
-        Add("PreparedQuery", "PreparedQuery", isSent: true, "");
+        Add("ServiceInstance", "NodeService", isSent: true, "One instance of a service.");
+        Add("CheckResult", "HealthCheck", isSent: true, "A health check with its last result.");
+        Add("CatalogNode", "Node", isSent: true, "A node in the catalog.");
+        Add("ServiceRegistration", "ServiceDefinition", isSent: true, "An instance to register with an agent.");
+        Add("SessionDefinition", "Session", isSent: true, "A session to create.");
+        Add("PreparedQuery", "PreparedQuery", isSent: true, "A stored search for instances.");
+        Add("KeyValueEntry", "DirEntry", isSent: false, "");
+        Add("Intention", "Intention", isSent: true, "A rule for the connections from one service to another.");
         foreach (var name in OpenApi.Schema("ConfigEntry").Items("oneOf").Select(it => it.Reference()!))
         {
             var kind = OpenApi.Schema(name)["properties"]!["Kind"]!.Text("const");
@@ -62,13 +81,11 @@ internal sealed class Models
             _models[type] = new(type, $"A config entry of the kind `{kind}`.") { Kind = kind };
             _entries.Add((kind, type));
             Add(type, name, isSent: true, "");
-            JsonTypeOf(type);
+            AddBodyType(type);
         }
-
-        JsonTypeOf("UnknownConfigEntry");
     }
 
-    /// <summary>The usage is where the schema appears. The first usage of a class becomes its summary.</summary>
+    /// <summary>The usage describes where the schema appears. The first usage of a class becomes its summary.</summary>
     public string TypeOf(JsonNode schema, bool isSent, string usage)
     {
         schema = schema.FirstAlternative();
@@ -77,7 +94,7 @@ internal sealed class Models
             return Add(Names.OfClass(name), name, isSent, usage);
         }
 
-        var item = $"an item of {usage}";
+        var item = $"One item of a collection. {usage}";
         return (schema.Type(), schema.Text("format")) switch
         {
             (_, "go-duration") => "TimeSpan",
@@ -107,26 +124,13 @@ internal sealed class Models
         return schema;
     }
 
-    /// <summary>Returns the expression for the JSON metadata of a type.</summary>
-    public string JsonTypeOf(string type)
-    {
-        var name = string.Concat(type.Replace("[]", "Array").Split('<', '>', ',', '?', ' ').Select(Word));
-        _roots[name] = type;
-        return $"ModelJson.Default.{name}";
-
-        static string Word(string word) =>
-            word switch
-            {
-                "" => "",
-                "bool" => "Boolean",
-                "stringArray" or "string" => Names.Pascal(word),
-                _ => word,
-            };
-    }
+    /// <summary>Makes a type known to the JSON source generator.</summary>
+    public void AddBodyType(string type) => _roots.Add(type);
 
     public string WriteClasses()
     {
         var code = new Code(
+            "Praetor.Client.Models",
             "System.Collections.ObjectModel",
             "System.Text.Json",
             "System.Text.Json.Nodes",
@@ -137,36 +141,26 @@ internal sealed class Models
             model.Write(code);
         }
 
+        Array.ForEach(Words.All, it => it.Write(code));
+
         return code.ToString();
     }
 
     public string WriteJsonContext()
     {
-        var code = new Code(
-            "System.Text.Json.Nodes",
-            "System.Text.Json.Serialization",
-            "System.Text.Json.Serialization.Metadata"
-        );
+        var code = new Code("Praetor.Client.Models", "System.Text.Json.Nodes", "System.Text.Json.Serialization");
         code.Gap();
-        code.Line(
-            """
-            [JsonSourceGenerationOptions(
-                GenerationMode = JsonSourceGenerationMode.Metadata,
-                PropertyNameCaseInsensitive = true,
-                DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-                Converters = [typeof(DurationConverter), typeof(TimeConverter), typeof(CheckStatusConverter)]
-            )]
-            """
-        );
-        code.Line(string.Join('\n', _roots.Values.Select(it => $"[JsonSerializable(typeof({it}))]")));
-        var kinds = _entries.Select(it => $"    \"{it.Kind}\" => Default.{it.Class},\n");
+        code.Line("[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]");
+        code.Line(string.Join('\n', _roots.Select(it => $"[JsonSerializable(typeof({it}))]")));
+        var kinds = string.Concat(_entries.Select(it => $"    [\"{it.Kind}\"] = typeof({it.Class}),\n"));
+        var fields = string.Concat(Model.NeverNull.Select(it => $"    \"{it}\",\n"));
         code.Block(
             "internal sealed partial class ModelJson : JsonSerializerContext",
             () =>
-                code.Line(
-                    "public static JsonTypeInfo OfKind(string? kind) => kind switch\n"
-                        + $"{{\n{string.Concat(kinds)}    _ => Default.UnknownConfigEntry,\n}};"
-                )
+            {
+                code.Line($"public static readonly Dictionary<string, Type> Kinds = new()\n{{\n{kinds}}};\n");
+                code.Line($"public static readonly string[] NeverNull =\n[\n{fields}];");
+            }
         );
         return code.ToString();
     }
@@ -178,7 +172,7 @@ internal sealed class Models
             return type;
         }
 
-        _models.TryAdd(type, new(type, $"The type of {usage}."));
+        _models.TryAdd(type, new(type, usage));
         var model = _models[type];
         model.IsPublic = true;
         model.IsSent |= isSent;
@@ -198,7 +192,10 @@ internal sealed class Models
                 continue;
             }
 
-            var fieldType = TypeOf(value, isSent, $"`{type}.{Names.Pascal(field)}`");
+            var meaning = value.Text("description").Split(". ")[0].TrimEnd('.');
+            var fieldType =
+                Words.FindType($"{type}.{field}")
+                ?? TypeOf(value, isSent, $"{meaning}. See `{type}.{Names.Pascal(field)}`.");
             if (!model.IsHandWritten(field))
             {
                 model.Fields[field] = (Durations.Contains($"{type}.{field}") ? "TimeSpan" : fieldType, value);

@@ -14,15 +14,17 @@ internal static partial class Names
         ["AgentHealthCheck"] = "CheckResult",
         ["AgentService"] = "ServiceInstance",
         ["AutopilotConfig"] = "AutopilotConfiguration",
+        ["CheckDefinition"] = "CheckRegistration",
         ["CheckServiceNode"] = "ServiceEntry",
         ["CheckType"] = "CheckDefinition",
         ["Coordinate"] = "NodeCoordinate",
-        ["DeregisterRequest"] = "CatalogDeregisterRequest",
+
         ["DestinationConfig"] = "ServiceDestination",
         ["DirEntry"] = "KeyValueEntry",
-        ["Finding"] = "ClusterFinding",
+
         ["Gauge"] = "MetricGauge",
         ["HealthCheck"] = "CheckResult",
+        ["IssuedCert"] = "LeafCertificate",
         ["Member"] = "GossipMember",
         ["MeshConfig"] = "Mesh",
         ["Metrics"] = "AgentMetrics",
@@ -30,12 +32,12 @@ internal static partial class Names
         ["NodeService"] = "ServiceInstance",
         ["PreparedQueryExecuteResponse"] = "PreparedQueryResult",
         ["QueryFailoverOptions"] = "QueryFailover",
-        ["RegisterRequest"] = "CatalogRegisterRequest",
+        ["RegisterRequest"] = "CatalogRegistration",
         ["ServiceDefinition"] = "SidecarRegistration",
         ["ServiceName"] = "ServiceReference",
         ["ServiceNode"] = "CatalogService",
         ["Session"] = "SessionEntry",
-        ["Suspect"] = "GossipSuspect",
+        ["StoredBackupPlan"] = "BackupPlan",
         ["Upstream"] = "ProxyUpstream",
         ["Weights"] = "ServiceWeights",
     };
@@ -43,13 +45,20 @@ internal static partial class Names
     private static readonly Dictionary<string, string> Parameters = new()
     {
         ["accessor"] = "accessorId",
+        ["acquire"] = "sessionId",
+        ["release"] = "sessionId",
         ["authmethod"] = "authMethod",
         ["cas"] = "modifyIndex",
         ["compile-dc"] = "compileDatacenter",
+        ["logjson"] = "json",
+        ["loglevel"] = "level",
         ["servicename"] = "serviceName",
     };
 
     public static string OfClass(string schema) => Classes.GetValueOrDefault(schema, schema);
+
+    public static string GetProperty(string type, string field) =>
+        (type, field) is ("CatalogNode", "Node") or ("ServiceInstance", "Service") ? "Name" : Pascal(field);
 
     public static string OfParameter(string name) =>
         Parameters.GetValueOrDefault(name) ?? Camel(string.Concat(name.Split('-', '_').Select(Pascal)));

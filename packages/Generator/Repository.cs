@@ -14,7 +14,11 @@ internal static class Repository
             .Select(File.ReadAllText)
     );
 
-    public static string PathOf(string path) => Path.GetFullPath(Path.Combine(OwnFile(), "../../..", path));
+    // eng/check-client-growth.sh sets the variable, to generate the client in a copy of the repository.
+    public static string PathOf(string path) =>
+        Path.GetFullPath(
+            Path.Combine(Environment.GetEnvironmentVariable("PRAETOR_GENERATOR_ROOT") ?? $"{OwnFile()}/../../..", path)
+        );
 
     public static string Read(string path) => File.ReadAllText(PathOf(path));
 

@@ -1,12 +1,10 @@
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
-
 namespace Praetor.Client;
 
 /// <summary>
 /// The client to create once and share. With dependency injection, call <c>AddPraetorClient</c> instead.
 /// </summary>
-public sealed partial class PraetorClient : IPraetorClient, IDisposable
+/// <remarks>All members are thread-safe. They are virtual, so that a test can replace them.</remarks>
+public partial class PraetorClient : IDisposable
 {
     /// <summary>
     /// The name of the <c>Meter</c>, of the <c>ActivitySource</c>, which has a span for each request, and of the
@@ -17,54 +15,52 @@ public sealed partial class PraetorClient : IPraetorClient, IDisposable
     private readonly HttpClient? _owned;
     private readonly ApiTransport _transport;
 
+    /// <summary>Creates a client from Consul's environment variables. It does not contact the agent yet.</summary>
+    public PraetorClient()
+        : this(new PraetorClientOptions()) { }
+
     /// <summary>Creates a client with connections of its own. It does not contact the agent yet.</summary>
     /// <exception cref="ArgumentException">An address, the timeout or a file for TLS is not valid.</exception>
-    public PraetorClient(PraetorClientOptions? options = null, ILogger<PraetorClient>? logger = null)
+    public PraetorClient(PraetorClientOptions options)
     {
-        options ??= new();
+        ArgumentNullException.ThrowIfNull(options);
         _owned = new HttpClient(new ConnectionPools(options));
         ApiTransport.Configure(_owned);
-        _transport = new(() => _owned, options, logger ?? NullLogger<PraetorClient>.Instance)
-        {
-            Identity = options.Identity,
-        };
+        _transport = new(() => _owned, options) { Identity = options.Identity };
     }
 
     internal PraetorClient(ApiTransport transport) => _transport = transport;
 
-    internal TimeProvider Time => _transport.Time;
+    /// <summary>Locks, semaphores and leader election.</summary>
+    public virtual LockClient Locks => LazyInitializer.EnsureInitialized(ref field, () => new(this, _transport));
 
-    /// <inheritdoc/>
-    public IKeyValueClient KeyValue => field ??= new KeyValueClient(_transport);
+    /// <summary>Returns the ACL token that a request would send now, or null if there is none.</summary>
+    /// <exception cref="PraetorException">The token cannot be read, or the login failed.</exception>
+    public virtual Task<string?> GetCurrentTokenAsync(CancellationToken cancellationToken = default) =>
+        _transport.GetTokenAsync(cancellationToken);
 
-    /// <inheritdoc/>
-    public ICatalogClient Catalog => field ??= new CatalogClient(_transport);
-
-    /// <inheritdoc/>
-    public IHealthClient Health => field ??= new HealthClient(_transport);
-
-    /// <inheritdoc/>
-    public IAgentClient Agent => field ??= new AgentClient(_transport);
-
-    /// <inheritdoc/>
-    public ISessionClient Sessions => field ??= new SessionClient(_transport);
-
-    /// <inheritdoc/>
-    public IPreparedQueryClient PreparedQueries => field ??= new PreparedQueryClient(_transport);
-
-    /// <inheritdoc/>
-    public IConfigEntryClient ConfigEntries => field ??= new ConfigEntryClient(_transport);
-
-    /// <inheritdoc/>
-    public IIntentionClient Intentions => field ??= new IntentionClient(_transport);
-
-    /// <inheritdoc/>
-    public Task<TransactionResult> TransactAsync(
+    /// <summary>Applies all operations on keys, nodes, instances and checks, or none. <c>PUT /v1/txn</c>.</summary>
+    /// <exception cref="PraetorConflictException">An operation failed, so nothing was changed.</exception>
+    /// <exception cref="PraetorException">The call failed for another reason.</exception>
+    public virtual Task<TransactionResult> TransactAsync(
         IEnumerable<TransactionOperation> operations,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) => Transaction.ApplyAsync(_transport, operations, options, cancellationToken);
 
     /// <summary>Closes the connections. Release locks and end watches first.</summary>
-    public void Dispose() => _owned?.Dispose();
+    public void Dispose()
+    {
+        Dispose(disposing: true);
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Closes the connections if <paramref name="disposing"/> is true.</summary>
+    protected virtual void Dispose(bool disposing)
+    {
+        if (disposing)
+        {
+            _owned?.Dispose();
+        }
+    }
 }

@@ -8,8 +8,9 @@ public sealed partial class PraetorClientOptions
 {
     /// <summary>
     /// Sets the options that are not yet set from the section <c>Praetor</c>: <c>Address</c>, <c>Token</c>,
-    /// <c>TokenFile</c>, <c>Datacenter</c>, <c>Timeout</c>, <c>ConnectionLimit</c> and <c>Tls</c>. The connection
-    /// string <c>praetor</c> takes precedence over <c>Address</c>. <c>AddPraetorClient</c> calls this method for you.
+    /// <c>TokenFile</c>, <c>Login</c>, <c>Datacenter</c>, <c>Timeout</c>, <c>ConnectionLimit</c> and <c>Tls</c>. The
+    /// connection string <c>praetor</c> takes precedence over <c>Address</c>. <c>AddPraetorClient</c> calls this method
+    /// for you.
     /// </summary>
     /// <param name="configuration">The application's whole configuration.</param>
     /// <param name="clientName">A named client reads only the section <c>Praetor:Clients:NAME</c>.</param>
@@ -28,11 +29,14 @@ public sealed partial class PraetorClientOptions
             }
         }
 
-        if (Token is null && TokenFile is null)
+        if (Token is null && TokenFile is null && TokenProvider is null)
         {
             Token = Setting("Token");
             TokenFile = Setting("TokenFile");
+            Login.AuthMethod ??= Setting("Login:AuthMethod");
         }
+
+        Login.BearerTokenFile ??= Setting("Login:BearerTokenFile");
 
         Datacenter ??= Setting("Datacenter");
         Tls.CaFile ??= Setting("Tls:CaFile");
@@ -52,7 +56,9 @@ public sealed partial class PraetorClientOptions
                 return null;
             }
 
-            return T.TryParse(text, CultureInfo.InvariantCulture, out var value)
+            // .NET reads a time span without a colon as a number of days.
+            var isAmbiguous = typeof(T) == typeof(TimeSpan) && !text.Contains(':');
+            return !isAmbiguous && T.TryParse(text, CultureInfo.InvariantCulture, out var value)
                 ? value
                 : throw new FormatException($"The setting {section.Path}:{key} must be {expected}, not '{text}'.");
         }

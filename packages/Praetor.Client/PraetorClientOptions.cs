@@ -1,4 +1,6 @@
 using System.Net.Sockets;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Praetor.Client;
 
@@ -7,10 +9,9 @@ public sealed partial class PraetorClientOptions
 {
     private TimeSpan? _timeout;
     private int? _connectionLimit;
-    private TokenSource? _tokenSource;
 
     /// <summary>
-    /// The agents. When one fails the next is asked, but a write is repeated only if it was never sent. If empty:
+    /// The agents. When one fails the next is asked, but a write is repeated only if it was not applied. If empty:
     /// <c>CONSUL_HTTP_ADDR</c> with <c>CONSUL_HTTP_SSL</c>, or else <c>http://127.0.0.1:8500</c>. <c>unix:///PATH</c>
     /// must be the only one.
     /// </summary>
@@ -27,6 +28,19 @@ public sealed partial class PraetorClientOptions
     /// time.
     /// </summary>
     public string? TokenFile { get; set; }
+
+    /// <summary>
+    /// Returns the token, and takes precedence over <see cref="TokenFile"/>. It is called for each request, so it
+    /// should cache the token. It is never called concurrently, must complete within 10 seconds, and must not use this
+    /// client.
+    /// </summary>
+    public Func<CancellationToken, ValueTask<string>>? TokenProvider { get; set; }
+
+    /// <summary>The login with an auth method, which takes precedence over all other sources of a token.</summary>
+    public PraetorLoginOptions Login { get; } = new();
+
+    /// <summary>Where the client logs. Null means the factory of dependency injection, or else no log.</summary>
+    public ILoggerFactory? LoggerFactory { get; set; }
 
     /// <summary>The datacenter of calls that name none; null means the agent's.</summary>
     public string? Datacenter { get; set; }
@@ -52,8 +66,8 @@ public sealed partial class PraetorClientOptions
     }
 
     /// <summary>
-    /// The clock for timeouts, retries and leases. Null means the <c>TimeProvider</c> of dependency injection if there
-    /// is one, and otherwise the system's clock.
+    /// The clock for timeouts, retries and leases. Null means the system's clock. The <c>TimeProvider</c> of dependency
+    /// injection is not used, because a fake clock of the application's tests would stop watches and heartbeats.
     /// </summary>
     public TimeProvider? TimeProvider { get; set; }
 
@@ -62,7 +76,7 @@ public sealed partial class PraetorClientOptions
 
     /// <summary>
     /// Adjusts a handler after all other options have been applied. It is called for each of the client's three
-    /// connection pools.
+    /// connection pools, and again when a file for TLS has changed.
     /// </summary>
     public Action<SocketsHttpHandler>? ConfigureHandler { get; set; }
 
@@ -75,10 +89,7 @@ public sealed partial class PraetorClientOptions
     /// <summary>Returns <see cref="Addresses"/>, or the default address if that list is empty.</summary>
     public IReadOnlyList<Uri> GetAddresses() => Addresses.Count > 0 ? [.. Addresses] : [DefaultAddress()];
 
-    /// <summary>Returns the ACL token that a request would send now, or null if there is none.</summary>
-    /// <exception cref="PraetorDeniedException">The token file cannot be read, or is empty.</exception>
-    public Task<string?> GetTokenAsync(CancellationToken cancellationToken = default) =>
-        ResolveToken().ReadAsync(cancellationToken);
+    internal ILogger CreateLogger() => (LoggerFactory ?? NullLoggerFactory.Instance).CreateLogger<PraetorClient>();
 
     internal SocketsHttpHandler CreateHandler(int connectionsMax)
     {
@@ -113,12 +124,19 @@ public sealed partial class PraetorClientOptions
 
     internal TokenSource ResolveToken()
     {
-        TokenSource current =
-            Token is null && TokenFile is null
-                ? new(Variable("CONSUL_HTTP_TOKEN"), Variable("CONSUL_HTTP_TOKEN_FILE"))
-                : new(Token, TokenFile);
-        // The same source is kept, because it remembers a read that hangs.
-        return _tokenSource = _tokenSource is { } kept && kept.Key == current.Key ? kept : current;
+        if (Login.CreateSource() is { } login)
+        {
+            return login;
+        }
+
+        if (TokenProvider is not null)
+        {
+            return ExternalToken.FromCallback(TokenProvider);
+        }
+
+        return Token is null && TokenFile is null
+            ? TokenSource.Create(Variable("CONSUL_HTTP_TOKEN"), Variable("CONSUL_HTTP_TOKEN_FILE"))
+            : TokenSource.Create(Token, TokenFile);
     }
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancellationToken)

@@ -17,7 +17,7 @@ namespace Microsoft.Extensions.DependencyInjection;
 public static class PraetorClientServiceCollectionExtensions
 {
     /// <summary>
-    /// Adds <see cref="IPraetorClient"/> and <see cref="ILockProvider"/> as singletons. Options that the code does not
+    /// Adds <see cref="PraetorClient"/> and <see cref="LockClient"/> as singletons. Options that the code does not
     /// set come from the configuration section <c>Praetor</c>. You can call this method more than once.
     /// </summary>
     /// <returns>The builder of the client's <c>HttpClient</c>.</returns>
@@ -26,13 +26,13 @@ public static class PraetorClientServiceCollectionExtensions
         Action<PraetorClientOptions>? configure = null
     )
     {
-        services.TryAddSingleton<IPraetorClient>(provider => Create(provider, Options.Options.DefaultName));
-        services.TryAddSingleton<ILockProvider>(provider => provider.GetRequiredService<IPraetorClient>());
+        services.TryAddSingleton<PraetorClient>(provider => Create(provider, Options.Options.DefaultName));
+        services.TryAddSingleton<LockClient>(provider => provider.GetRequiredService<PraetorClient>().Locks);
         return AddHttpClient(services, Options.Options.DefaultName, configure);
     }
 
     /// <summary>
-    /// Adds <see cref="IPraetorClient"/> and <see cref="ILockProvider"/> as keyed singletons, for example for a second
+    /// Adds <see cref="PraetorClient"/> and <see cref="LockClient"/> as keyed singletons, for example for a second
     /// cluster. Inject them with <c>[FromKeyedServices(name)]</c>. Options that the code does not set come from the
     /// configuration section <c>Praetor:Clients:NAME</c>. A named client has no default address.
     /// </summary>
@@ -44,10 +44,10 @@ public static class PraetorClientServiceCollectionExtensions
     )
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        services.TryAddKeyedSingleton<IPraetorClient>(name, (provider, _) => Create(provider, name));
-        services.TryAddKeyedSingleton<ILockProvider>(
+        services.TryAddKeyedSingleton<PraetorClient>(name, (provider, _) => Create(provider, name));
+        services.TryAddKeyedSingleton<LockClient>(
             name,
-            (provider, _) => provider.GetRequiredKeyedService<IPraetorClient>(name)
+            (provider, _) => provider.GetRequiredKeyedService<PraetorClient>(name).Locks
         );
         return AddHttpClient(services, name, configure);
     }
@@ -71,7 +71,7 @@ public static class PraetorClientServiceCollectionExtensions
         options.PostConfigure<IServiceProvider>(
             (it, provider) =>
             {
-                it.TimeProvider ??= provider.GetService<TimeProvider>();
+                it.LoggerFactory ??= provider.GetService<ILoggerFactory>();
                 if (provider.GetService<IConfiguration>() is { } configuration)
                 {
                     it.Load(configuration, name);
@@ -96,9 +96,9 @@ public static class PraetorClientServiceCollectionExtensions
         }
 
         var factory = provider.GetRequiredService<IHttpClientFactory>();
-        var logger = provider.GetRequiredService<ILogger<PraetorClient>>();
+
         return new(
-            new ApiTransport(() => factory.CreateClient(HttpClientName(name)), OptionsOf(provider, name), logger)
+            new ApiTransport(() => factory.CreateClient(HttpClientName(name)), OptionsOf(provider, name))
             {
                 Metrics = new(provider.GetRequiredService<IMeterFactory>().Create(PraetorClient.Name)),
             }

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json;
 
 namespace Praetor.Client;
 
@@ -13,59 +12,40 @@ public class PraetorException(string message, Exception? innerException = null) 
     public HttpStatusCode? StatusCode { get; init; }
 
     /// <summary>
-    /// Whether the same request may succeed later: no agent responded, the status was 429 or 5xx, or the token file
-    /// is missing or empty. A write that failed in this way may have been applied.
+    /// The cause of the agent's error, or null if there was no response. Consul sends no code, so the client derives
+    /// one from the status and from well-known texts.
     /// </summary>
-    public bool IsTransient => IsOutage || this is PraetorDeniedException { InnerException: IOException };
+    public PraetorErrorCode? ErrorCode { get; init; }
 
-    /// <summary>Whether the same call may succeed at another agent.</summary>
-    internal bool IsOutage =>
-        this is PraetorUnreachableException
-        || StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
+    /// <summary>
+    /// Whether the same request is expected to succeed later: no agent responded, the error code is a temporary one,
+    /// or the token could not be obtained. A write that failed in this way may have been applied.
+    /// </summary>
+    public bool IsTransient =>
+        this
+            is PraetorUnreachableException
+                or PraetorNoLeaderException
+                or PraetorDeniedException { InnerException: not (null or UnauthorizedAccessException) }
+        || ErrorCode is { IsTemporary: true };
+
+    /// <summary>
+    /// Whether the same call may succeed at another agent. This includes errors with an unknown cause.
+    /// </summary>
+    internal bool IsOutage => this is PraetorUnreachableException || ErrorCode is { IsPermanent: false };
+
+    /// <summary>Whether the agent itself has stated that it did not apply the write.</summary>
+    internal bool IsNotApplied { get; set; }
+
+    internal bool IsMissingObject =>
+        ErrorCode == PraetorErrorCode.AclObjectNotFound
+        || (
+            StatusCode == HttpStatusCode.BadRequest
+            && Message.StartsWith("Invalid templated policy", StringComparison.Ordinal)
+        );
 
     internal bool IsTooManyConnections =>
         StatusCode == HttpStatusCode.TooManyRequests
         && Message.Contains("too many concurrent connections", StringComparison.Ordinal);
-
-    internal static PraetorException Of(HttpStatusCode status, string text)
-    {
-        return (int)status switch
-        {
-            403 => new PraetorDeniedException(text) { StatusCode = status },
-            // A transaction reports a denied operation as it reports any other that failed.
-            409 when Says("\"Permission denied") => new PraetorDeniedException(DescribeRollback(text))
-            {
-                StatusCode = status,
-            },
-            409 => new PraetorConflictException(DescribeRollback(text)) { StatusCode = status },
-            >= 500 when Says("No cluster leader") || Says("No known Consul servers") || Says("leadership lost") =>
-                new PraetorNoLeaderException(text) { StatusCode = status },
-            _ => new PraetorException(text.Length > 0 ? text : $"The agent responded with status {(int)status}.")
-            {
-                StatusCode = status,
-            },
-        };
-
-        bool Says(string part) => text.Contains(part, StringComparison.Ordinal);
-    }
-
-    /// <summary>Turns the JSON errors of a transaction into sentences. Any other text stays unchanged.</summary>
-    private static string DescribeRollback(string text)
-    {
-        try
-        {
-            using var json = JsonDocument.Parse(text);
-            var errors = json
-                .RootElement.GetProperty("Errors")
-                .EnumerateArray()
-                .Select(it => $"Operation {it.GetProperty("OpIndex")} failed: {it.GetProperty("What")}.");
-            return $"The transaction was rolled back. {string.Join(' ', errors)}";
-        }
-        catch (Exception other) when (other is JsonException or KeyNotFoundException or InvalidOperationException)
-        {
-            return text;
-        }
-    }
 }
 
 /// <summary>
@@ -80,7 +60,7 @@ public sealed class PraetorConnectionLimitException(string message, Exception? i
         + "limits.http_max_conns_per_client and the client's ConnectionLimit.";
 }
 
-/// <summary>The token is unknown, lacks a permission, or cannot be read from its file.</summary>
+/// <summary>The token is unknown, lacks a permission, or cannot be obtained from its file or callback.</summary>
 public sealed class PraetorDeniedException(string message, Exception? innerException = null)
     : PraetorException(message, innerException);
 
@@ -90,8 +70,14 @@ public sealed class PraetorDeniedException(string message, Exception? innerExcep
 public sealed class PraetorNoLeaderException(string message) : PraetorException(message);
 
 /// <summary>A transaction was rolled back, or the keys of a lock are in use for something else.</summary>
-public sealed class PraetorConflictException(string message) : PraetorException(message);
+public sealed class PraetorConflictException(string message) : PraetorException(message)
+{
+    /// <summary>The errors of a transaction by the position of the failed operation, counted from 0.</summary>
+    public IReadOnlyDictionary<int, string> FailedOperations { get; init; } = new Dictionary<int, string>();
+}
 
-/// <summary>No agent responded in time, or something else did, such as a proxy. A write may have been applied.</summary>
+/// <summary>
+/// No agent responded in time, or something else did, such as a proxy. A write may have been applied.
+/// </summary>
 public sealed class PraetorUnreachableException(string message, Exception? innerException = null)
     : PraetorException(message, innerException);

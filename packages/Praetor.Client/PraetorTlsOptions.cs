@@ -6,7 +6,8 @@ using static Praetor.Client.PraetorClientOptions;
 namespace Praetor.Client;
 
 /// <summary>
-/// How the client and an agent at <c>https://</c> recognize each other. The files are PEM, and are read once.
+/// How the client and an agent at <c>https://</c> recognize each other. The files are PEM. The client reads them
+/// again when they change.
 /// </summary>
 public sealed class PraetorTlsOptions
 {
@@ -35,6 +36,28 @@ public sealed class PraetorTlsOptions
         (CaFile ?? Variable("CONSUL_CACERT"), CertificateFile ?? Variable("CONSUL_CLIENT_CERT"), ResolveServerName());
 
     internal string? ResolveServerName() => ServerName ?? Variable("CONSUL_TLS_SERVER_NAME");
+
+    /// <summary>Returns a hash of the files' contents. Their times would miss a replaced symbolic link.</summary>
+    internal string ReadFingerprint()
+    {
+        string?[] files =
+        [
+            CaFile ?? Variable("CONSUL_CACERT"),
+            CertificateFile ?? Variable("CONSUL_CLIENT_CERT"),
+            KeyFile ?? Variable("CONSUL_CLIENT_KEY"),
+        ];
+        try
+        {
+            return string.Concat(
+                files.OfType<string>().Select(it => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(it))))
+            );
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // This counts as a change, so Apply reports the failure once.
+            return failure.Message;
+        }
+    }
 
     internal void Apply(SslClientAuthenticationOptions tls)
     {

@@ -12,6 +12,7 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
         IDisposable
 {
     private static readonly TimeSpan CopyPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StreamPause = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly Channel<Dictionary<string, string?>> _copies = Channel.CreateBounded<Dictionary<string, string?>>(
@@ -74,7 +75,7 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
         {
             return await layout.ReadAsync(client, new() { Timeout = timeout }, default).ConfigureAwait(false);
         }
-        catch (PraetorException failure) when (failure.IsTransient)
+        catch (PraetorException failure) when (failure.IsTransient || failure.ErrorCode == PraetorErrorCode.Unknown)
         {
             // Without a leader, any server still has the settings. The watch replaces them when a leader is back.
             var stale = new QueryOptions { Timeout = timeout, Consistency = Consistency.Stale };
@@ -101,22 +102,88 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
     private async Task WatchAsync(PraetorClient client)
     {
         using var owned = client;
+        while (layout.Prefix is { } prefix)
+        {
+            try
+            {
+                await StreamAsync(client, prefix).ConfigureAwait(false);
+            }
+            catch (PraetorException failure) when (failure.ErrorCode == PraetorErrorCode.UnknownMethod)
+            {
+                // The cluster has no change stream.
+                break;
+            }
+            catch (PraetorException failure)
+            {
+                Report(failure);
+                await Task.Delay(StreamPause, _stopping.Token).ConfigureAwait(false);
+                await PollAsync(client).ConfigureAwait(false);
+            }
+        }
+
         var options = new WatchOptions
         {
             // An agent that hangs is noticed only after the wait.
             Query = new() { WaitTime = TimeSpan.FromSeconds(10) },
-            ShouldRetry = failure =>
-            {
-                Report(failure);
-                return true;
-            },
+            ShouldRetry = ReportAndRetry,
         };
         await foreach (var found in client.WatchAsync(layout.ReadAsync, options, _stopping.Token).ConfigureAwait(false))
         {
-            if (Try(() => Apply(found.Value)))
+            Update(found.Value);
+        }
+    }
+
+    private async Task StreamAsync(PraetorClient client, string prefix)
+    {
+        var copy = new SortedDictionary<string, KeyValueEntry>(StringComparer.Ordinal);
+        var confirmed = 0UL;
+        var stream = client.KeyValue.StreamChangesAsync(
+            prefix,
+            new() { ShouldRetry = it => confirmed > 0 && ReportAndRetry(it) },
+            _stopping.Token
+        );
+        await foreach (var changes in stream.ConfigureAwait(false))
+        {
+            changes.ApplyTo(copy);
+            if (changes.IsReset)
             {
-                _lastError = null;
+                // A stream shows a lost permission as missing keys, and its server can be behind the settings in use.
+                var found = await layout.ReadAsync(client, new(), _stopping.Token).ConfigureAwait(false);
+                confirmed = found.Index;
+                Update(found.Value);
             }
+            else if (changes.Index >= confirmed)
+            {
+                Update([.. copy.Values]);
+            }
+        }
+    }
+
+    /// <summary>Keeps the settings current if only the stream fails, for example because a proxy blocks it.</summary>
+    private async Task PollAsync(PraetorClient client)
+    {
+        try
+        {
+            var found = await layout.ReadAsync(client, new(), _stopping.Token).ConfigureAwait(false);
+            Try(() => Apply(found.Value));
+        }
+        catch (PraetorException failure)
+        {
+            Report(failure);
+        }
+    }
+
+    private bool ReportAndRetry(PraetorException failure)
+    {
+        Report(failure);
+        return true;
+    }
+
+    private void Update(IReadOnlyList<KeyValueEntry> entries)
+    {
+        if (Try(() => Apply(entries)))
+        {
+            _lastError = null;
         }
     }
 

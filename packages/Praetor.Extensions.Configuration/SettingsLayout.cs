@@ -12,9 +12,12 @@ internal abstract class SettingsLayout
     /// <summary>Says that there are no entries, and what to do.</summary>
     public abstract string MissingMessage { get; }
 
+    /// <summary>The prefix for the change stream. One key has none, because a blocking query costs no more.</summary>
+    public virtual string? Prefix => null;
+
     /// <summary>Returns the entries that contain settings. It throws if the ACL token may not read them.</summary>
     public abstract Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
+        PraetorClient client,
         QueryOptions query,
         CancellationToken cancellationToken
     );
@@ -28,12 +31,14 @@ internal sealed class KeyPerSetting(string prefix) : SettingsLayout
 {
     public override string Description => $"the prefix {prefix}";
 
+    public override string Prefix => prefix;
+
     public override string MissingMessage =>
         $"There are no keys under {prefix}. Create one, or set Optional. If {prefix.TrimEnd('/')} is one key with a "
         + "JSON document, call AddPraetorJson instead.";
 
     public override async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
+        PraetorClient client,
         QueryOptions query,
         CancellationToken cancellationToken
     )
@@ -82,7 +87,7 @@ internal sealed class JsonInOneKey(string key) : SettingsLayout
     public override string MissingMessage => $"The key {key} does not exist. Create it, or set Optional.";
 
     public override async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
+        PraetorClient client,
         QueryOptions query,
         CancellationToken cancellationToken
     )

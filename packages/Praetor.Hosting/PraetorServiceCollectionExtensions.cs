@@ -48,7 +48,7 @@ public static class PraetorServiceCollectionExtensions
     }
 
     /// <summary>
-    /// Lets every client of <c>IHttpClientFactory</c> call <c>http://SERVICE</c>, and adds <c>IPraetorClient</c>. It
+    /// Lets every client of <c>IHttpClientFactory</c> call <c>http://SERVICE</c>, and adds <c>PraetorClient</c>. It
     /// does not register the application. The options are bound to the section <c>Praetor:Discovery</c>.
     /// </summary>
     public static IServiceCollection AddPraetorServiceDiscovery(

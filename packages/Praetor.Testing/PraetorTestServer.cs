@@ -58,7 +58,7 @@ public sealed class PraetorTestServer : IAsyncDisposable
     public Uri Address { get; }
 
     /// <summary>A client with all permissions, which is disposed with the server.</summary>
-    public IPraetorClient Client => _client;
+    public PraetorClient Client => _client;
 
     /// <summary>Null unless <see cref="PraetorTestServerOptions.EnableAcls"/> is set.</summary>
     public string? ManagementToken { get; }
@@ -177,7 +177,7 @@ public sealed class PraetorTestServer : IAsyncDisposable
     private async Task WaitForNodeAsync()
     {
         // Stale, because other reads pause for long before they look for a leader again.
-        var query = new QueryOptions { Consistency = Consistency.Stale };
+        var query = new ListChecksOptions { Consistency = Consistency.Stale };
         while (true)
         {
             try

@@ -23,6 +23,10 @@ public sealed class AgentProcess : IAsyncLifetime
 
     public string? Folder { get; init; }
 
+    public string Mode { get; init; } = "-dev";
+
+    public int? ProcessId => _process?.Id;
+
     public PraetorClient Client => field ??= new(new() { Addresses = { Address }, Token = RootToken });
 
     public async ValueTask InitializeAsync()
@@ -35,7 +39,7 @@ public sealed class AgentProcess : IAsyncLifetime
                     serf_wan = -1, dns = -1, grpc = -1 {{(IsConsul ? "" : ", grpc_tls = -1")}} }
             acl { enabled = true, default_policy = "deny", tokens { master = "{{RootToken}}", agent = "{{RootToken}}" } }
             """;
-        var process = _process = Run("agent", "-dev", "-hcl", configuration, "-hcl", Configuration);
+        var process = _process = Run("agent", Mode, "-hcl", configuration, "-hcl", Configuration);
         process.BeginOutputReadLine();
         await Eventually.TrueAsync(async () =>
             process.HasExited || (await Client.Health.ListChecksAsync()).Value.Count > 0

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 
 namespace Praetor.Packages.Tests;
 
@@ -18,10 +17,10 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
         Assert.NotNull(read.Value);
         Assert.Equal(Key, read.Value.Key);
         Assert.Equal([0, 255], read.Value.Value.ToArray());
-        Assert.False(await keys.TryPutAsync(Key, default, 0));
-        Assert.True(await keys.TryPutAsync(Key, default, read.Value.ModifyIndex));
+        Assert.False(await keys.TryPutAsync(new() { Key = Key }));
+        Assert.True(await keys.TryPutAsync(new() { Key = Key, ModifyIndex = read.Value.ModifyIndex }));
         Assert.Equal("", Assert.Single((await keys.ListAsync("odd/")).Value).GetString());
-        Assert.Contains("odd/", (await keys.ListKeysAsync("", "/")).Value);
+        Assert.Contains("odd/", (await keys.ListKeysAsync("", new() { Separator = "/" })).Value);
         await keys.DeleteTreeAsync("odd/");
         Assert.Null((await keys.GetAsync(Key)).Value);
     }
@@ -37,16 +36,56 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
     [Fact]
     public async Task Transaction_applies_all_or_nothing()
     {
-        var keys = _client.KeyValue;
-        await keys.TransactAsync([new(KeyValueVerb.Set, "txn") { Value = "1"u8.ToArray() }]);
+        await _client.TransactAsync([new KeyValueOperation(KeyValueVerb.Set, "txn") { Value = "1"u8.ToArray() }]);
         var conflict = await Assert.ThrowsAsync<PraetorConflictException>(() =>
-            keys.TransactAsync([new(KeyValueVerb.Set, "txn2"), new(KeyValueVerb.CheckNotExists, "txn")])
+            _client.TransactAsync([
+                new KeyValueOperation(KeyValueVerb.Set, "txn2"),
+                new KeyValueOperation(KeyValueVerb.CheckNotExists, "txn"),
+            ])
         );
         Assert.Matches("^The transaction was rolled back. Operation 1 failed: .*exists", conflict.Message);
-        Assert.Equal("1", Assert.Single(await keys.TransactAsync([new(KeyValueVerb.GetTree, "txn")])).GetString());
-        await Assert.ThrowsAsync<PraetorDeniedException>(() =>
-            keys.TransactAsync([new(KeyValueVerb.Delete, "txn")], new() { Token = "" })
+        Assert.Equal([1], conflict.FailedOperations.Keys);
+        Assert.Equal(
+            "1",
+            Assert
+                .Single((await _client.TransactAsync([new KeyValueOperation(KeyValueVerb.GetTree, "txn")])).Keys)
+                .GetString()
         );
+        await Assert.ThrowsAsync<PraetorDeniedException>(() =>
+            _client.TransactAsync([new KeyValueOperation(KeyValueVerb.Delete, "txn")], new() { Token = "" })
+        );
+    }
+
+    [Fact]
+    [Trait("Needs", "Consul1.9")]
+    public async Task Key_expires_and_a_conditional_write_keeps_its_expiry()
+    {
+        var keys = _client.KeyValue;
+        await Eventually.TrueAsync(async () => (await _client.Operator.GetClusterVersionAsync()).Value.Version > 0);
+        await keys.PutStringAsync("expiring", "1", new() { Ttl = TimeSpan.FromHours(1) });
+        var entry = (await keys.GetAsync("expiring")).Value!;
+        Assert.NotNull(entry.ExpiresAt);
+        Assert.True(await keys.TryPutAsync(entry));
+        Assert.Equal(entry.ExpiresAt, (await keys.GetAsync("expiring")).Value?.ExpiresAt);
+        var written = await _client.TransactAsync([
+            new KeyValueOperation(KeyValueVerb.Set, "expiring") { ExpiresAt = entry.ExpiresAt },
+        ]);
+        Assert.Equal(entry.ExpiresAt, written.Keys.Single().ExpiresAt);
+
+        await _client.TransactAsync([
+            new KeyValueOperation(KeyValueVerb.Set, "expiring") { Ttl = TimeSpan.FromSeconds(1) },
+        ]);
+        await Eventually.TrueAsync(async () => (await keys.GetAsync("expiring")).Value is null);
+    }
+
+    [Fact]
+    public async Task Blocking_health_query_of_a_healthy_cluster_is_not_outdated()
+    {
+        var found = await _client.Health.ListInstancesAsync(
+            "consul",
+            new() { Consistency = Consistency.Stale, WaitIndex = 1 }
+        );
+        Assert.False(found.IsOutdated);
     }
 
     [Fact]
@@ -79,17 +118,17 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
             }
         );
         await BecomesAsync("web", CheckStatus.Critical);
-        await _client.Agent.UpdateCheckAsync("beat", CheckStatus.Warning, "slow");
+        await _client.Agent.UpdateCheckAsync("beat", new() { Status = CheckStatus.Warning, Output = "slow" });
         await BecomesAsync("web", CheckStatus.Warning);
         Assert.Equal(
             "slow",
             Assert.Single((await _client.Health.ListChecksAsync(new() { Filter = "CheckID == beat" })).Value).Output
         );
-        Assert.Empty((await _client.Health.ListInstancesAsync("web", "v2")).Value);
-        await _client.Agent.SetMaintenanceAsync("web-1", true);
+        Assert.Empty((await _client.Health.ListInstancesAsync("web", new() { Tags = ["v2"] })).Value);
+        await _client.Agent.SetServiceMaintenanceAsync("web-1", true);
         await BecomesAsync("web", CheckStatus.Critical);
         await _client.Agent.DeregisterServiceAsync("web-1");
-        Assert.DoesNotContain("web-1", await _client.Agent.ListServicesAsync());
+        Assert.DoesNotContain("web-1", (await _client.Agent.ListServicesAsync()).Value);
     }
 
     [Fact]
@@ -102,7 +141,7 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
                 Name = "probed",
                 Checks =
                 [
-                    new() { Http = new(agent.Address, "/v1/status/leader"), Interval = interval },
+                    new() { Http = $"{agent.Address}v1/status/leader", Interval = interval },
                     new() { Tcp = agent.Address.Authority, Interval = interval },
                 ],
             }
@@ -116,8 +155,12 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
     {
         var (catalog, queries) = (_client.Catalog, _client.PreparedQueries);
         await catalog.RegisterAsync(
-            new() { Name = "far", Address = "10.0.0.9" },
-            new() { Name = "db", Tags = ["main"] }
+            new()
+            {
+                Node = "far",
+                Address = "10.0.0.9",
+                Service = new() { Name = "db", Tags = ["main"] },
+            }
         );
         Assert.Equal(["dc1"], (await catalog.ListDatacentersAsync()).Value);
         Assert.Equal(["main"], (await catalog.ListServicesAsync()).Value["db"]);
@@ -134,7 +177,7 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
             }
         );
         Assert.Equal(2, Assert.Single((await queries.ListAsync()).Value).Service.Failover?.NearestN);
-        Assert.Equal("10.0.0.9", Assert.Single((await queries.ExecuteAsync("q")).Nodes).Host);
+        Assert.Equal("10.0.0.9", Assert.Single((await queries.ExecuteAsync("q")).Value.Nodes).Host);
         await queries.UpdateAsync(
             id,
             new()
@@ -143,7 +186,7 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
                 Service = new() { Service = "db", Tags = ["!main"] },
             }
         );
-        Assert.Empty((await queries.ExecuteAsync(id)).Nodes);
+        Assert.Empty((await queries.ExecuteAsync(id)).Value.Nodes);
         await queries.DeleteAsync(id);
         Assert.Equal(
             HttpStatusCode.NotFound,
@@ -158,37 +201,21 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
     }
 
     [Fact]
-    public async Task Config_entry_is_read_changed_and_written_back()
-    {
-        const string Kind = "service-defaults";
-        var entries = _client.ConfigEntries;
-        await entries.PutAsync(
-            new JsonObject
-            {
-                ["Kind"] = Kind,
-                ["Name"] = "api",
-                ["Protocol"] = "http",
-            }
-        );
-        var entry = (await entries.GetAsync(Kind, "api")).Value;
-        Assert.NotNull(entry);
-        entry["Protocol"] = "grpc";
-        Assert.False(await entries.TryPutAsync(entry, 1));
-        Assert.True(await entries.TryPutAsync(entry, (ulong?)entry["ModifyIndex"] ?? 0));
-        Assert.Equal("grpc", (string?)Assert.Single((await entries.ListAsync(Kind)).Value)["Protocol"]);
-        await entries.DeleteAsync(Kind, "api");
-        Assert.Null((await entries.GetAsync(Kind, "api")).Value);
-    }
-
-    [Fact]
     [Trait("Needs", "Consul1.9")]
     public async Task Intention_allows_until_it_is_deleted()
     {
-        await _client.Intentions.PutAsync("a", "b", allow: true);
-        Assert.True(await _client.Intentions.IsAllowedAsync("a", "b"));
+        await _client.Intentions.PutAsync(
+            new()
+            {
+                SourceName = "a",
+                DestinationName = "b",
+                Action = IntentionAction.Allow,
+            }
+        );
+        Assert.True((await _client.Intentions.IsAllowedAsync("a", "b")).Value);
         Assert.Equal("allow", Assert.Single((await _client.Intentions.ListAsync()).Value).Action);
         await _client.Intentions.DeleteAsync("a", "b");
-        Assert.False(await _client.Intentions.IsAllowedAsync("a", "b"));
+        Assert.False((await _client.Intentions.IsAllowedAsync("a", "b")).Value);
     }
 
     [Fact]
@@ -280,12 +307,12 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
         await _client.Agent.RegisterCheckAsync(
             new()
             {
-                CheckId = "alone",
+                Id = "alone",
+                ServiceId = serviceId ?? "",
                 Name = "Disk",
                 Ttl = TimeSpan.FromHours(1),
                 Status = CheckStatus.Warning,
-            },
-            serviceId
+            }
         );
         await Eventually.TrueAsync(async () =>
             (await _client.Health.ListChecksAsync()).Value.Any(it =>
@@ -294,7 +321,7 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
         );
         await _client.Agent.DeregisterCheckAsync("alone");
         await Eventually.TrueAsync(async () =>
-            (await _client.Health.ListInstancesAsync("bare")).Value is [{ Status: CheckStatus.Passing }]
+            (await _client.Health.ListInstancesAsync("bare")).Value is [var only] && only.Status == CheckStatus.Passing
         );
         await _client.Agent.DeregisterServiceAsync("bare");
     }

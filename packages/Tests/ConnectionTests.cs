@@ -35,7 +35,7 @@ public sealed class ConnectionTests
         await agent.Client.KeyValue.PutStringAsync("color", "blue");
         await Task.WhenAll(watches).WaitAsync(Eventually.Limit);
 
-        async Task WatchAsync(IPraetorClient client)
+        async Task WatchAsync(PraetorClient client)
         {
             await foreach (var found in client.WatchKeyAsync("color"))
             {
@@ -70,10 +70,12 @@ public sealed class ConnectionTests
         await agent.InitializeAsync();
         using var client = ClientOf(agent.Address, 40);
         var leases = await Task.WhenAll(
-            Enumerable.Range(0, 30).Select(it => client.AcquireLockAsync($"{it}", Patient))
+            Enumerable.Range(0, 30).Select(it => client.Locks.AcquireAsync($"{it}", Patient))
         );
 
-        var failure = await Assert.ThrowsAsync<PraetorConnectionLimitException>(() => client.AcquireLockAsync("more"));
+        var failure = await Assert.ThrowsAsync<PraetorConnectionLimitException>(() =>
+            client.Locks.AcquireAsync("more")
+        );
         Assert.Contains("http_max_conns_per_client", failure.Message);
         await Assert.ThrowsAsync<PraetorConnectionLimitException>(async () =>
             await client.WatchKeyAsync("more").FirstAsync()
@@ -83,7 +85,7 @@ public sealed class ConnectionTests
         Assert.DoesNotContain(leases, it => it.Lost.IsCancellationRequested);
 
         await leases[0].DisposeAsync();
-        await using var next = await client.AcquireLockAsync("more");
+        await using var next = await client.Locks.AcquireAsync("more");
         await Task.WhenAll(leases.Select(it => it.DisposeAsync().AsTask()));
     }
 
@@ -97,13 +99,13 @@ public sealed class ConnectionTests
         await using var agent = new AgentProcess { Configuration = "limits { http_max_conns_per_client = 20 }" };
         await agent.InitializeAsync();
         using var client = ClientOf(agent.Address, 200);
-        var leases = new List<ILease>();
+        var leases = new List<Lease>();
         await Assert.ThrowsAsync<PraetorConnectionLimitException>(async () =>
         {
             while (leases.Count < 40)
             {
                 leases.Add(
-                    await client.AcquireLockAsync($"{leases.Count}", new() { SessionTtl = TimeSpan.FromSeconds(9) })
+                    await client.Locks.AcquireAsync($"{leases.Count}", new() { SessionTtl = TimeSpan.FromSeconds(9) })
                 );
                 await Task.Delay(TimeSpan.FromMilliseconds(200));
             }

@@ -33,12 +33,12 @@ public sealed class ConventionTests(AgentProcess agent) : ApplicationTests(agent
         builder.Services.AddPraetorClient("east");
         builder.Services.AddPraetorClient("west");
         await using var app = builder.Build();
-        await app.Services.GetRequiredService<IPraetorClient>().KeyValue.PutStringAsync("named", "1");
-        var east = app.Services.GetRequiredKeyedService<IPraetorClient>("east");
+        await app.Services.GetRequiredService<PraetorClient>().KeyValue.PutStringAsync("named", "1");
+        var east = app.Services.GetRequiredKeyedService<PraetorClient>("east");
         await Assert.ThrowsAsync<PraetorDeniedException>(() => east.KeyValue.PutStringAsync("named", "2"));
-        Assert.Same(east, app.Services.GetRequiredKeyedService<ILockProvider>("east"));
+        Assert.Same(east.Locks, app.Services.GetRequiredKeyedService<LockClient>("east"));
         var failure = Assert.Throws<InvalidOperationException>(() =>
-            app.Services.GetRequiredKeyedService<IPraetorClient>("west")
+            app.Services.GetRequiredKeyedService<PraetorClient>("west")
         );
         Assert.Contains("Praetor:Clients:west:Address", failure.Message);
     }
@@ -88,14 +88,14 @@ public sealed class ConventionTests(AgentProcess agent) : ApplicationTests(agent
         await using var app = await StartCallerAsync(it =>
         {
             it.Configuration["Praetor:Address"] = $"{gateway.Address}";
-            it.Services.AddSingleton<TimeProvider>(clock);
+            it.Services.AddPraetorClient(options => options.TimeProvider = clock);
         });
         var meters = app.Services.GetRequiredService<IMeterFactory>();
         using var lost = new MetricCollector<long>(meters, PraetorClient.Name, "praetor.client.leases.lost");
         using var requests = new MetricCollector<double>(meters, PraetorClient.Name, "praetor.client.request.duration");
         var lease = await app
-            .Services.GetRequiredService<ILockProvider>()
-            .AcquireLockAsync("clock", new() { SessionTtl = TimeSpan.FromHours(1) });
+            .Services.GetRequiredService<LockClient>()
+            .AcquireAsync("clock", new() { SessionTtl = TimeSpan.FromHours(1) });
         gateway.Fault = _ => Gateway.Answer(502, "");
 
         clock.Advance(TimeSpan.FromMinutes(59));

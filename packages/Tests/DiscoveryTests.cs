@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.ServiceDiscovery;
 
@@ -71,13 +72,17 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         foreach (var address in new[] { "http://orders", "a\uFFFDb", "localhost", "127.0.0.1", "2001:db8::1" })
         {
             await Agent.Client.Catalog.RegisterAsync(
-                new() { Name = "far", Address = "203.0.113.9" },
                 new()
                 {
-                    Name = "far",
-                    Id = address,
-                    Address = address,
-                    Port = 81,
+                    Node = "far",
+                    Address = "203.0.113.9",
+                    Service = new()
+                    {
+                        Name = "far",
+                        Id = address,
+                        Address = address,
+                        Port = 81,
+                    },
                 }
             );
         }
@@ -142,9 +147,8 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         await using var gateway = await Gateway.StartAsync(Agent);
         gateway.Fault = _ => Gateway.HangAsync;
         await using var callee = await StartAsync("there");
-        await using var caller = await StartAsync(
-            "there",
-            it => it.Configuration["Praetor:Address"] = $"{gateway.Address},{Agent.Address}"
+        await using var caller = await StartCallerAsync(it =>
+            it.Configuration["Praetor:Address"] = $"{gateway.Address},{Agent.Address}"
         );
         Assert.Equal(callee.Urls, await ResolveAsync(caller, "http://there"));
     }
@@ -154,6 +158,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
     public async Task Instances_are_kept_for_a_while_when_the_agent_returns_without_them()
     {
         await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.HasChangeStream = false;
         await using var app = await StartAsync(
             "patient",
             it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
@@ -167,6 +172,75 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         await gateway.FaultsAsync(2);
         Assert.Equal(app.Urls, await ResolveAsync(app, "http://forgotten"));
         await Eventually.TrueAsync(async () => !(await ResolveAsync(app, "http://forgotten")).SequenceEqual(app.Urls));
+    }
+
+    [Fact]
+    public async Task Discovery_leaves_an_outdated_agent_and_keeps_its_list_when_all_are_outdated()
+    {
+        await using Gateway first = await Gateway.StartAsync(Agent),
+            second = await Gateway.StartAsync(Agent);
+        first.HasChangeStream = second.HasChangeStream = false;
+        first.Fault = _ => Respond(port: 1, knowsLeader: "false");
+        second.Fault = _ => Respond(port: 2, knowsLeader: "true");
+        await using var caller = await StartCallerAsync(it =>
+            it.Configuration["Praetor:Address"] = $"{first.Address},{second.Address}"
+        );
+        await Eventually.TrueAsync(async () => await ResolveAsync(caller, "http://db") is ["http://203.0.113.1:2"]);
+
+        second.Fault = first.Fault;
+        await first.FaultsAsync(2);
+        Assert.Equal(["http://203.0.113.1:2"], await ResolveAsync(caller, "http://db"));
+
+        static RequestDelegate Respond(int port, string knowsLeader) =>
+            it =>
+            {
+                it.Response.Headers["X-Consul-KnownLeader"] = knowsLeader;
+                var json = $$"""[{"Node":{"Node":"n","Address":"203.0.113.1"},"Service":{"Port":{{port}} } }]""";
+                return Gateway.Answer(200, json, "1")(it);
+            };
+    }
+
+    [Fact]
+    public async Task Only_the_newest_copy_of_a_moved_instance_counts()
+    {
+        foreach (
+            var (port, moves, status) in new[]
+            {
+                (1, 0, "passing"),
+                (1, 1, "critical"),
+                (2, 0, "passing"),
+                (2, 1, "passing"),
+            }
+        )
+        {
+            var meta = new Dictionary<string, string> { ["praetor-run"] = $"{port}", ["praetor-moves"] = $"{moves}" };
+            await Agent.Client.Catalog.RegisterAsync(
+                new()
+                {
+                    Node = $"agent{moves}",
+                    Address = "203.0.113.1",
+                    Service = new()
+                    {
+                        Name = "moved",
+                        Id = $"{port}",
+                        Port = port,
+                        Meta = meta,
+                    },
+                    Checks =
+                    [
+                        new()
+                        {
+                            CheckId = $"{port}",
+                            ServiceId = $"{port}",
+                            Status = status,
+                        },
+                    ],
+                }
+            );
+        }
+
+        await using var caller = await StartCallerAsync();
+        Assert.Equal(["http://203.0.113.1:2"], await ResolveAsync(caller, "http://moved"));
     }
 
     /// <summary>A provider after ours, which takes part in each refresh and is dropped with ours.</summary>

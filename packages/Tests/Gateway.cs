@@ -17,6 +17,9 @@ internal sealed class Gateway : IAsyncDisposable
     /// <summary>The answer instead of the agent's; null forwards.</summary>
     public Func<HttpRequest, RequestDelegate?> Fault { get; set; } = _ => null;
 
+    /// <summary>If false, the agent appears to lack the endpoint, as Consul does.</summary>
+    public bool HasChangeStream { get; set; } = true;
+
     public static async Task<Gateway> StartAsync(AgentProcess agent, string address = "127.0.0.1")
     {
         var builder = Applications.Builder(agent);
@@ -49,6 +52,11 @@ internal sealed class Gateway : IAsyncDisposable
 
     private Task RespondAsync(HttpContext context, RequestDelegate forward)
     {
+        if (!HasChangeStream && context.Request.Path == "/v1/praetor/watch")
+        {
+            return Answer(404, "")(context);
+        }
+
         var fault = Fault(context.Request);
         Interlocked.Add(ref _faults, fault is null ? 0 : 1);
         return (fault ?? forward)(context);

@@ -117,7 +117,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         );
         var query = new QueryOptions { Filter = "Service.Proxy.Upstreams is not empty" };
         await Eventually.TrueAsync(async () =>
-            (await Agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", null, query)).Value.Count == 1
+            (await Agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", new(query))).Value.Count == 1
         );
         Assert.Equal(["http://127.0.0.1:9191"], await ResolveAsync(app, "http://billing"));
     }

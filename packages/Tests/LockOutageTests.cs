@@ -9,11 +9,11 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
         using var limit = new CancellationTokenSource();
-        await using var lease = await agent.Client.AcquireLockAsync("timed");
+        await using var lease = await agent.Client.Locks.AcquireAsync("timed");
         var before = await SessionsAsync();
         gateway.Fault = it => it.Query.ContainsKey("index") ? _ => limit.CancelAsync() : null;
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            client.AcquireLockAsync("timed", null, limit.Token)
+            client.Locks.AcquireAsync("timed", null, limit.Token)
         );
         Assert.Empty((await SessionsAsync()).Except(before));
 
@@ -28,7 +28,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         using var client = ClientOf(gateway);
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.HangAsync : null;
         var hangs = gateway.FaultsAsync(1);
-        await using var lease = await client.AcquireLockAsync("stalled");
+        await using var lease = await client.Locks.AcquireAsync("stalled");
         await hangs;
         await agent.Client.KeyValue.DeleteAsync("stalled");
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
@@ -40,7 +40,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     {
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
-        await using var lease = await client.AcquireLockAsync("cut", new() { SessionTtl = TimeSpan.FromSeconds(5) });
+        await using var lease = await client.Locks.AcquireAsync("cut", new() { SessionTtl = TimeSpan.FromSeconds(5) });
         gateway.Fault = _ => Gateway.Answer(502, "");
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
         Assert.Equal(lease.SessionId, (await agent.Client.KeyValue.GetAsync("cut")).Value?.Session);
@@ -55,7 +55,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(status, text) : null;
-        await using (var lease = await client.AcquireLockAsync("held", new() { SessionTtl = Eventually.Limit }))
+        await using (var lease = await client.Locks.AcquireAsync("held", new() { SessionTtl = Eventually.Limit }))
         {
             await gateway.FaultsAsync(2);
             Assert.False(lease.Lost.IsCancellationRequested);
@@ -63,7 +63,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
 
         gateway.Fault = _ => Gateway.Answer(status, text);
         await Assert.ThrowsAnyAsync<PraetorException>(() => client.Sessions.TryRenewAsync("any"));
-        var candidate = client.RunAsLeaderAsync("held", (_, _) => Task.CompletedTask);
+        var candidate = client.Locks.RunAsLeaderAsync("held", (_, _) => Task.CompletedTask);
         await gateway.FaultsAsync(2);
         gateway.Fault = _ => null;
         await candidate.WaitAsync(Eventually.Limit);
@@ -75,7 +75,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     {
         var file = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
         using var client = new PraetorClient(new() { Addresses = { agent.Address }, TokenFile = file });
-        var candidate = client.RunAsLeaderAsync("rotated", (_, _) => Task.CompletedTask);
+        var candidate = client.Locks.RunAsLeaderAsync("rotated", (_, _) => Task.CompletedTask);
         await File.WriteAllTextAsync(file, AgentProcess.RootToken);
         await candidate.WaitAsync(Eventually.Limit);
         File.Delete(file);
@@ -92,16 +92,16 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
             Interlocked.Add(ref writes, it.Method == "PUT" ? 1 : 0);
             return null;
         };
-        await using (await agent.Client.AcquireLockAsync("cheap"))
+        await using (await agent.Client.Locks.AcquireAsync("cheap"))
         {
-            Assert.Null(await client.TryAcquireLockAsync("cheap"));
+            Assert.Null(await client.Locks.TryAcquireAsync("cheap"));
             Assert.Equal(0, writes);
         }
 
         await Task.WhenAll(
             Enumerable
                 .Range(0, 10)
-                .Select(async _ => await (await client.AcquireLockAsync("cheap", options)).DisposeAsync())
+                .Select(async _ => await (await client.Locks.AcquireAsync("cheap", options)).DisposeAsync())
         );
         // Each creates a session, acquires, releases and destroys the session.
         Assert.Equal(40, writes);
@@ -117,10 +117,13 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await own.Client.Snapshots.SaveAsync(snapshot);
         await using var gateway = await Gateway.StartAsync(own);
         using var cutOff = ClientOf(gateway);
-        await using var held = await cutOff.AcquireLockAsync("restored", new() { SessionTtl = TimeSpan.FromHours(1) });
+        await using var held = await cutOff.Locks.AcquireAsync(
+            "restored",
+            new() { SessionTtl = TimeSpan.FromHours(1) }
+        );
         gateway.Fault = _ => Gateway.Answer(502, "");
         var options = new LockOptions { SessionTtl = TimeSpan.FromSeconds(3), LockDelay = TimeSpan.FromSeconds(8) };
-        var candidate = own.Client.AcquireLockAsync("restored", options);
+        var candidate = own.Client.Locks.AcquireAsync("restored", options);
         await Eventually.TrueAsync(async () => (await own.Client.Sessions.ListAsync()).Value.Count == 2);
 
         var time = System.Diagnostics.Stopwatch.StartNew();
@@ -135,7 +138,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
         using var stopping = new CancellationTokenSource();
-        var held = await client.AcquireLockAsync("busy", new() { SessionTtl = TimeSpan.FromSeconds(30) });
+        var held = await client.Locks.AcquireAsync("busy", new() { SessionTtl = TimeSpan.FromSeconds(30) });
         var renewals = 0;
         gateway.Fault = it =>
         {
@@ -163,7 +166,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         gateway.Fault = it =>
             it.Path == "/v1/txn" || it.Path.StartsWithSegments("/v1/session/renew") ? Gateway.HangAsync : null;
         await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
-            client.TryAcquireLockAsync("tried", new() { SessionTtl = TimeSpan.FromSeconds(1) })
+            client.Locks.TryAcquireAsync("tried", new() { SessionTtl = TimeSpan.FromSeconds(1) })
         );
     }
 
@@ -172,10 +175,10 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     {
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
-        var held = await agent.Client.AcquireLockAsync("standby");
+        var held = await agent.Client.Locks.AcquireAsync("standby");
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(502, "") : null;
         var failed = gateway.FaultsAsync(1);
-        var candidate = client.RunAsLeaderAsync("standby", (_, _) => Task.CompletedTask);
+        var candidate = client.Locks.RunAsLeaderAsync("standby", (_, _) => Task.CompletedTask);
         await failed;
         gateway.Fault = it =>
             it.Method == "GET" ? Gateway.Answer(429, "Your IP is issuing too many concurrent connections") : null;

@@ -11,11 +11,11 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     [Fact]
     public async Task Released_lock_is_free_at_once_and_has_a_higher_fencing_index()
     {
-        var first = await _client.AcquireLockAsync("one");
-        Assert.Null(await _client.TryAcquireLockAsync("one"));
+        var first = await _client.Locks.AcquireAsync("one");
+        Assert.Null(await _client.Locks.TryAcquireAsync("one"));
         Assert.Empty((await _client.Sessions.ListAsync()).Value.Single(it => it.Id == first.SessionId).NodeChecks);
         await first.DisposeAsync();
-        await using var second = await _client.TryAcquireLockAsync("one");
+        await using var second = await _client.Locks.TryAcquireAsync("one");
         Assert.True(second?.FencingIndex > first.FencingIndex);
         Assert.True(first.Lost.IsCancellationRequested);
         Assert.False(await _client.Sessions.TryRenewAsync(first.SessionId));
@@ -25,7 +25,7 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     public async Task Session_has_the_lock_delay_of_the_options()
     {
         var options = new LockOptions { SessionTtl = TimeSpan.FromHours(1), LockDelay = TimeSpan.FromSeconds(42) };
-        await using var lease = await _client.AcquireLockAsync("delayed", options);
+        await using var lease = await _client.Locks.AcquireAsync("delayed", options);
         using var http = new HttpClient { DefaultRequestHeaders = { { "X-Consul-Token", AgentProcess.RootToken } } };
         var sessions = JsonNode.Parse(await http.GetStringAsync($"{agent.Address}v1/session/info/{lease.SessionId}"));
         Assert.Equal(options.LockDelay.TotalNanoseconds, (double?)sessions?[0]?["LockDelay"]);
@@ -44,8 +44,8 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
                     {
                         await using var lease = await (
                             limit == 1
-                                ? _client.AcquireLockAsync("many")
-                                : _client.AcquireSemaphoreAsync("slots", limit)
+                                ? _client.Locks.AcquireAsync("many")
+                                : _client.Locks.AcquireSemaphoreAsync("slots", limit)
                         );
                         Assert.InRange(Interlocked.Increment(ref holders), 1, limit);
                         await _client.KeyValue.PutStringAsync("work", "done");
@@ -62,9 +62,11 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     public async Task Lock_command_respects_our_leases(int limit)
     {
         var prefix = $"shared{limit}";
-        await using var other = limit == 1 ? null : await _client.AcquireSemaphoreAsync(prefix, limit);
+        await using var other = limit == 1 ? null : await _client.Locks.AcquireSemaphoreAsync(prefix, limit);
         var lease = await (
-            limit == 1 ? _client.AcquireLockAsync($"{prefix}/.lock") : _client.AcquireSemaphoreAsync(prefix, limit)
+            limit == 1
+                ? _client.Locks.AcquireAsync($"{prefix}/.lock")
+                : _client.Locks.AcquireSemaphoreAsync(prefix, limit)
         );
         Assert.DoesNotContain("entered", await RunAsync("100ms"));
         await lease.DisposeAsync();
@@ -81,11 +83,11 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     public async Task Mistakes_are_thrown_and_not_retried()
     {
         await _client.KeyValue.PutStringAsync("plain", "data");
-        await using var slot = await _client.AcquireSemaphoreAsync("two", 2);
-        await Assert.ThrowsAsync<PraetorConflictException>(() => _client.AcquireLockAsync("plain"));
-        await Assert.ThrowsAsync<PraetorConflictException>(() => _client.AcquireSemaphoreAsync("two", 3));
+        await using var slot = await _client.Locks.AcquireSemaphoreAsync("two", 2);
+        await Assert.ThrowsAsync<PraetorConflictException>(() => _client.Locks.AcquireAsync("plain"));
+        await Assert.ThrowsAsync<PraetorConflictException>(() => _client.Locks.AcquireSemaphoreAsync("two", 3));
         await Assert.ThrowsAsync<PraetorException>(() =>
-            _client.AcquireLockAsync("ttl", new() { SessionTtl = TimeSpan.FromDays(2) }).WaitAsync(Eventually.Limit)
+            _client.Locks.AcquireAsync("ttl", new() { SessionTtl = TimeSpan.FromDays(2) }).WaitAsync(Eventually.Limit)
         );
         Assert.Equal("data", (await _client.KeyValue.GetAsync("plain")).Value?.GetString());
     }
@@ -95,11 +97,11 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     {
         var terms = new List<ulong>();
         await _client
-            .RunAsLeaderAsync(
+            .Locks.RunAsLeaderAsync(
                 "leader",
-                async (fence, lost) =>
+                async (lease, lost) =>
                 {
-                    terms.Add(fence);
+                    terms.Add(lease.FencingIndex);
                     if (terms.Count == 1)
                     {
                         var entry = await _client.KeyValue.GetAsync("leader", null, lost);
@@ -132,7 +134,7 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
             ActivityStopped = spans.Enqueue,
         };
         ActivitySource.AddActivityListener(listener);
-        await using var lease = await own.Client.AcquireLockAsync(
+        await using var lease = await own.Client.Locks.AcquireAsync(
             "kept",
             new() { SessionTtl = TimeSpan.FromSeconds(9) }
         );
@@ -152,27 +154,39 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     [Fact]
     public async Task Destroyed_session_loses_the_slot_and_it_can_be_taken_again()
     {
-        await using var lease = await _client.AcquireSemaphoreAsync("destroyed", 1);
+        await using var lease = await _client.Locks.AcquireSemaphoreAsync("destroyed", 1);
         await _client.Sessions.DestroyAsync(lease.SessionId);
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
-        await using var again = await _client.AcquireSemaphoreAsync("destroyed", 1).WaitAsync(Eventually.Limit);
+        await using var again = await _client.Locks.AcquireSemaphoreAsync("destroyed", 1).WaitAsync(Eventually.Limit);
+    }
+
+    [Fact]
+    public async Task Key_of_a_lock_is_deleted_only_while_the_lock_is_free()
+    {
+        await using (await _client.Locks.AcquireAsync("tidy"))
+        {
+            Assert.False(await _client.Locks.TryDeleteAsync("tidy"));
+        }
+
+        Assert.True(await _client.Locks.TryDeleteAsync("tidy"));
+        Assert.Null((await _client.KeyValue.GetAsync("tidy")).Value);
     }
 
     [Fact]
     public async Task Semaphore_without_holders_takes_a_new_limit()
     {
-        await (await _client.AcquireSemaphoreAsync("resized", 2)).DisposeAsync();
-        await using var lease = await _client.AcquireSemaphoreAsync("resized", 3);
+        await (await _client.Locks.AcquireSemaphoreAsync("resized", 2)).DisposeAsync();
+        await using var lease = await _client.Locks.AcquireSemaphoreAsync("resized", 3);
     }
 
     [Fact]
     public async Task Key_that_another_client_locks_without_flags_is_a_lock()
     {
         var session = await _client.Sessions.CreateAsync(new());
-        await _client.KeyValue.TransactAsync([new(KeyValueVerb.Lock, "recipe") { Session = session }]);
-        Assert.Null(await _client.TryAcquireLockAsync("recipe"));
-        await _client.KeyValue.TransactAsync([new(KeyValueVerb.Unlock, "recipe") { Session = session }]);
-        await using var lease = await _client.TryAcquireLockAsync("recipe");
+        await _client.TransactAsync([new KeyValueOperation(KeyValueVerb.Lock, "recipe") { Session = session }]);
+        Assert.Null(await _client.Locks.TryAcquireAsync("recipe"));
+        await _client.TransactAsync([new KeyValueOperation(KeyValueVerb.Unlock, "recipe") { Session = session }]);
+        await using var lease = await _client.Locks.TryAcquireAsync("recipe");
         Assert.NotNull(lease);
     }
 }

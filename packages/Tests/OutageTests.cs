@@ -47,6 +47,31 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
         await client.KeyValue.PutStringAsync("stays", "2");
     }
 
+    [Theory]
+    [InlineData("no-leader", true, true)]
+    [InlineData("interrupted", true, false)]
+    [InlineData("invalid", false, false)]
+    [InlineData("from-the-future", false, false)]
+    public async Task Error_code_decides_whether_a_write_is_transient_and_goes_to_the_next_agent(
+        string code,
+        bool isTransient,
+        bool isRepeated
+    )
+    {
+        await using var failing = await ServeAsync(it =>
+        {
+            it.Response.Headers["X-Praetor-Error"] = code;
+            return Gateway.Answer(500, "failed")(it);
+        });
+        using var client = ClientOf(new(failing.Urls.Single()), agent.Address);
+
+        Assert.Equal(isRepeated, await Record.ExceptionAsync(() => client.KeyValue.DeleteAsync("coded")) is null);
+        var failure = await Assert.ThrowsAnyAsync<PraetorException>(() =>
+            client.KeyValue.DeleteAsync("coded", new() { AgentAddress = new(failing.Urls.Single()) })
+        );
+        Assert.Equal((code, isTransient), ($"{failure.ErrorCode}", failure.IsTransient));
+    }
+
     [Fact]
     public async Task Timeout_differs_from_cancellation()
     {
@@ -160,7 +185,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
         Assert.Empty(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(PraetorClient.Name).DefaultRequestHeaders
         );
-        Assert.Single((await provider.GetRequiredService<IPraetorClient>().Catalog.ListDatacentersAsync()).Value);
+        Assert.Single((await provider.GetRequiredService<PraetorClient>().Catalog.ListDatacentersAsync()).Value);
     }
 
     private static PraetorClient ClientOf(params Uri[] addresses)

@@ -29,7 +29,8 @@ public sealed class PermissionTests(AgentProcess agent) : ApplicationTests(agent
         await Agent.Client.Acl.DeleteTokenAsync(first.AccessorId);
         isHealthy = false;
         await Eventually.TrueAsync(async () =>
-            (await Agent.Client.Health.ListInstancesAsync("rotated")).Value is [{ Status: CheckStatus.Warning }]
+            (await Agent.Client.Health.ListInstancesAsync("rotated")).Value is [var only]
+            && only.Status == CheckStatus.Warning
         );
         File.Delete(file);
     }
@@ -108,7 +109,7 @@ public sealed class PermissionTests(AgentProcess agent) : ApplicationTests(agent
             return null;
         };
         using var client = new PraetorClient(new() { Addresses = { gateway.Address }, Token = permissions.Token });
-        var candidate = client.RunAsLeaderAsync("policy/leader", (_, _) => Task.CompletedTask);
+        var candidate = client.Locks.RunAsLeaderAsync("policy/leader", (_, _) => Task.CompletedTask);
         await Eventually.TrueAsync(() => reads >= 3 || candidate.IsCompleted);
         Assert.False(candidate.IsCompleted);
         await permissions.ChangeAsync(Rules);

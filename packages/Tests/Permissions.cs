@@ -1,7 +1,7 @@
 namespace Praetor.Packages.Tests;
 
 /// <summary>An ACL policy with a token, which a test can change.</summary>
-internal sealed class Permissions(IPraetorClient root, AclPolicy policy)
+internal sealed class Permissions(PraetorClient root, AclPolicy policy)
 {
     public const string Discovery = """
         service_prefix "" { policy = "read" }

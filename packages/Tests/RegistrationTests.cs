@@ -99,7 +99,8 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
         );
         await Agent.Client.Agent.DeregisterServiceAsync($"removed-127.0.0.1-{new Uri(app.Urls.Single()).Port}");
         await Eventually.TrueAsync(async () =>
-            (await Agent.Client.Health.ListInstancesAsync("removed")).Value is [{ Status: CheckStatus.Passing }]
+            (await Agent.Client.Health.ListInstancesAsync("removed")).Value is [var only]
+            && only.Status == CheckStatus.Passing
         );
     }
 
@@ -110,7 +111,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
         await using var next = await StartAsync("same", Configure);
         await RespondsAsync(next, "http://same", next);
         await old.StopAsync();
-        Assert.Contains("same", await Agent.Client.Agent.ListServicesAsync());
+        Assert.Contains("same", (await Agent.Client.Agent.ListServicesAsync()).Value);
 
         static void Configure(IHostApplicationBuilder builder)
         {
@@ -159,7 +160,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
             it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
         );
         await app.StopAsync();
-        Assert.DoesNotContain((await Agent.Client.Agent.ListServicesAsync()).Values, it => it.Name == "blind");
+        Assert.DoesNotContain((await Agent.Client.Agent.ListServicesAsync()).Value.Values, it => it.Name == "blind");
     }
 
     // eng/test.sh gives the loopback interface the network 192.0.2.0/24, in which this host's address is 192.0.2.1.

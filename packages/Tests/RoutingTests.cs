@@ -75,7 +75,7 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
         var (clock, attempts) = (new FakeTimeProvider(), 0);
         await Eventually.TrueAsync(async () => await CountAsync("crashed") == 2);
         await using var caller = await StartCallerAsync(it =>
-            it.Services.AddSingleton<TimeProvider>(clock)
+            it.Services.Configure<PraetorClientOptions>(options => options.TimeProvider = clock)
                 .AddHttpClient("")
                 .ConfigurePrimaryHttpMessageHandler(() => new Counting(() => attempts++))
         );

@@ -6,7 +6,7 @@ namespace Praetor.Packages.Tests;
 
 public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProcess>, IDisposable
 {
-    private readonly IKeyValueClient _keys = agent.Client.KeyValue;
+    private readonly KeyValueClient _keys = agent.Client.KeyValue;
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
     private readonly ConcurrentQueue<Exception> _errors = new();
 
@@ -83,11 +83,10 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     [Fact]
     public async Task Settings_stay_when_the_token_loses_its_rights()
     {
-        var token = Path.Combine(_folder.FullName, "token");
-        await File.WriteAllTextAsync(token, AgentProcess.RootToken);
+        var permissions = await Permissions.CreateAsync(agent, """key_prefix "kept/" { policy = "read" }""");
         await _keys.PutStringAsync("kept/Size", "5");
-        using var settings = Load("kept", it => it.Client.TokenFile = token);
-        await File.WriteAllTextAsync(token, "anonymous");
+        using var settings = Load("kept", it => it.Client.Token = permissions.Token);
+        await permissions.ChangeAsync("");
         await Eventually.TrueAsync(async () =>
         {
             await _keys.PutStringAsync("kept/Other", $"{Guid.NewGuid()}");
@@ -102,6 +101,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     public async Task Watch_continues_after_a_malformed_response(string response)
     {
         await using var gateway = await Gateway.StartAsync(agent);
+        gateway.HasChangeStream = false;
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(200, response, "2") : null;
         await _keys.PutStringAsync("nonsense/Size", "5");
         using var settings = Load("nonsense", it => it.Client.Addresses[0] = gateway.Address);

@@ -10,7 +10,7 @@ namespace Praetor.Packages.Tests;
 /// <summary>An application either starts with its settings, or does not start.</summary>
 public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProcess>
 {
-    private readonly IKeyValueClient _keys = agent.Client.KeyValue;
+    private readonly KeyValueClient _keys = agent.Client.KeyValue;
 
     [Fact]
     public async Task Missing_settings_or_a_missing_agent_fail_the_start_unless_the_source_is_optional()
@@ -120,7 +120,7 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
             directory.Delete(recursive: true);
         }
 
-        await Eventually.TrueAsync(async () => await first.Client.Status.GetLeaderAsync() is "");
+        await Eventually.TrueAsync(async () => (await first.Client.Status.GetLeaderAsync()).Value is "");
         using var settings = Load(first, it => it.AddPraetor("quorum", source => source.OnError = _ => { }));
         Assert.Equal("5", settings["Size"]);
     }

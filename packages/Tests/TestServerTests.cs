@@ -14,7 +14,7 @@ public sealed class TestServerTests
                 .Select(async _ =>
                 {
                     await using var server = await PraetorTestServer.StartAsync();
-                    Assert.True(await server.Client.KeyValue.TryPutAsync("first", default, 0));
+                    Assert.True(await server.Client.KeyValue.TryPutAsync(new() { Key = "first" }));
                     Assert.NotEmpty(await server.Client.Sessions.CreateAsync(new()));
                 })
         );

@@ -21,7 +21,7 @@ public sealed class PackageTests
             it.UseSetting("Praetor:Address", $"{agent.Address}").UseContentRoot(AppContext.BaseDirectory)
         );
         Assert.StartsWith("90 EUR", await app.CreateClient().GetStringAsync("/quote"));
-        Assert.Empty(await agent.Client.Agent.ListServicesAsync());
+        Assert.Empty((await agent.Client.Agent.ListServicesAsync()).Value);
     }
 
     [Theory]

@@ -95,7 +95,7 @@ public sealed class ShopTests
 
         await agent.InitializeAsync();
         await agent.Client.KeyValue.PutStringAsync("shop/Prices/Discount", "20");
-        await Eventually.TrueAsync(async () => (await agent.Client.Agent.ListServicesAsync()).Count == 3);
+        await Eventually.TrueAsync(async () => (await agent.Client.Agent.ListServicesAsync()).Value.Count == 3);
         await QuotesAsync(front, 80, orders);
         await Eventually.TrueAsync(async () => await worker.GetAsync() == "leader");
     }

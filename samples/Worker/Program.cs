@@ -8,19 +8,19 @@ var app = builder.Build();
 app.MapGet("/", (Invoicing invoicing) => invoicing.Role);
 app.Run();
 
-internal sealed class Invoicing(IPraetorClient praetor) : BackgroundService
+internal sealed class Invoicing(LockClient locks) : BackgroundService
 {
     public string Role { get; private set; } = "standby";
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        praetor.RunAsLeaderAsync("locks/invoicing", LeadAsync, cancellationToken: stoppingToken);
+        locks.RunAsLeaderAsync("locks/invoicing", LeadAsync, cancellationToken: stoppingToken);
 
-    private async Task LeadAsync(ulong fencingIndex, CancellationToken lost)
+    private async Task LeadAsync(Lease lease, CancellationToken lost)
     {
         Role = "leader";
         try
         {
-            // Work that only one process may do belongs here.
+            // Work that only one process may do belongs here. Check lease.IsHeld before each action.
             await Task.Delay(Timeout.Infinite, lost);
         }
         finally

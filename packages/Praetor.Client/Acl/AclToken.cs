@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 
-namespace Praetor.Client;
+namespace Praetor.Client.Models;
 
 /// <summary>An ACL token, with its secret and with the policies, roles and identities that it is linked to.</summary>
 public sealed partial class AclToken

@@ -1,148 +1,60 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 
 namespace Praetor.Client;
 
-internal sealed partial class AgentClient(ApiTransport transport) : IAgentClient
+public partial class AgentClient
 {
-    public Task<IReadOnlyDictionary<string, ServiceInstance>> ListServicesAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ReadAsync(
-            new ApiRequest(HttpMethod.Get, "agent/services", options),
-            ApiJson.Default.IReadOnlyDictionaryStringServiceInstance,
-            cancellationToken
-        );
-
-    public async Task<QueryResult<ServiceInstance?>> GetServiceAsync(
-        string serviceId,
-        QueryOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>
+    /// Reads an instance of this agent. The value of the result is null if the agent has no such instance. The index
+    /// of the result is a hash of the instance, so it does not always increase. <c>GET /v1/agent/service/{id}</c>.
+    /// </summary>
+    public virtual async Task<QueryResult<ServiceInstance?>> GetServiceAsync(
+        string id,
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
     )
     {
-        var request = new ApiRequest(HttpMethod.Get, "agent/service/", options).For(serviceId).OrNotFound();
-        var found = await transport
-            .FindAsync(request with { IndexIsHash = true }, ApiJson.Default.ServiceInstance, cancellationToken)
+        var request = new ApiRequest(HttpMethod.Get, "agent/service/", options).For(id).OrNotFound();
+        var found = await Transport
+            .FindAsync<ServiceInstance>(request with { IndexIsHash = true }, cancellationToken)
             .ConfigureAwait(false);
-        return ulong.TryParse(
+        var hasHash = ulong.TryParse(
             found.Value?.ContentHash,
             NumberStyles.HexNumber,
             CultureInfo.InvariantCulture,
             out var hash
-        )
-            ? found with
-            {
-                Index = hash,
-            }
-            : found;
+        );
+        return hasHash ? found with { Index = hash } : found;
     }
 
-    public Task RegisterServiceAsync(
-        ServiceRegistration service,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    )
-    {
-        if (service is { HasConnect: true, SidecarUpstreams: not null })
-        {
-            throw new ArgumentException("Set either Connect or SidecarUpstreams, but not both.", nameof(service));
-        }
-
-        return transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/register", options)
-                .WithFlag("replace-existing-checks", service.ReplaceExistingChecks)
-                .WithJson(service, ApiJson.Default.ServiceRegistration),
-            cancellationToken
-        );
-    }
-
-    public Task DeregisterServiceAsync(
-        string serviceId,
-        RequestOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>
+    /// Yields each new log line of the agent until you stop the enumeration. The timeout applies only until the agent
+    /// begins to respond. <c>GET /v1/agent/monitor</c>.
+    /// </summary>
+    public virtual IAsyncEnumerable<string> StreamLogsAsync(
+        StreamLogsOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/deregister/", options).For(serviceId),
-            cancellationToken
-        );
-
-    public Task SetMaintenanceAsync(
-        string serviceId,
-        bool enable,
-        string? reason,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/maintenance/", options)
-                .For(serviceId)
-                .With("enable", enable ? "true" : "false")
-                .With("reason", reason),
-            cancellationToken
-        );
-
-    public Task RegisterCheckAsync(
-        CheckDefinition check,
-        string? serviceId,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    )
-    {
-        var body =
-            JsonSerializer.SerializeToNode(check, ApiJson.Default.CheckDefinition)?.AsObject()
-            ?? throw new ArgumentNullException(nameof(check));
-        // This endpoint has another name for the ID.
-        body.Remove(nameof(check.CheckId));
-        (body["ID"], body["ServiceID"]) = (check.CheckId, serviceId);
-        return transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/register", options).WithJson(body, ApiJson.Default.JsonObject),
-            cancellationToken
-        );
-    }
-
-    public Task DeregisterCheckAsync(string checkId, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/deregister/", options).For(checkId),
-            cancellationToken
-        );
-
-    public Task UpdateCheckAsync(
-        string checkId,
-        CheckStatus status,
-        string? output,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/update/", options)
-                .For(checkId)
-                .WithJson(new(status, output), ApiJson.Default.CheckUpdate),
-            cancellationToken
-        );
-
-    public IAsyncEnumerable<string> StreamLogsAsync(
-        string? level,
-        bool json,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.StreamAsync(
-            new ApiRequest(HttpMethod.Get, "agent/monitor", options).With("loglevel", level).WithFlag("logjson", json),
+        Transport.StreamAsync(
+            new ApiRequest(HttpMethod.Get, "agent/monitor", options),
             static bytes => bytes.Span.IndexOf((byte)'\n') + 1,
             static line => Encoding.UTF8.GetString(line.Span).TrimEnd(),
             cancellationToken
         );
 
-    public IAsyncEnumerable<AgentMetrics> StreamMetricsAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>
+    /// Yields the agent's metrics at the end of each interval until you stop the enumeration. The timeout applies only
+    /// until the agent begins to respond. <c>GET /v1/agent/metrics/stream</c>.
+    /// </summary>
+    public virtual IAsyncEnumerable<AgentMetrics> StreamMetricsAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.StreamAsync(
+        Transport.StreamAsync(
             new ApiRequest(HttpMethod.Get, "agent/metrics/stream", options),
             ApiStreams.LengthOfJson,
-            static json => ApiJson.Decode(json.Span, ModelJson.Default.AgentMetrics),
+            static json => ApiJson.Decode<AgentMetrics>(json.Span),
             cancellationToken
         );
 }

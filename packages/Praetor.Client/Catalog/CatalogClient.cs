@@ -1,83 +1,56 @@
+using System.Text.Json.Serialization;
+
 namespace Praetor.Client;
 
-internal sealed partial class CatalogClient(ApiTransport transport) : ICatalogClient
+// Without an ID, the endpoint removes the whole node. Separate methods keep a missing ID from having that effect.
+public partial class CatalogClient
 {
-    public Task<QueryResult<IReadOnlyList<string>>> ListDatacentersAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "catalog/datacenters", options),
-            ApiJson.Default.StringArray,
-            cancellationToken
-        );
+    /// <summary>Removes a node with its services and checks. <c>PUT /v1/catalog/deregister</c>.</summary>
+    public virtual Task DeregisterNodeAsync(
+        string node,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => DeregisterAsync(new(ApiRequest.Require(node)), options, cancellationToken);
 
-    public Task<QueryResult<IReadOnlyList<CatalogNode>>> ListNodesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "catalog/nodes", options),
-            ApiJson.Default.CatalogNodeArray,
-            cancellationToken
-        );
-
-    public async Task<QueryResult<IReadOnlyDictionary<string, string[]>>> ListServicesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    )
-    {
-        var response = await transport
-            .SendAsync(new ApiRequest(HttpMethod.Get, "catalog/services", options), cancellationToken)
-            .ConfigureAwait(false);
-        return response.With(ApiJson.Decode(response.Value, ApiJson.Default.IReadOnlyDictionaryStringStringArray));
-    }
-
-    public Task RegisterAsync(
-        CatalogNode node,
-        ServiceInstance service,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        ApplyRegistrationAsync(
-            new()
-            {
-                Id = node.Id,
-                Node = node.Name,
-                Address = node.Address,
-                TaggedAddresses = node.TaggedAddresses,
-                NodeMeta = node.Meta,
-                Locality = node.Locality,
-                Service = service,
-            },
-            options,
-            cancellationToken
-        );
-
-    public Task DeregisterServiceAsync(
+    /// <summary>Removes one instance with its checks from a node. <c>PUT /v1/catalog/deregister</c>.</summary>
+    public virtual Task DeregisterServiceAsync(
         string node,
         string serviceId,
-        RequestOptions? options,
-        CancellationToken cancellationToken
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
     )
     {
-        // Without an ID the endpoint removes the whole node.
         ArgumentException.ThrowIfNullOrEmpty(serviceId);
-        return transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/deregister", options).WithJson(
-                new(node, serviceId),
-                ApiJson.Default.CatalogRemoval
-            ),
-            cancellationToken
-        );
+        return DeregisterAsync(new(ApiRequest.Require(node), ServiceId: serviceId), options, cancellationToken);
     }
 
-    public Task DeregisterNodeAsync(string node, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/deregister", options).WithJson(
-                new(node, null),
-                ApiJson.Default.CatalogRemoval
-            ),
-            cancellationToken
-        );
+    /// <summary>Removes one check from a node. <c>PUT /v1/catalog/deregister</c>.</summary>
+    public virtual Task DeregisterCheckAsync(
+        string node,
+        string checkId,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        ArgumentException.ThrowIfNullOrEmpty(checkId);
+        return DeregisterAsync(new(ApiRequest.Require(node), CheckId: checkId), options, cancellationToken);
+    }
+
+    private async Task DeregisterAsync(
+        CatalogRemoval removal,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        await Transport
+            .SendAsync(
+                new ApiRequest(HttpMethod.Put, "catalog/deregister", options).WithJson(removal),
+                cancellationToken
+            )
+            .ConfigureAwait(false);
 }
+
+internal sealed record CatalogRemoval(
+    string Node,
+    [property: JsonPropertyName("ServiceID")] string? ServiceId = null,
+    [property: JsonPropertyName("CheckID")] string? CheckId = null
+);

@@ -4,82 +4,74 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.Client;
 
-public partial interface IPraetorClient
+public partial class PraetorClient
 {
     /// <summary>ACL tokens, policies, roles, auth methods and login.</summary>
-    IAclClient Acl { get; }
+    public virtual AclClient Acl => field ??= new(_transport);
+
+    /// <summary>The services, checks and state of one agent. These calls do not fail over.</summary>
+    public virtual AgentClient Agent => field ??= new(_transport);
 
     /// <summary>The certificate authority of the mesh.</summary>
-    ICAClient CA { get; }
+    public virtual CAClient CA => field ??= new(_transport);
+
+    /// <summary>The nodes and services that the servers know.</summary>
+    public virtual CatalogClient Catalog => field ??= new(_transport);
+
+    /// <summary>The config entries of the service mesh.</summary>
+    public virtual ConfigEntryClient ConfigEntries => field ??= new(_transport);
 
     /// <summary>Network coordinates, which estimate round-trip times.</summary>
-    ICoordinateClient Coordinates { get; }
-
-    /// <summary>The problems and the load of a Praetor cluster.</summary>
-    IDiagnosticsClient Diagnostics { get; }
+    public virtual CoordinateClient Coordinates => field ??= new(_transport);
 
     /// <summary>User events, which gossip delivers to the agents.</summary>
-    IEventClient Events { get; }
+    public virtual EventClient Events => field ??= new(_transport);
+
+    /// <summary>The instances of services, with the results of their checks.</summary>
+    public virtual HealthClient Health => field ??= new(_transport);
+
+    /// <summary>Which service of the mesh may connect to which.</summary>
+    public virtual IntentionClient Intentions => field ??= new(_transport);
 
     /// <summary>The history of changes in a Praetor cluster.</summary>
-    IJournalClient Journal { get; }
+    public virtual JournalClient Journal => field ??= new(_transport);
 
-    /// <summary>The discovery chains, proxies and topology of the service mesh.</summary>
-    IMeshClient Mesh { get; }
+    /// <summary>The key/value (KV) store. A key has no leading slash.</summary>
+    public virtual KeyValueClient KeyValue => field ??= new(_transport);
 
-    /// <summary>Raft peers, autopilot, gossip keys and usage.</summary>
-    IOperatorClient Operator { get; }
+    /// <summary>The discovery chains of the service mesh.</summary>
+    public virtual MeshClient Mesh => field ??= new(_transport);
+
+    /// <summary>Raft peers, autopilot, gossip keys, usage and the cluster version.</summary>
+    public virtual OperatorClient Operator => field ??= new(_transport);
 
     /// <summary>Cluster peerings and the services that they share.</summary>
-    IPeeringClient Peerings { get; }
+    public virtual PeeringClient Peerings => field ??= new(_transport);
+
+    /// <summary>Stored searches for healthy instances.</summary>
+    public virtual PreparedQueryClient PreparedQueries => field ??= new(_transport);
+
+    /// <summary>Sessions, which hold locks. <c>LockClient</c> creates and renews its own.</summary>
+    public virtual SessionClient Sessions => field ??= new(_transport);
 
     /// <summary>Snapshots and scheduled backups.</summary>
-    ISnapshotClient Snapshots { get; }
+    public virtual SnapshotClient Snapshots => field ??= new(_transport);
 
     /// <summary>The addresses of the leader and of the other Raft peers.</summary>
-    IStatusClient Status { get; }
-}
-
-public sealed partial class PraetorClient
-{
-    /// <inheritdoc/>
-    public IAclClient Acl => field ??= new AclClient(_transport);
-
-    /// <inheritdoc/>
-    public ICAClient CA => field ??= new CAClient(_transport);
-
-    /// <inheritdoc/>
-    public ICoordinateClient Coordinates => field ??= new CoordinateClient(_transport);
-
-    /// <inheritdoc/>
-    public IDiagnosticsClient Diagnostics => field ??= new DiagnosticsClient(_transport);
-
-    /// <inheritdoc/>
-    public IEventClient Events => field ??= new EventClient(_transport);
-
-    /// <inheritdoc/>
-    public IJournalClient Journal => field ??= new JournalClient(_transport);
-
-    /// <inheritdoc/>
-    public IMeshClient Mesh => field ??= new MeshClient(_transport);
-
-    /// <inheritdoc/>
-    public IOperatorClient Operator => field ??= new OperatorClient(_transport);
-
-    /// <inheritdoc/>
-    public IPeeringClient Peerings => field ??= new PeeringClient(_transport);
-
-    /// <inheritdoc/>
-    public ISnapshotClient Snapshots => field ??= new SnapshotClient(_transport);
-
-    /// <inheritdoc/>
-    public IStatusClient Status => field ??= new StatusClient(_transport);
+    public virtual StatusClient Status => field ??= new(_transport);
 }
 
 /// <summary>ACL tokens, policies, roles, auth methods and login.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IAclClient
+public partial class AclClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected AclClient() { }
+
+    internal AclClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Defines how the servers verify the credentials of another system. A login also needs a matching binding rule.
     /// <c>PUT /v1/acl/auth-method</c>.
@@ -87,21 +79,31 @@ public partial interface IAclClient
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="method">The request body. Fields that are null are not sent.</param>
     /// <returns>The new auth method.</returns>
-    Task<AclAuthMethod> CreateAuthMethodAsync(
+    public virtual Task<AclAuthMethod> CreateAuthMethodAsync(
         AclAuthMethod method,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclAuthMethod>(
+            new ApiRequest(HttpMethod.Put, "acl/auth-method", options)
+                .WithJson(method),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Returns the auth method with the given name. <c>GET /v1/acl/auth-method/{name}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="name">The name of the auth method.</param>
     /// <returns>The auth method. Null if it does not exist.</returns>
-    Task<QueryResult<AclAuthMethod?>> GetAuthMethodAsync(
+    public virtual Task<QueryResult<AclAuthMethod?>> GetAuthMethodAsync(
         string name,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclAuthMethod>(
+            new ApiRequest(HttpMethod.Get, "acl/auth-method/", options)
+                .For(name)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the whole auth method. Send all fields that you want to keep. <c>PUT /v1/acl/auth-method/{name}</c>.
@@ -110,12 +112,18 @@ public partial interface IAclClient
     /// <param name="name">The name of the auth method.</param>
     /// <param name="method">The request body. Fields that are null are not sent.</param>
     /// <returns>The updated auth method.</returns>
-    Task<AclAuthMethod> UpdateAuthMethodAsync(
+    public virtual Task<AclAuthMethod> UpdateAuthMethodAsync(
         string name,
         AclAuthMethod method,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclAuthMethod>(
+            new ApiRequest(HttpMethod.Put, "acl/auth-method/", options)
+                .For(name)
+                .WithJson(method),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Deletes the auth method. Its binding rules and the tokens from its logins are deleted too. <c>DELETE
@@ -123,19 +131,26 @@ public partial interface IAclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="name">The name of the auth method.</param>
-    Task DeleteAuthMethodAsync(
+    public virtual Task DeleteAuthMethodAsync(
         string name,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "acl/auth-method/", options)
+                .For(name),
+            cancellationToken);
 
     /// <summary>Returns all auth methods without their <c>Config</c>. <c>GET /v1/acl/auth-methods</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <returns>The auth methods.</returns>
-    Task<QueryResult<IReadOnlyList<AclAuthMethodSummary>>> ListAuthMethodsAsync(
+    public virtual Task<QueryResult<IReadOnlyList<AclAuthMethodSummary>>> ListAuthMethodsAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<AclAuthMethodSummary>(
+            new ApiRequest(HttpMethod.Get, "acl/auth-methods", options),
+            cancellationToken);
 
     /// <summary>
     /// Defines which permissions a login with an auth method receives. <c>PUT /v1/acl/binding-rule</c>.
@@ -143,21 +158,31 @@ public partial interface IAclClient
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="rule">The request body. Fields that are null are not sent.</param>
     /// <returns>The new binding rule.</returns>
-    Task<AclBindingRule> CreateBindingRuleAsync(
+    public virtual Task<AclBindingRule> CreateBindingRuleAsync(
         AclBindingRule rule,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclBindingRule>(
+            new ApiRequest(HttpMethod.Put, "acl/binding-rule", options)
+                .WithJson(rule),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Returns the binding rule with the given ID. <c>GET /v1/acl/binding-rule/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="id">The ID of the binding rule.</param>
     /// <returns>The binding rule. Null if it does not exist.</returns>
-    Task<QueryResult<AclBindingRule?>> GetBindingRuleAsync(
+    public virtual Task<QueryResult<AclBindingRule?>> GetBindingRuleAsync(
         string id,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclBindingRule>(
+            new ApiRequest(HttpMethod.Get, "acl/binding-rule/", options)
+                .For(id)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the whole binding rule. Send all fields that you want to keep. <c>PUT /v1/acl/binding-rule/{id}</c>.
@@ -166,12 +191,18 @@ public partial interface IAclClient
     /// <param name="id">The ID of the binding rule.</param>
     /// <param name="rule">The request body. Fields that are null are not sent.</param>
     /// <returns>The updated binding rule.</returns>
-    Task<AclBindingRule> UpdateBindingRuleAsync(
+    public virtual Task<AclBindingRule> UpdateBindingRuleAsync(
         string id,
         AclBindingRule rule,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclBindingRule>(
+            new ApiRequest(HttpMethod.Put, "acl/binding-rule/", options)
+                .For(id)
+                .WithJson(rule),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Deletes the binding rule. Tokens from earlier logins keep their permissions. <c>DELETE
@@ -179,21 +210,26 @@ public partial interface IAclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the binding rule.</param>
-    Task DeleteBindingRuleAsync(
+    public virtual Task DeleteBindingRuleAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "acl/binding-rule/", options)
+                .For(id),
+            cancellationToken);
 
     /// <summary>Returns the binding rules of all auth methods. <c>GET /v1/acl/binding-rules</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
-    /// <param name="authMethod">Returns only the rules of the auth method with this name.</param>
     /// <returns>The binding rules.</returns>
-    Task<QueryResult<IReadOnlyList<AclBindingRule>>> ListBindingRulesAsync(
-        string? authMethod = null,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<AclBindingRule>>> ListBindingRulesAsync(
+        ListBindingRulesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<AclBindingRule>(
+            new ApiRequest(HttpMethod.Get, "acl/binding-rules", options),
+            cancellationToken);
 
     /// <summary>
     /// Verifies a credential, and creates an ACL token with the permissions of the matching binding rules. <c>POST
@@ -202,18 +238,26 @@ public partial interface IAclClient
     /// <remarks>ACL permission: None. The agent ignores any ACL token in the request.</remarks>
     /// <param name="parameters">The request body. Fields that are null are not sent.</param>
     /// <returns>The new token.</returns>
-    Task<AclToken> LoginAsync(
+    public virtual Task<AclToken> LoginAsync(
         AclLoginParameters parameters,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclToken>(
+            new ApiRequest(HttpMethod.Post, "acl/login", options)
+                .WithJson(parameters),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Deletes the token that the request is sent with. <c>POST /v1/acl/logout</c>.</summary>
     /// <remarks>ACL permission: A token that a login created.</remarks>
-    Task LogoutAsync(
+    public virtual Task LogoutAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Post, "acl/logout", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the URL at which the user signs in to an OpenID Connect (OIDC) provider. <c>POST
@@ -222,11 +266,17 @@ public partial interface IAclClient
     /// <remarks>ACL permission: None.</remarks>
     /// <param name="parameters">The request body. Fields that are null are not sent.</param>
     /// <returns>The URL to open in a browser.</returns>
-    Task<string> StartOidcLoginAsync(
+    public virtual Task<string> StartOidcLoginAsync(
         OidcAuthUrlParameters parameters,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<OidcAuthUrlReply>(
+            new ApiRequest(HttpMethod.Post, "acl/oidc/auth-url", options)
+                .WithJson(parameters),
+            cancellationToken)
+            .SelectAsync(static it => it.AuthUrl)
+            .ValueAsync();
 
     /// <summary>
     /// Exchanges the code from the provider's redirect for an ACL token. <c>POST /v1/acl/oidc/callback</c>.
@@ -234,11 +284,16 @@ public partial interface IAclClient
     /// <remarks>ACL permission: None.</remarks>
     /// <param name="parameters">The request body. Fields that are null are not sent.</param>
     /// <returns>The new token.</returns>
-    Task<AclToken> FinishOidcLoginAsync(
+    public virtual Task<AclToken> FinishOidcLoginAsync(
         OidcCallbackParameters parameters,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclToken>(
+            new ApiRequest(HttpMethod.Post, "acl/oidc/callback", options)
+                .WithJson(parameters),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Creates a named set of ACL rules that you can link to tokens and roles. <c>PUT /v1/acl/policy</c>.
@@ -246,21 +301,31 @@ public partial interface IAclClient
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="policy">The request body. Fields that are null are not sent.</param>
     /// <returns>The new policy.</returns>
-    Task<AclPolicy> CreatePolicyAsync(
+    public virtual Task<AclPolicy> CreatePolicyAsync(
         AclPolicy policy,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclPolicy>(
+            new ApiRequest(HttpMethod.Put, "acl/policy", options)
+                .WithJson(policy),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Returns the policy with the given ID. <c>GET /v1/acl/policy/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="id">The ID of the policy.</param>
     /// <returns>The policy. Null if it does not exist.</returns>
-    Task<QueryResult<AclPolicy?>> GetPolicyAsync(
+    public virtual Task<QueryResult<AclPolicy?>> GetPolicyAsync(
         string id,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclPolicy>(
+            new ApiRequest(HttpMethod.Get, "acl/policy/", options)
+                .For(id)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the whole policy. Send all fields that you want to keep. <c>PUT /v1/acl/policy/{id}</c>.
@@ -269,12 +334,18 @@ public partial interface IAclClient
     /// <param name="id">The ID of the policy.</param>
     /// <param name="policy">The request body. Fields that are null are not sent.</param>
     /// <returns>The updated policy.</returns>
-    Task<AclPolicy> UpdatePolicyAsync(
+    public virtual Task<AclPolicy> UpdatePolicyAsync(
         string id,
         AclPolicy policy,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclPolicy>(
+            new ApiRequest(HttpMethod.Put, "acl/policy/", options)
+                .For(id)
+                .WithJson(policy),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Deletes the policy. Tokens and roles that are linked to the policy lose its permissions. <c>DELETE
@@ -282,29 +353,41 @@ public partial interface IAclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the policy.</param>
-    Task DeletePolicyAsync(
+    public virtual Task DeletePolicyAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "acl/policy/", options)
+                .For(id),
+            cancellationToken);
 
     /// <summary>Returns the policy with the given name. <c>GET /v1/acl/policy/name/{name}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="name">The name of the policy.</param>
     /// <returns>The policy. Null if it does not exist.</returns>
-    Task<QueryResult<AclPolicy?>> GetPolicyByNameAsync(
+    public virtual Task<QueryResult<AclPolicy?>> GetPolicyByNameAsync(
         string name,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclPolicy>(
+            new ApiRequest(HttpMethod.Get, "acl/policy/name/", options)
+                .For(name)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>Returns all policies without their rules. <c>GET /v1/acl/policies</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <returns>The policies.</returns>
-    Task<QueryResult<IReadOnlyList<AclPolicySummary>>> ListPoliciesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<AclPolicySummary>>> ListPoliciesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<AclPolicySummary>(
+            new ApiRequest(HttpMethod.Get, "acl/policies", options),
+            cancellationToken);
 
     /// <summary>
     /// Creates a named set of policies and identities that you can link to tokens. <c>PUT /v1/acl/role</c>.
@@ -312,84 +395,117 @@ public partial interface IAclClient
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="role">The request body. Fields that are null are not sent.</param>
     /// <returns>The new role.</returns>
-    Task<AclRole> CreateRoleAsync(
+    public virtual Task<AclRole> CreateRoleAsync(
         AclRole role,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclRole>(
+            new ApiRequest(HttpMethod.Put, "acl/role", options)
+                .WithJson(role),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Returns the role with the given ID. <c>GET /v1/acl/role/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="id">The ID of the role.</param>
     /// <returns>The role. Null if it does not exist.</returns>
-    Task<QueryResult<AclRole?>> GetRoleAsync(
+    public virtual Task<QueryResult<AclRole?>> GetRoleAsync(
         string id,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclRole>(
+            new ApiRequest(HttpMethod.Get, "acl/role/", options)
+                .For(id)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>Replaces the whole role. Send all fields that you want to keep. <c>PUT /v1/acl/role/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the role.</param>
     /// <param name="role">The request body. Fields that are null are not sent.</param>
     /// <returns>The updated role.</returns>
-    Task<AclRole> UpdateRoleAsync(
+    public virtual Task<AclRole> UpdateRoleAsync(
         string id,
         AclRole role,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclRole>(
+            new ApiRequest(HttpMethod.Put, "acl/role/", options)
+                .For(id)
+                .WithJson(role),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Deletes the role. Tokens that are linked to the role lose its permissions. <c>DELETE /v1/acl/role/{id}</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the role.</param>
-    Task DeleteRoleAsync(
+    public virtual Task DeleteRoleAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "acl/role/", options)
+                .For(id),
+            cancellationToken);
 
     /// <summary>Returns the role with the given name. <c>GET /v1/acl/role/name/{name}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="name">The name of the role.</param>
     /// <returns>The role. Null if it does not exist.</returns>
-    Task<QueryResult<AclRole?>> GetRoleByNameAsync(
+    public virtual Task<QueryResult<AclRole?>> GetRoleByNameAsync(
         string name,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclRole>(
+            new ApiRequest(HttpMethod.Get, "acl/role/name/", options)
+                .For(name)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>Returns all ACL roles. <c>GET /v1/acl/roles</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
-    /// <param name="policy">Returns only the roles that are linked to the policy with this ID.</param>
     /// <returns>The roles.</returns>
-    Task<QueryResult<IReadOnlyList<AclRole>>> ListRolesAsync(
-        string? policy = null,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<AclRole>>> ListRolesAsync(
+        ListRolesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<AclRole>(
+            new ApiRequest(HttpMethod.Get, "acl/roles", options),
+            cancellationToken);
 
     /// <summary>Returns the built-in policy templates. <c>GET /v1/acl/templated-policies</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <returns>The templates, by name.</returns>
-    Task<IReadOnlyDictionary<string, AclTemplateDescription>> ListTemplatedPoliciesAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyDictionary<string, AclTemplateDescription>>> ListTemplatedPoliciesAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<IReadOnlyDictionary<string, AclTemplateDescription>>(
+            new ApiRequest(HttpMethod.Get, "acl/templated-policies", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns one built-in template with the schema of its variables. <c>GET /v1/acl/templated-policy/name/{name}</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:read</c>.</remarks>
     /// <param name="name">The name of the template, for example <c>builtin/service</c>.</param>
-    /// <returns>The template.</returns>
-    Task<AclTemplateDescription> GetTemplatedPolicyAsync(
+    /// <returns>The template. Null if it does not exist.</returns>
+    public virtual Task<QueryResult<AclTemplateDescription?>> GetTemplatedPolicyAsync(
         string name,
-        RequestOptions? options = null,
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclTemplateDescription>(
+            new ApiRequest(HttpMethod.Get, "acl/templated-policy/name/", options)
+                .For(name),
+            cancellationToken);
 
     /// <summary>
     /// Returns the rules that a template produces for the given variables. The request stores nothing. <c>POST
@@ -399,25 +515,34 @@ public partial interface IAclClient
     /// <param name="name">The name of the template, for example <c>builtin/service</c>.</param>
     /// <param name="variables">The request body. Fields that are null are not sent.</param>
     /// <returns>The rendered policy.</returns>
-    Task<AclPolicy> PreviewTemplatedPolicyAsync(
+    public virtual Task<AclPolicy> PreviewTemplatedPolicyAsync(
         string name,
         AclTemplateVariables variables,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclPolicy>(
+            new ApiRequest(HttpMethod.Post, "acl/templated-policy/preview/", options)
+                .For(name)
+                .WithJson(variables),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Creates the first management token, which has all permissions. This request succeeds only once for a cluster.
     /// <c>PUT /v1/acl/bootstrap</c>.
     /// </summary>
     /// <remarks>ACL permission: None.</remarks>
-    /// <param name="bootstrapSecret">The UUID to use as the token's secret ID. The default is a random UUID.</param>
     /// <returns>The management token.</returns>
-    Task<AclBootstrapToken> BootstrapAsync(
-        string? bootstrapSecret = null,
-        RequestOptions? options = null,
+    public virtual Task<AclBootstrapToken> BootstrapAsync(
+        BootstrapAclOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclBootstrapToken>(
+            new ApiRequest(HttpMethod.Put, "acl/bootstrap", options)
+                .WithField("BootstrapSecret", null),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Creates an ACL token. The servers generate <c>AccessorID</c> and <c>SecretID</c> unless you set them. <c>PUT
@@ -426,31 +551,51 @@ public partial interface IAclClient
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="token">The request body. Fields that are null are not sent.</param>
     /// <returns>The new token, with its secret ID.</returns>
-    Task<AclToken> CreateTokenAsync(
+    public virtual Task<AclToken> CreateTokenAsync(
         AclToken token,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclToken>(
+            new ApiRequest(HttpMethod.Put, "acl/token", options)
+                .WithJson(token),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Returns the token with the given accessor ID. <c>GET /v1/acl/token/{accessor}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>. The secret ID is hidden without <c>acl:write</c>.</remarks>
     /// <param name="accessorId">The accessor ID of the token.</param>
-    /// <returns>The token. The fields from <c>ExpandedPolicies</c> on are present only with <c>expanded</c>.</returns>
-    Task<QueryResult<AclToken>> GetTokenAsync(
+    /// <returns>
+    /// The token. The fields from <c>ExpandedPolicies</c> on are present only with <c>expanded</c>. Null if it does not
+    /// exist.
+    /// </returns>
+    public virtual Task<QueryResult<AclToken?>> GetTokenAsync(
         string accessorId,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclToken>(
+            new ApiRequest(HttpMethod.Get, "acl/token/", options)
+                .For(accessorId),
+            cancellationToken);
 
     /// <summary>Returns the token with the given accessor ID. <c>GET /v1/acl/token/{accessor}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>. The secret ID is hidden without <c>acl:write</c>.</remarks>
     /// <param name="accessorId">The accessor ID of the token.</param>
-    /// <returns>The token. The fields from <c>ExpandedPolicies</c> on are present only with <c>expanded</c>.</returns>
-    Task<QueryResult<AclExpandedToken>> GetExpandedTokenAsync(
+    /// <returns>
+    /// The token. The fields from <c>ExpandedPolicies</c> on are present only with <c>expanded</c>. Null if it does not
+    /// exist.
+    /// </returns>
+    public virtual Task<QueryResult<AclExpandedToken?>> GetExpandedTokenAsync(
         string accessorId,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AclExpandedToken>(
+            new ApiRequest(HttpMethod.Get, "acl/token/", options)
+                .For(accessorId)
+                .WithFlag("expanded", true),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the token's description, policies, roles and identities. A list that you omit becomes empty. The secret
@@ -460,45 +605,53 @@ public partial interface IAclClient
     /// <param name="accessorId">The accessor ID of the token.</param>
     /// <param name="token">The request body. Fields that are null are not sent.</param>
     /// <returns>The updated token.</returns>
-    Task<AclToken> UpdateTokenAsync(
+    public virtual Task<AclToken> UpdateTokenAsync(
         string accessorId,
         AclToken token,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclToken>(
+            new ApiRequest(HttpMethod.Put, "acl/token/", options)
+                .For(accessorId)
+                .WithJson(token),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Revokes the token with the given accessor ID. <c>DELETE /v1/acl/token/{accessor}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="accessorId">The accessor ID of the token.</param>
-    Task DeleteTokenAsync(
+    public virtual Task DeleteTokenAsync(
         string accessorId,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "acl/token/", options)
+                .For(accessorId),
+            cancellationToken);
 
     /// <summary>Returns the token that the request is sent with. <c>GET /v1/acl/token/self</c>.</summary>
     /// <remarks>ACL permission: Any valid token.</remarks>
     /// <returns>The token.</returns>
-    Task<QueryResult<AclToken>> GetOwnTokenAsync(
+    public virtual Task<QueryResult<AclToken>> GetOwnTokenAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclToken>(
+            new ApiRequest(HttpMethod.Get, "acl/token/self", options),
+            cancellationToken);
 
     /// <summary>Returns the local and global ACL tokens. <c>GET /v1/acl/tokens</c>.</summary>
     /// <remarks>ACL permission: <c>acl:read</c>. The secret IDs are hidden without <c>acl:write</c>.</remarks>
-    /// <param name="policy">Returns only the tokens that are linked to the policy with this ID.</param>
-    /// <param name="role">Returns only the tokens that are linked to the role with this ID.</param>
-    /// <param name="authMethod">Returns only the tokens that the auth method with this name created.</param>
-    /// <param name="serviceName">Returns only the tokens that have a service identity with this name.</param>
     /// <returns>The tokens.</returns>
-    Task<QueryResult<IReadOnlyList<AclToken>>> ListTokensAsync(
-        string? policy = null,
-        string? role = null,
-        string? authMethod = null,
-        string? serviceName = null,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<AclToken>>> ListTokensAsync(
+        ListTokensOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<AclToken>(
+            new ApiRequest(HttpMethod.Get, "acl/tokens", options),
+            cancellationToken);
 
     /// <summary>
     /// Creates a token with the same permissions and new IDs. The body can set a new <c>Description</c>. <c>PUT
@@ -506,14 +659,19 @@ public partial interface IAclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="accessorId">The accessor ID of the token.</param>
-    /// <param name="description">Your own description of the token.</param>
     /// <returns>The new token.</returns>
-    Task<AclToken> CloneTokenAsync(
+    public virtual Task<AclToken> CloneTokenAsync(
         string accessorId,
-        string? description = null,
-        RequestOptions? options = null,
+        CloneTokenOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclToken>(
+            new ApiRequest(HttpMethod.Put, "acl/token/", options)
+                .For(accessorId)
+                .For("clone")
+                .WithField("Description", null),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Reports whether a token has a permission, and which rules decide. Consul does not have this endpoint. <c>GET
@@ -524,19 +682,18 @@ public partial interface IAclClient
     /// The type of the resource, for example <c>key</c>, <c>service</c>, <c>node</c> or <c>operator</c>.
     /// </param>
     /// <param name="access">The access level, which is <c>read</c> or <c>write</c>. A key also has <c>list</c>.</param>
-    /// <param name="name">The name of the resource, for example the key or the service name.</param>
-    /// <param name="accessorId">
-    /// The accessor ID of the token to evaluate. The default is the request's own token.
-    /// </param>
     /// <returns>The decision and its reasons.</returns>
-    Task<AclExplanation> ExplainPermissionAsync(
+    public virtual Task<QueryResult<AclExplanation>> ExplainPermissionAsync(
         string resource,
         string access,
-        string? name = null,
-        string? accessorId = null,
-        RequestOptions? options = null,
+        ExplainPermissionOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AclExplanation>(
+            new ApiRequest(HttpMethod.Get, "acl/explain", options)
+                .With("resource", ApiRequest.Require(resource))
+                .With("access", ApiRequest.Require(access)),
+            cancellationToken);
 
     /// <summary>
     /// Reports how far a secondary datacenter has replicated the ACL data of the primary datacenter. <c>GET
@@ -544,503 +701,38 @@ public partial interface IAclClient
     /// </summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>The status.</returns>
-    Task<AclReplicationStatus> GetReplicationAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<AclReplicationStatus>> GetReplicationAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class AclClient(ApiTransport transport) : IAclClient
-{
-    public Task<AclAuthMethod> CreateAuthMethodAsync(
-        AclAuthMethod method,
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/auth-method", options)
-                .WithJson(method, ModelJson.Default.AclAuthMethod),
-            ModelJson.Default.AclAuthMethod,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<AclAuthMethod?>> GetAuthMethodAsync(
-        string name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "acl/auth-method/", options)
-                .For(name)
-                .OrNotFound(),
-            ModelJson.Default.AclAuthMethod,
-            cancellationToken);
-
-    public Task<AclAuthMethod> UpdateAuthMethodAsync(
-        string name,
-        AclAuthMethod method,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/auth-method/", options)
-                .For(name)
-                .WithJson(method, ModelJson.Default.AclAuthMethod),
-            ModelJson.Default.AclAuthMethod,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task DeleteAuthMethodAsync(
-        string name,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/auth-method/", options)
-                .For(name),
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<AclAuthMethodSummary>>> ListAuthMethodsAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "acl/auth-methods", options),
-            ModelJson.Default.AclAuthMethodSummaryArray,
-            cancellationToken);
-
-    public Task<AclBindingRule> CreateBindingRuleAsync(
-        AclBindingRule rule,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/binding-rule", options)
-                .WithJson(rule, ModelJson.Default.AclBindingRule),
-            ModelJson.Default.AclBindingRule,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<AclBindingRule?>> GetBindingRuleAsync(
-        string id,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "acl/binding-rule/", options)
-                .For(id)
-                .OrNotFound(),
-            ModelJson.Default.AclBindingRule,
-            cancellationToken);
-
-    public Task<AclBindingRule> UpdateBindingRuleAsync(
-        string id,
-        AclBindingRule rule,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/binding-rule/", options)
-                .For(id)
-                .WithJson(rule, ModelJson.Default.AclBindingRule),
-            ModelJson.Default.AclBindingRule,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task DeleteBindingRuleAsync(
-        string id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/binding-rule/", options)
-                .For(id),
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<AclBindingRule>>> ListBindingRulesAsync(
-        string? authMethod,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "acl/binding-rules", options)
-                .With("authmethod", authMethod),
-            ModelJson.Default.AclBindingRuleArray,
-            cancellationToken);
-
-    public Task<AclToken> LoginAsync(
-        AclLoginParameters parameters,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "acl/login", options)
-                .WithJson(parameters, ModelJson.Default.AclLoginParameters),
-            ModelJson.Default.AclToken,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task LogoutAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Post, "acl/logout", options),
-            cancellationToken);
-
-    public Task<string> StartOidcLoginAsync(
-        OidcAuthUrlParameters parameters,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "acl/oidc/auth-url", options)
-                .WithJson(parameters, ModelJson.Default.OidcAuthUrlParameters),
-            ModelJson.Default.OidcAuthUrlReply,
-            cancellationToken)
-            .SelectAsync(static it => it.AuthUrl)
-            .ValueAsync();
-
-    public Task<AclToken> FinishOidcLoginAsync(
-        OidcCallbackParameters parameters,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "acl/oidc/callback", options)
-                .WithJson(parameters, ModelJson.Default.OidcCallbackParameters),
-            ModelJson.Default.AclToken,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclPolicy> CreatePolicyAsync(
-        AclPolicy policy,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/policy", options)
-                .WithJson(policy, ModelJson.Default.AclPolicy),
-            ModelJson.Default.AclPolicy,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<AclPolicy?>> GetPolicyAsync(
-        string id,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "acl/policy/", options)
-                .For(id)
-                .OrNotFound(),
-            ModelJson.Default.AclPolicy,
-            cancellationToken);
-
-    public Task<AclPolicy> UpdatePolicyAsync(
-        string id,
-        AclPolicy policy,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/policy/", options)
-                .For(id)
-                .WithJson(policy, ModelJson.Default.AclPolicy),
-            ModelJson.Default.AclPolicy,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task DeletePolicyAsync(
-        string id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/policy/", options)
-                .For(id),
-            cancellationToken);
-
-    public Task<QueryResult<AclPolicy?>> GetPolicyByNameAsync(
-        string name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "acl/policy/name/", options)
-                .For(name)
-                .OrNotFound(),
-            ModelJson.Default.AclPolicy,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<AclPolicySummary>>> ListPoliciesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "acl/policies", options),
-            ModelJson.Default.AclPolicySummaryArray,
-            cancellationToken);
-
-    public Task<AclRole> CreateRoleAsync(
-        AclRole role,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/role", options)
-                .WithJson(role, ModelJson.Default.AclRole),
-            ModelJson.Default.AclRole,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<AclRole?>> GetRoleAsync(
-        string id,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "acl/role/", options)
-                .For(id)
-                .OrNotFound(),
-            ModelJson.Default.AclRole,
-            cancellationToken);
-
-    public Task<AclRole> UpdateRoleAsync(
-        string id,
-        AclRole role,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/role/", options)
-                .For(id)
-                .WithJson(role, ModelJson.Default.AclRole),
-            ModelJson.Default.AclRole,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task DeleteRoleAsync(
-        string id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/role/", options)
-                .For(id),
-            cancellationToken);
-
-    public Task<QueryResult<AclRole?>> GetRoleByNameAsync(
-        string name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "acl/role/name/", options)
-                .For(name)
-                .OrNotFound(),
-            ModelJson.Default.AclRole,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<AclRole>>> ListRolesAsync(
-        string? policy,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "acl/roles", options)
-                .With("policy", policy),
-            ModelJson.Default.AclRoleArray,
-            cancellationToken);
-
-    public Task<IReadOnlyDictionary<string, AclTemplateDescription>> ListTemplatedPoliciesAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "acl/templated-policies", options),
-            ModelJson.Default.IReadOnlyDictionaryStringAclTemplateDescription,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclTemplateDescription> GetTemplatedPolicyAsync(
-        string name,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "acl/templated-policy/name/", options)
-                .For(name),
-            ModelJson.Default.AclTemplateDescription,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclPolicy> PreviewTemplatedPolicyAsync(
-        string name,
-        AclTemplateVariables variables,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "acl/templated-policy/preview/", options)
-                .For(name)
-                .WithJson(variables, ModelJson.Default.AclTemplateVariables),
-            ModelJson.Default.AclPolicy,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclBootstrapToken> BootstrapAsync(
-        string? bootstrapSecret,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/bootstrap", options)
-                .WithField("BootstrapSecret", bootstrapSecret),
-            ModelJson.Default.AclBootstrapToken,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclToken> CreateTokenAsync(
-        AclToken token,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/token", options)
-                .WithJson(token, ModelJson.Default.AclToken),
-            ModelJson.Default.AclToken,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<AclToken>> GetTokenAsync(
-        string accessorId,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "acl/token/", options)
-                .For(accessorId),
-            ModelJson.Default.AclToken,
-            cancellationToken);
-
-    public Task<QueryResult<AclExpandedToken>> GetExpandedTokenAsync(
-        string accessorId,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "acl/token/", options)
-                .For(accessorId)
-                .WithFlag("expanded", true),
-            ModelJson.Default.AclExpandedToken,
-            cancellationToken);
-
-    public Task<AclToken> UpdateTokenAsync(
-        string accessorId,
-        AclToken token,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/token/", options)
-                .For(accessorId)
-                .WithJson(token, ModelJson.Default.AclToken),
-            ModelJson.Default.AclToken,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task DeleteTokenAsync(
-        string accessorId,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/token/", options)
-                .For(accessorId),
-            cancellationToken);
-
-    public Task<QueryResult<AclToken>> GetOwnTokenAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "acl/token/self", options),
-            ModelJson.Default.AclToken,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<AclToken>>> ListTokensAsync(
-        string? policy,
-        string? role,
-        string? authMethod,
-        string? serviceName,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "acl/tokens", options)
-                .With("policy", policy)
-                .With("role", role)
-                .With("authmethod", authMethod)
-                .With("servicename", serviceName),
-            ModelJson.Default.AclTokenArray,
-            cancellationToken);
-
-    public Task<AclToken> CloneTokenAsync(
-        string accessorId,
-        string? description,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "acl/token/", options)
-                .For(accessorId)
-                .For("clone")
-                .WithField("Description", description),
-            ModelJson.Default.AclToken,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclExplanation> ExplainPermissionAsync(
-        string resource,
-        string access,
-        string? name,
-        string? accessorId,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "acl/explain", options)
-                .With("resource", resource)
-                .With("access", access)
-                .With("name", name)
-                .With("accessor", accessorId),
-            ModelJson.Default.AclExplanation,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AclReplicationStatus> GetReplicationAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
+        Transport.QueryAsync<AclReplicationStatus>(
             new ApiRequest(HttpMethod.Get, "acl/replication", options),
-            ModelJson.Default.AclReplicationStatus,
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
 }
 
-public partial interface IAgentClient
+/// <summary>The services, checks and state of one agent. These calls do not fail over.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class AgentClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected AgentClient() { }
+
+    internal AgentClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Returns the agent's configuration, its gossip membership and its statistics. <c>GET /v1/agent/self</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>agent:read</c> on the agent's node.</remarks>
     /// <returns>The agent's description.</returns>
-    Task<AgentSelf> GetSelfAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<AgentSelf>> GetSelfAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AgentSelf>(
+            new ApiRequest(HttpMethod.Get, "agent/self", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns Praetor's revision and the Consul version that the agent reports to clients. <c>GET
@@ -1048,10 +740,13 @@ public partial interface IAgentClient
     /// </summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>The version.</returns>
-    Task<AgentVersion> GetVersionAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<AgentVersion>> GetVersionAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AgentVersion>(
+            new ApiRequest(HttpMethod.Get, "agent/version", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns diagnostic information about the host's operating system, processors, memory and disk. <c>GET
@@ -1059,27 +754,27 @@ public partial interface IAgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>The information, by topic.</returns>
-    Task<JsonObject> GetHostAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<JsonObject>> GetHostAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<JsonObject>(
+            new ApiRequest(HttpMethod.Get, "agent/host", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the members of the gossip pool as this agent sees them. The list can differ from the catalog. <c>GET
     /// /v1/agent/members</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>node:read</c>. The response omits what the token may not read.</remarks>
-    /// <param name="wan">
-    /// Uses the WAN gossip pool, which only servers join. This flag needs a value, as in <c>wan=true</c>.
-    /// </param>
-    /// <param name="segment">Only <c>_all</c> is accepted, because Praetor has no network segments.</param>
     /// <returns>The members. A client agent returns null for the WAN pool.</returns>
-    Task<QueryResult<IReadOnlyList<GossipMember>>> ListMembersAsync(
-        bool wan = false,
-        string? segment = null,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<GossipMember>>> ListMembersAsync(
+        ListMembersOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<GossipMember>(
+            new ApiRequest(HttpMethod.Get, "agent/members", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the agent's metrics for the latest interval. The Prometheus format needs a positive
@@ -1088,20 +783,26 @@ public partial interface IAgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>agent:read</c> on the agent's node.</remarks>
     /// <returns>The metrics.</returns>
-    Task<AgentMetrics> GetMetricsAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<AgentMetrics>> GetMetricsAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AgentMetrics>(
+            new ApiRequest(HttpMethod.Get, "agent/metrics", options),
+            cancellationToken);
 
     /// <summary>
     /// Reads the configuration files again, and applies the settings that can change without a restart. <c>PUT
     /// /v1/agent/reload</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>agent:write</c> on the agent's node.</remarks>
-    Task ReloadAsync(
+    public virtual Task ReloadAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/reload", options),
+            cancellationToken);
 
     /// <summary>
     /// Maintenance mode adds a critical check to the node, so that DNS and queries for healthy instances omit all of
@@ -1109,13 +810,15 @@ public partial interface IAgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>node:write</c> on the agent's node.</remarks>
     /// <param name="enable">Turns maintenance mode on or off.</param>
-    /// <param name="reason">A note that is stored with the maintenance check.</param>
-    Task SetNodeMaintenanceAsync(
+    public virtual Task SetNodeMaintenanceAsync(
         bool enable,
-        string? reason = null,
-        RequestOptions? options = null,
+        MaintenanceOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/maintenance", options)
+                .With("enable", enable ? "true" : "false"),
+            cancellationToken);
 
     /// <summary>
     /// Replaces one of the ACL tokens that the agent itself uses. The token survives a restart only with
@@ -1127,25 +830,30 @@ public partial interface IAgentClient
     /// <c>config_file_service_registration</c> or <c>dns</c>.
     /// </param>
     /// <param name="token">The secret ID of the ACL token. An empty string removes the token from the agent.</param>
-    Task SetTokenAsync(
+    public virtual Task SetTokenAsync(
         string kind,
         string token,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/token/", options)
+                .For(kind)
+                .WithField("Token", ApiRequest.Require(token)),
+            cancellationToken);
 
     /// <summary>Makes the agent join the gossip pool of another agent. <c>PUT /v1/agent/join/{address}</c>.</summary>
     /// <remarks>ACL permission: <c>agent:write</c> on the agent's node.</remarks>
     /// <param name="address">The address of the other agent, with an optional gossip port.</param>
-    /// <param name="wan">
-    /// Uses the WAN gossip pool, which only servers join. This flag needs a value, as in <c>wan=true</c>.
-    /// </param>
-    Task JoinAsync(
+    public virtual Task JoinAsync(
         string address,
-        bool wan = false,
-        RequestOptions? options = null,
+        JoinClusterOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/join/", options)
+                .For(address),
+            cancellationToken);
 
     /// <summary>
     /// Changes the state of a failed member to <c>left</c>. An agent that is still running joins again. <c>PUT
@@ -1153,25 +861,49 @@ public partial interface IAgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="node">The name of the node.</param>
-    /// <param name="prune">Also removes the member from the list of members.</param>
-    /// <param name="wan">Applies the request to the WAN gossip pool.</param>
-    Task ForceLeaveAsync(
+    public virtual Task ForceLeaveAsync(
         string node,
-        bool prune = false,
-        bool wan = false,
-        RequestOptions? options = null,
+        ForceLeaveOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/force-leave/", options)
+                .For(node),
+            cancellationToken);
 
     /// <summary>
     /// Makes the agent leave its gossip pools and exit. The agent responds after it has left the pools. <c>PUT
     /// /v1/agent/leave</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>agent:write</c> on the agent's node.</remarks>
-    Task LeaveAsync(
+    public virtual Task LeaveAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/leave", options),
+            cancellationToken);
+
+    /// <summary>
+    /// Adds a health check to the agent. The field that you set determines the type of the check, for example
+    /// <c>HTTP</c>, <c>TCP</c> or <c>TTL</c>. Set <c>ServiceID</c> to attach the check to a service instance. <c>PUT
+    /// /v1/agent/check/register</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>service:write</c> on the check's service, or <c>node:write</c> for a node check. With
+    /// <c>machines.restrict_remote_checks</c>, a request from another host also needs <c>node:write</c> for any check
+    /// other than a TTL check or an alias check.
+    /// </remarks>
+    /// <param name="registration">The request body. Fields that are null are not sent.</param>
+    public virtual Task RegisterCheckAsync(
+        CheckRegistration registration,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/check/register", options)
+                .WithJson(registration),
+            cancellationToken);
 
     /// <summary>
     /// Returns the checks that are registered with this agent, with their current states. <c>GET /v1/agent/checks</c>.
@@ -1181,55 +913,85 @@ public partial interface IAgentClient
     /// omits the other checks.
     /// </remarks>
     /// <returns>The checks, by their IDs.</returns>
-    Task<QueryResult<IReadOnlyDictionary<string, CheckResult>>> ListChecksAsync(
+    public virtual Task<QueryResult<IReadOnlyDictionary<string, CheckResult>>> ListChecksAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<IReadOnlyDictionary<string, CheckResult>>(
+            new ApiRequest(HttpMethod.Get, "agent/checks", options),
+            cancellationToken);
 
     /// <summary>
-    /// Sets the check's state to <c>passing</c> and restarts its TTL. <c>PUT /v1/agent/check/pass/{id}</c>.
+    /// Sets the check's state and output from the request body, and restarts its TTL. <c>PUT
+    /// /v1/agent/check/update/{id}</c>.
     /// </summary>
     /// <remarks>
     /// ACL permission: <c>service:write</c> on the check's service, or <c>node:write</c> for a node check.
     /// </remarks>
     /// <param name="id">The ID of the check.</param>
-    /// <param name="note">A message to store as the check's output.</param>
-    Task PassCheckAsync(
+    /// <param name="update">The request body. Fields that are null are not sent.</param>
+    public virtual Task UpdateCheckAsync(
         string id,
-        string? note = null,
+        CheckUpdate update,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/check/update/", options)
+                .For(id)
+                .WithJson(update),
+            cancellationToken);
 
     /// <summary>
-    /// Sets the check's state to <c>warning</c> and restarts its TTL. <c>PUT /v1/agent/check/warn/{id}</c>.
+    /// Stops the check, and removes it from the agent and from the catalog. <c>PUT /v1/agent/check/deregister/{id}</c>.
     /// </summary>
     /// <remarks>
     /// ACL permission: <c>service:write</c> on the check's service, or <c>node:write</c> for a node check.
     /// </remarks>
     /// <param name="id">The ID of the check.</param>
-    /// <param name="note">A message to store as the check's output.</param>
-    Task WarnCheckAsync(
+    public virtual Task DeregisterCheckAsync(
         string id,
-        string? note = null,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/check/deregister/", options)
+                .For(id),
+            cancellationToken);
 
     /// <summary>
-    /// Sets the check's state to <c>critical</c> and restarts its TTL. <c>PUT /v1/agent/check/fail/{id}</c>.
+    /// Adds a service instance and its health checks to the agent. A registration with an existing ID replaces that
+    /// instance. <c>PUT /v1/agent/service/register</c>.
     /// </summary>
     /// <remarks>
-    /// ACL permission: <c>service:write</c> on the check's service, or <c>node:write</c> for a node check.
+    /// ACL permission: <c>service:write</c> on the service, on its sidecar, on a proxy's destination, and on any
+    /// service whose instance or check is replaced. Proxy settings that run code or replace Envoy resources also need
+    /// <c>mesh:write</c>. With <c>machines.restrict_remote_checks</c>, a request from another host also needs
+    /// <c>node:write</c> for any check other than a TTL check or an alias check.
     /// </remarks>
-    /// <param name="id">The ID of the check.</param>
-    /// <param name="note">A message to store as the check's output.</param>
-    Task FailCheckAsync(
-        string id,
-        string? note = null,
-        RequestOptions? options = null,
+    /// <param name="registration">The request body. Fields that are null are not sent.</param>
+    public virtual Task RegisterServiceAsync(
+        ServiceRegistration registration,
+        RegisterServiceOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/register", options)
+                .WithJson(registration),
+            cancellationToken);
+
+    /// <summary>
+    /// Returns the service instances that are registered with this agent. <c>GET /v1/agent/services</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>service:read</c>. The response omits what the token may not read.</remarks>
+    /// <returns>The instances, by their IDs.</returns>
+    public virtual Task<QueryResult<IReadOnlyDictionary<string, ServiceInstance>>> ListServicesAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<IReadOnlyDictionary<string, ServiceInstance>>(
+            new ApiRequest(HttpMethod.Get, "agent/services", options),
+            cancellationToken);
 
     /// <summary>
     /// Reports the health of one instance as an HTTP status, for example for a load balancer. <c>GET
@@ -1238,11 +1000,17 @@ public partial interface IAgentClient
     /// <remarks>ACL permission: <c>service:read</c> on the service.</remarks>
     /// <param name="id">The ID of the service instance.</param>
     /// <returns>All checks pass. Null if it does not exist.</returns>
-    Task<AgentServiceHealth?> GetServiceHealthAsync(
+    public virtual Task<QueryResult<AgentServiceHealth?>> GetServiceHealthAsync(
         string id,
-        RequestOptions? options = null,
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<AgentServiceHealth>(
+            new ApiRequest(HttpMethod.Get, "agent/health/service/id/", options)
+                .For(id)
+                .WithHealthAsStatus()
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>
     /// Reports the worst state among this agent's instances of a service as an HTTP status. <c>GET
@@ -1251,222 +1019,78 @@ public partial interface IAgentClient
     /// <remarks>ACL permission: <c>service:read</c> on the service.</remarks>
     /// <param name="service">The name of the service.</param>
     /// <returns>All checks pass.</returns>
-    Task<IReadOnlyList<AgentServiceHealth>> ListServiceHealthAsync(
+    public virtual Task<QueryResult<IReadOnlyList<AgentServiceHealth>>> ListServiceHealthAsync(
         string service,
-        RequestOptions? options = null,
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class AgentClient
-{
-    public Task<AgentSelf> GetSelfAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/self", options),
-            ModelJson.Default.AgentSelf,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AgentVersion> GetVersionAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/version", options),
-            ModelJson.Default.AgentVersion,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<JsonObject> GetHostAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/host", options),
-            ModelJson.Default.JsonObject,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyList<GossipMember>>> ListMembersAsync(
-        bool wan,
-        string? segment,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "agent/members", options)
-                .WithFlag("wan", wan)
-                .With("segment", segment),
-            ModelJson.Default.GossipMemberArray,
-            cancellationToken);
-
-    public Task<AgentMetrics> GetMetricsAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/metrics", options),
-            ModelJson.Default.AgentMetrics,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task ReloadAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/reload", options),
-            cancellationToken);
-
-    public Task SetNodeMaintenanceAsync(
-        bool enable,
-        string? reason,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/maintenance", options)
-                .With("enable", enable ? "true" : "false")
-                .With("reason", reason),
-            cancellationToken);
-
-    public Task SetTokenAsync(
-        string kind,
-        string token,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/token/", options)
-                .For(kind)
-                .WithField("Token", token),
-            cancellationToken);
-
-    public Task JoinAsync(
-        string address,
-        bool wan,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/join/", options)
-                .For(address)
-                .WithFlag("wan", wan),
-            cancellationToken);
-
-    public Task ForceLeaveAsync(
-        string node,
-        bool prune,
-        bool wan,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/force-leave/", options)
-                .For(node)
-                .WithFlag("prune", prune)
-                .WithFlag("wan", wan),
-            cancellationToken);
-
-    public Task LeaveAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/leave", options),
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyDictionary<string, CheckResult>>> ListChecksAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/checks", options),
-            ModelJson.Default.IReadOnlyDictionaryStringCheckResult,
-            cancellationToken);
-
-    public Task PassCheckAsync(
-        string id,
-        string? note,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/pass/", options)
-                .For(id)
-                .With("note", note),
-            cancellationToken);
-
-    public Task WarnCheckAsync(
-        string id,
-        string? note,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/warn/", options)
-                .For(id)
-                .With("note", note),
-            cancellationToken);
-
-    public Task FailCheckAsync(
-        string id,
-        string? note,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/fail/", options)
-                .For(id)
-                .With("note", note),
-            cancellationToken);
-
-    public Task<AgentServiceHealth?> GetServiceHealthAsync(
-        string id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "agent/health/service/id/", options)
-                .For(id)
-                .WithHealthAsStatus()
-                .OrNotFound(),
-            ModelJson.Default.AgentServiceHealth,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<IReadOnlyList<AgentServiceHealth>> ListServiceHealthAsync(
-        string service,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
+        Transport.ListAsync<AgentServiceHealth>(
             new ApiRequest(HttpMethod.Get, "agent/health/service/name/", options)
                 .For(service)
                 .WithHealthAsStatus()
                 .OrNotFound(),
-            ModelJson.Default.AgentServiceHealthArray,
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
+
+    /// <summary>
+    /// Maintenance mode adds a critical check to the instance, so that DNS and queries for healthy instances omit the
+    /// instance. <c>PUT /v1/agent/service/maintenance/{id}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>service:write</c> on the service.</remarks>
+    /// <param name="id">The ID of the service instance.</param>
+    /// <param name="enable">Turns maintenance mode on or off.</param>
+    public virtual Task SetServiceMaintenanceAsync(
+        string id,
+        bool enable,
+        MaintenanceOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/maintenance/", options)
+                .For(id)
+                .With("enable", enable ? "true" : "false"),
+            cancellationToken);
+
+    /// <summary>
+    /// Removes a service instance and its checks from the agent and from the catalog. <c>PUT
+    /// /v1/agent/service/deregister/{id}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>service:write</c> on the service.</remarks>
+    /// <param name="id">The ID of the service instance.</param>
+    public virtual Task DeregisterServiceAsync(
+        string id,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/deregister/", options)
+                .For(id),
+            cancellationToken);
 }
 
 /// <summary>The certificate authority of the mesh.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface ICAClient
+public partial class CAClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected CAClient() { }
+
+    internal CAClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Returns the root certificates that the service mesh trusts. During a rotation, there is more than one root
     /// certificate. <c>GET /v1/connect/ca/roots</c>.
     /// </summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>The root certificates.</returns>
-    Task<QueryResult<CARoots>> ListRootsAsync(
+    public virtual Task<QueryResult<CARoots>> ListRootsAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<CARoots>(
+            new ApiRequest(HttpMethod.Get, "connect/ca/roots", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the root certificates from the agent's cache, which the agent keeps up to date. <c>GET
@@ -1474,10 +1098,13 @@ public partial interface ICAClient
     /// </summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>The root certificates.</returns>
-    Task<QueryResult<CARoots>> ListCachedRootsAsync(
+    public virtual Task<QueryResult<CARoots>> ListCachedRootsAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<CARoots>(
+            new ApiRequest(HttpMethod.Get, "agent/connect/ca/roots", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns a certificate and a private key that identify a service in the agent's datacenter. Use a blocking query
@@ -1486,19 +1113,26 @@ public partial interface ICAClient
     /// <remarks>ACL permission: <c>service:write</c> on the service.</remarks>
     /// <param name="service">The name of the service.</param>
     /// <returns>The certificate and its private key.</returns>
-    Task<QueryResult<IssuedCert>> GetLeafCertificateAsync(
+    public virtual Task<QueryResult<LeafCertificate>> GetLeafCertificateAsync(
         string service,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<LeafCertificate>(
+            new ApiRequest(HttpMethod.Get, "agent/connect/ca/leaf/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>Returns the CA provider and its settings. <c>GET /v1/connect/ca/configuration</c>.</summary>
     /// <remarks>ACL permission: <c>operator:write</c>, because the configuration can contain secrets.</remarks>
     /// <returns>The configuration.</returns>
-    Task<QueryResult<CAConfiguration>> GetConfigurationAsync(
+    public virtual Task<QueryResult<CAConfiguration>> GetConfigurationAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<CAConfiguration>(
+            new ApiRequest(HttpMethod.Get, "connect/ca/configuration", options),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the CA configuration. A change of the provider or of the private key starts a rotation of the root
@@ -1506,11 +1140,15 @@ public partial interface ICAClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="configuration">The request body. Fields that are null are not sent.</param>
-    Task SetConfigurationAsync(
+    public virtual Task SetConfigurationAsync(
         CAConfiguration configuration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "connect/ca/configuration", options)
+                .WithJson(configuration),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the active root certificate by one with a new private key, and keeps all other CA settings. The request
@@ -1522,76 +1160,28 @@ public partial interface ICAClient
     /// The ID of the active root certificate. The request fails if another root is active, so repeating the request
     /// does not rotate twice.
     /// </param>
-    Task RotateRootAsync(
+    public virtual Task RotateRootAsync(
         string root,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class CAClient(ApiTransport transport) : ICAClient
-{
-    public Task<QueryResult<CARoots>> ListRootsAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "connect/ca/roots", options),
-            ModelJson.Default.CARoots,
-            cancellationToken);
-
-    public Task<QueryResult<CARoots>> ListCachedRootsAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/connect/ca/roots", options),
-            ModelJson.Default.CARoots,
-            cancellationToken);
-
-    public Task<QueryResult<IssuedCert>> GetLeafCertificateAsync(
-        string service,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "agent/connect/ca/leaf/", options)
-                .For(service),
-            ModelJson.Default.IssuedCert,
-            cancellationToken);
-
-    public Task<QueryResult<CAConfiguration>> GetConfigurationAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "connect/ca/configuration", options),
-            ModelJson.Default.CAConfiguration,
-            cancellationToken);
-
-    public Task SetConfigurationAsync(
-        CAConfiguration configuration,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "connect/ca/configuration", options)
-                .WithJson(configuration, ModelJson.Default.CAConfiguration),
-            cancellationToken);
-
-    public Task RotateRootAsync(
-        string root,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
+        Transport.SendAsync(
             new ApiRequest(HttpMethod.Put, "praetor/ca/rotate", options)
-                .With("root", root),
+                .With("root", ApiRequest.Require(root)),
             cancellationToken);
 }
 
-public partial interface ICatalogClient
+/// <summary>The nodes and services that the servers know.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class CatalogClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected CatalogClient() { }
+
+    internal CatalogClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Writes a node, and optionally a service instance and checks, directly to the catalog. Use this endpoint for
     /// nodes without an agent, because an agent's anti-entropy sync undoes such changes to its own node. Select a
@@ -1601,12 +1191,52 @@ public partial interface ICatalogClient
     /// ACL permission: <c>node:write</c> to create or change the node or a node check. <c>service:write</c> on each
     /// service that is added or replaced, and on a proxy's destination.
     /// </remarks>
-    /// <param name="request">The request body. Fields that are null are not sent.</param>
-    Task ApplyRegistrationAsync(
-        CatalogRegisterRequest request,
+    /// <param name="registration">The request body. Fields that are null are not sent.</param>
+    public virtual Task RegisterAsync(
+        CatalogRegistration registration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "catalog/register", options)
+                .WithJson(registration),
+            cancellationToken);
+
+    /// <summary>Returns the names of all known datacenters. <c>GET /v1/catalog/datacenters</c>.</summary>
+    /// <remarks>ACL permission: None.</remarks>
+    /// <returns>The names.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<string>>> ListDatacentersAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<string>(
+            new ApiRequest(HttpMethod.Get, "catalog/datacenters", options),
+            cancellationToken);
+
+    /// <summary>Returns the nodes of the datacenter. <c>GET /v1/catalog/nodes</c>.</summary>
+    /// <remarks>ACL permission: <c>node:read</c>. The response omits what the token may not read.</remarks>
+    /// <returns>The nodes.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<CatalogNode>>> ListNodesAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<CatalogNode>(
+            new ApiRequest(HttpMethod.Get, "catalog/nodes", options),
+            cancellationToken);
+
+    /// <summary>
+    /// Returns the name and the tags of each service. A filter uses the fields of <c>/v1/catalog/service</c>, for
+    /// example <c>ServiceName</c>. <c>GET /v1/catalog/services</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>service:read</c>. The response omits what the token may not read.</remarks>
+    /// <returns>The tags of each service, by service name.</returns>
+    public virtual Task<QueryResult<IReadOnlyDictionary<string, IReadOnlyList<string>>>> ListServicesAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<IReadOnlyDictionary<string, IReadOnlyList<string>>>(
+            new ApiRequest(HttpMethod.Get, "catalog/services", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns all instances of a service with their nodes, including unhealthy instances. <c>GET
@@ -1616,14 +1246,16 @@ public partial interface ICatalogClient
     /// ACL permission: <c>node:read</c> and <c>service:read</c>. The response omits what the token may not read.
     /// </remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="tags">Selects the instances that have this tag. Repeat it to require several tags.</param>
     /// <returns>The instances. The list is empty for an unknown service.</returns>
-    Task<QueryResult<IReadOnlyList<CatalogService>>> ListInstancesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<CatalogService>>> ListInstancesAsync(
         string service,
-        IReadOnlyList<string>? tags = null,
-        QueryOptions? options = null,
+        CatalogInstancesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<CatalogService>(
+            new ApiRequest(HttpMethod.Get, "catalog/service/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>
     /// Returns the proxies and mesh-native instances that accept service mesh traffic for a service. <c>GET
@@ -1633,14 +1265,16 @@ public partial interface ICatalogClient
     /// ACL permission: <c>node:read</c> and <c>service:read</c>. The response omits what the token may not read.
     /// </remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="tags">Selects the instances that have this tag. Repeat it to require several tags.</param>
     /// <returns>The proxies and instances.</returns>
-    Task<QueryResult<IReadOnlyList<CatalogService>>> ListMeshInstancesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<CatalogService>>> ListMeshInstancesAsync(
         string service,
-        IReadOnlyList<string>? tags = null,
-        QueryOptions? options = null,
+        CatalogInstancesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<CatalogService>(
+            new ApiRequest(HttpMethod.Get, "catalog/connect/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>
     /// Returns a node and a map of its service instances. A filter selects among the instances. <c>GET
@@ -1651,11 +1285,15 @@ public partial interface ICatalogClient
     /// </remarks>
     /// <param name="node">The name of the node.</param>
     /// <returns>The node, or null if the node does not exist. Null if it does not exist.</returns>
-    Task<QueryResult<NodeServices?>> GetNodeAsync(
+    public virtual Task<QueryResult<NodeServices?>> GetNodeAsync(
         string node,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<NodeServices>(
+            new ApiRequest(HttpMethod.Get, "catalog/node/", options)
+                .For(node),
+            cancellationToken);
 
     /// <summary>
     /// Returns a node and a list of its service instances. A filter selects among the instances. <c>GET
@@ -1666,11 +1304,15 @@ public partial interface ICatalogClient
     /// </remarks>
     /// <param name="node">The name of the node.</param>
     /// <returns>The node and its instances.</returns>
-    Task<QueryResult<NodeServiceList>> ListNodeServicesAsync(
+    public virtual Task<QueryResult<NodeServiceList>> ListNodeServicesAsync(
         string node,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<NodeServiceList>(
+            new ApiRequest(HttpMethod.Get, "catalog/node-services/", options)
+                .For(node),
+            cancellationToken);
 
     /// <summary>
     /// Returns the services that config entries link to a gateway. <c>GET /v1/catalog/gateway-services/{gateway}</c>.
@@ -1678,209 +1320,100 @@ public partial interface ICatalogClient
     /// <remarks>ACL permission: <c>service:read</c> on the gateway and on each listed service.</remarks>
     /// <param name="gateway">The service name of the gateway.</param>
     /// <returns>The links between the gateway and its services.</returns>
-    Task<QueryResult<IReadOnlyList<GatewayService>>> ListGatewayServicesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<GatewayService>>> ListGatewayServicesAsync(
         string gateway,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Removes a node, a service instance or a check from the catalog. If an agent still has the registration, its next
-    /// anti-entropy sync restores the registration. Select a datacenter in the body, not with <c>dc</c>. <c>PUT
-    /// /v1/catalog/deregister</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>node:write</c> on the node. For an instance or its check, <c>service:write</c> on the service
-    /// is also sufficient.
-    /// </remarks>
-    /// <param name="request">The request body. Fields that are null are not sent.</param>
-    Task ApplyDeregistrationAsync(
-        CatalogDeregisterRequest request,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Counts the services, instances and nodes in each health state, and lists the least healthy services and nodes.
-    /// Data from cluster peers is not included. <c>GET /v1/praetor/summary</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>node:read</c> and <c>service:read</c>. The response omits what the token may not read.
-    /// </remarks>
-    /// <param name="services">The number of services to list, up to 2,000. The default is 0.</param>
-    /// <param name="nodes">The number of nodes to list, up to 2,000. The default is 0.</param>
-    /// <param name="search">
-    /// Words that each listed service or node must contain, with up to 256 characters in total. The search does not
-    /// affect the counts.
-    /// </param>
-    /// <returns>The summary.</returns>
-    Task<QueryResult<CatalogSummary>> GetSummaryAsync(
-        int? services = null,
-        int? nodes = null,
-        string? search = null,
-        QueryOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Sends a command through the servers to the running agent of any node, and waits until that agent has applied the
-    /// command. <c>PUT /v1/praetor/agent-command</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>service:write</c> and <c>node:read</c> to change an instance. <c>register</c> also needs
-    /// <c>node:write</c>. Node maintenance needs only <c>node:write</c>, and <c>force-leave</c> needs
-    /// <c>operator:write</c>.
-    /// </remarks>
-    /// <param name="command">The request body. Fields that are null are not sent.</param>
-    Task SendAgentCommandAsync(
-        AgentCommand command,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class CatalogClient
-{
-    public Task ApplyRegistrationAsync(
-        CatalogRegisterRequest request,
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/register", options)
-                .WithJson(request, ModelJson.Default.CatalogRegisterRequest),
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<CatalogService>>> ListInstancesAsync(
-        string service,
-        IReadOnlyList<string>? tags,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "catalog/service/", options)
-                .For(service)
-                .WithEach("tag", tags),
-            ModelJson.Default.CatalogServiceArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<CatalogService>>> ListMeshInstancesAsync(
-        string service,
-        IReadOnlyList<string>? tags,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "catalog/connect/", options)
-                .For(service)
-                .WithEach("tag", tags),
-            ModelJson.Default.CatalogServiceArray,
-            cancellationToken);
-
-    public Task<QueryResult<NodeServices?>> GetNodeAsync(
-        string node,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "catalog/node/", options)
-                .For(node),
-            ModelJson.Default.NodeServices,
-            cancellationToken);
-
-    public Task<QueryResult<NodeServiceList>> ListNodeServicesAsync(
-        string node,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "catalog/node-services/", options)
-                .For(node),
-            ModelJson.Default.NodeServiceList,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<GatewayService>>> ListGatewayServicesAsync(
-        string gateway,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
+        Transport.ListAsync<GatewayService>(
             new ApiRequest(HttpMethod.Get, "catalog/gateway-services/", options)
                 .For(gateway),
-            ModelJson.Default.GatewayServiceArray,
             cancellationToken);
+}
 
-    public Task ApplyDeregistrationAsync(
-        CatalogDeregisterRequest request,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/deregister", options)
-                .WithJson(request, ModelJson.Default.CatalogDeregisterRequest),
-            cancellationToken);
+/// <summary>The config entries of the service mesh.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class ConfigEntryClient
+{
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected ConfigEntryClient() { }
 
-    public Task<QueryResult<CatalogSummary>> GetSummaryAsync(
-        int? services,
-        int? nodes,
-        string? search,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/summary", options)
-                .WithNumber("services", services)
-                .WithNumber("nodes", nodes)
-                .With("search", search),
-            ModelJson.Default.CatalogSummary,
-            cancellationToken);
+    internal ConfigEntryClient(ApiTransport transport) => Transport = transport;
 
-    public Task SendAgentCommandAsync(
-        AgentCommand command,
-        RequestOptions? options,
-        CancellationToken cancellationToken
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
+    /// <summary>
+    /// Deletes a config entry in the primary datacenter. The servers reject a deletion that would make other config
+    /// entries invalid. <c>DELETE /v1/config/{kind}/{name}</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>intention:write</c> for <c>service-intentions</c>, <c>service:write</c> for the other
+    /// <c>service-*</c> kinds, and <c>mesh:write</c> for all remaining kinds.
+    /// </remarks>
+    /// <param name="kind">The kind of the config entry, for example <c>service-defaults</c>.</param>
+    /// <param name="name">The name of the config entry.</param>
+    public virtual Task DeleteAsync(
+        string kind,
+        string name,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/agent-command", options)
-                .WithJson(command, ModelJson.Default.AgentCommand),
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "config/", options)
+                .For(kind)
+                .For(name),
             cancellationToken);
 }
 
 /// <summary>Network coordinates, which estimate round-trip times.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface ICoordinateClient
+public partial class CoordinateClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected CoordinateClient() { }
+
+    internal CoordinateClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Returns the coordinates of the servers in the WAN gossip pool. <c>GET /v1/coordinate/datacenters</c>.
     /// </summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>The coordinates, grouped by datacenter.</returns>
-    Task<IReadOnlyList<DatacenterMap>> ListDatacentersAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<DatacenterMap>>> ListDatacentersAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<DatacenterMap>(
+            new ApiRequest(HttpMethod.Get, "coordinate/datacenters", options),
+            cancellationToken);
 
     /// <summary>Returns the coordinates of the datacenter's nodes. <c>GET /v1/coordinate/nodes</c>.</summary>
     /// <remarks>ACL permission: <c>node:read</c>. The response omits what the token may not read.</remarks>
-    /// <param name="segment">Returns only the coordinates in this network segment.</param>
     /// <returns>The coordinates.</returns>
-    Task<QueryResult<IReadOnlyList<NodeCoordinate>>> ListNodesAsync(
-        string? segment = null,
+    public virtual Task<QueryResult<IReadOnlyList<NodeCoordinate>>> ListNodesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<NodeCoordinate>(
+            new ApiRequest(HttpMethod.Get, "coordinate/nodes", options),
+            cancellationToken);
 
     /// <summary>Returns the LAN coordinates of one node. <c>GET /v1/coordinate/node/{node}</c>.</summary>
     /// <remarks>ACL permission: <c>node:read</c> on the node.</remarks>
     /// <param name="node">The name of the node.</param>
-    /// <param name="segment">Returns only the coordinates in this network segment.</param>
     /// <returns>The coordinates.</returns>
-    Task<QueryResult<IReadOnlyList<NodeCoordinate>>> ListForNodeAsync(
+    public virtual Task<QueryResult<IReadOnlyList<NodeCoordinate>>> ListForNodeAsync(
         string node,
-        string? segment = null,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<NodeCoordinate>(
+            new ApiRequest(HttpMethod.Get, "coordinate/node/", options)
+                .For(node)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>
     /// Stores the coordinate of a node. Agents update their own coordinates, so only nodes without an agent need this
@@ -1888,414 +1421,75 @@ public partial interface ICoordinateClient
     /// </summary>
     /// <remarks>ACL permission: <c>node:write</c> on the node.</remarks>
     /// <param name="request">The request body. Fields that are null are not sent.</param>
-    Task UpdateAsync(
+    public virtual Task UpdateAsync(
         CoordinateUpdateRequest request,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class CoordinateClient(ApiTransport transport) : ICoordinateClient
-{
-    public Task<IReadOnlyList<DatacenterMap>> ListDatacentersAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "coordinate/datacenters", options),
-            ModelJson.Default.DatacenterMapArray,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyList<NodeCoordinate>>> ListNodesAsync(
-        string? segment,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "coordinate/nodes", options)
-                .With("segment", segment),
-            ModelJson.Default.NodeCoordinateArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<NodeCoordinate>>> ListForNodeAsync(
-        string node,
-        string? segment,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "coordinate/node/", options)
-                .For(node)
-                .With("segment", segment)
-                .OrNotFound(),
-            ModelJson.Default.NodeCoordinateArray,
-            cancellationToken);
-
-    public Task UpdateAsync(
-        CoordinateUpdateRequest request,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
+        Transport.SendAsync(
             new ApiRequest(HttpMethod.Put, "coordinate/update", options)
-                .WithJson(request, ModelJson.Default.CoordinateUpdateRequest),
-            cancellationToken);
-}
-
-/// <summary>The problems and the load of a Praetor cluster.</summary>
-/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IDiagnosticsClient
-{
-    /// <summary>
-    /// Examines the agent's own datacenter, and returns each problem with a remedy. <c>praetor status</c> prints this
-    /// report. <c>GET /v1/praetor/status</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>agent:read</c> on the agent's node. The reports of the servers also need
-    /// <c>operator:read</c>.
-    /// </remarks>
-    /// <returns>The report.</returns>
-    Task<ClusterStatus> GetClusterStatusAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the problems of a datacenter's services, nodes and calls, starting with the outages. The status includes
-    /// these findings, and the web UI shows them on its overview. <c>GET /v1/praetor/findings</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: None. A finding needs <c>service:read</c> and <c>node:read</c> for what it names. A finding
-    /// about a proxy also needs <c>agent:read</c>, a finding about calls needs <c>intention:read</c>, and a finding
-    /// about the CA or a lost server needs <c>operator:read</c>.
-    /// </remarks>
-    /// <returns>The findings.</returns>
-    Task<QueryResult<IReadOnlyList<ClusterFinding>>> ListFindingsAsync(
-        QueryOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Stops reporting a lost service, server or node. If there is no such finding, the request has no effect. <c>PUT
-    /// /v1/praetor/findings/dismiss</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>operator:write</c>, or <c>service:write</c> on the lost service.</remarks>
-    /// <param name="id">The <c>ID</c> of the finding.</param>
-    Task DismissFindingAsync(
-        string id,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the members of the LAN gossip pool that this agent suspects of having failed. <c>/v1/agent/members</c>
-    /// still shows those members as alive. <c>GET /v1/praetor/gossip</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>agent:read</c> on the agent's node, and <c>node:read</c> for each listed member.
-    /// </remarks>
-    /// <returns>The suspected members.</returns>
-    Task<GossipHealth> GetGossipHealthAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the agent's request rates and resource usage for the last hour. <c>GET /v1/praetor/load/agent</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>agent:read</c> on the agent's node.</remarks>
-    /// <returns>The samples.</returns>
-    Task<AgentLoad> GetAgentLoadAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the leader's request rates, commit times and resource usage for the last hour. <c>GET
-    /// /v1/praetor/load/leader</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
-    /// <returns>The samples.</returns>
-    Task<AgentLoad> GetLeaderLoadAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the clients that have requested a key or a service from this agent or from a server in the last 15
-    /// minutes. Set either <c>key</c> or <c>service</c>. <c>GET /v1/praetor/readers</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>agent:read</c> on the agent's node, and <c>key:read</c> on the key or <c>service:read</c> on
-    /// the service. The field <c>Node</c> needs <c>node:read</c>.
-    /// </remarks>
-    /// <param name="key">The key whose readers are listed.</param>
-    /// <param name="service">The service whose readers are listed.</param>
-    /// <returns>The readers.</returns>
-    Task<ReaderList> ListReadersAsync(
-        string? key = null,
-        string? service = null,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the cluster version, which determines the features that the servers accept. <c>GET
-    /// /v1/praetor/cluster-version</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>operator:read</c>. The names of records in <c>Conflicts</c> need <c>acl:write</c>.
-    /// </remarks>
-    /// <returns>The version and its limits.</returns>
-    Task<ClusterVersionStatus> GetClusterVersionAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Lowers the cluster to a version, holds it there, and makes every server take a snapshot. The request fails if a
-    /// stored record uses a feature of a higher version. <c>PUT /v1/praetor/cluster-version/hold</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    /// <param name="version">The version to hold, which must not be above the current version.</param>
-    Task HoldClusterVersionAsync(
-        int version,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Releases the hold, so that the leader raises the version as far as all servers support it. <c>PUT
-    /// /v1/praetor/cluster-version/release</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    Task ReleaseClusterVersionAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Writes a Raft log entry at which every server hashes its state. Different hashes mean that the states have
-    /// diverged. <c>PUT /v1/praetor/state-hash</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    /// <returns>The hash of each server.</returns>
-    Task<StateComparison> CompareServerStatesAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the stored objects that use features that Consul 1.16 does not have, and the access rules that it would
-    /// not enforce. <c>GET /v1/praetor/downgrade-check</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
-    /// <returns>The objects to change or delete before a downgrade.</returns>
-    Task<QueryResult<IReadOnlyList<DowngradeObstacle>>> CheckDowngradeAsync(
-        QueryOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class DiagnosticsClient(ApiTransport transport) : IDiagnosticsClient
-{
-    public Task<ClusterStatus> GetClusterStatusAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/status", options),
-            ModelJson.Default.ClusterStatus,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyList<ClusterFinding>>> ListFindingsAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/findings", options),
-            ModelJson.Default.ClusterFindingArray,
-            cancellationToken);
-
-    public Task DismissFindingAsync(
-        string id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/findings/dismiss", options)
-                .With("id", id),
-            cancellationToken);
-
-    public Task<GossipHealth> GetGossipHealthAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/gossip", options),
-            ModelJson.Default.GossipHealth,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AgentLoad> GetAgentLoadAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/load/agent", options),
-            ModelJson.Default.AgentLoad,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AgentLoad> GetLeaderLoadAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/load/leader", options),
-            ModelJson.Default.AgentLoad,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<ReaderList> ListReadersAsync(
-        string? key,
-        string? service,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/readers", options)
-                .With("key", key)
-                .With("service", service),
-            ModelJson.Default.ReaderList,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<ClusterVersionStatus> GetClusterVersionAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/cluster-version", options),
-            ModelJson.Default.ClusterVersionStatus,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task HoldClusterVersionAsync(
-        int version,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold", options)
-                .WithNumber("version", version),
-            cancellationToken);
-
-    public Task ReleaseClusterVersionAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/release", options),
-            cancellationToken);
-
-    public Task<StateComparison> CompareServerStatesAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/state-hash", options),
-            ModelJson.Default.StateComparison,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyList<DowngradeObstacle>>> CheckDowngradeAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/downgrade-check", options),
-            ModelJson.Default.DowngradeObstacleArray,
+                .WithJson(request),
             cancellationToken);
 }
 
 /// <summary>User events, which gossip delivers to the agents.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IEventClient
+public partial class EventClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected EventClient() { }
+
+    internal EventClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Broadcasts an event with the request body as its payload. Keep the payload short, because the event must fit
     /// into a gossip message. <c>PUT /v1/event/fire/{name}</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>event:write</c> on the event's name.</remarks>
     /// <param name="name">The name of the event.</param>
-    /// <param name="node">A regular expression. Only nodes with a matching name accept the event.</param>
-    /// <param name="service">A regular expression. Only nodes with a matching service accept the event.</param>
-    /// <param name="tag">A regular expression that a tag of the service must match. Also set <c>service</c>.</param>
     /// <param name="payload">The request body, which can be empty.</param>
     /// <returns>The event that was fired.</returns>
-    Task<UserEvent> FireAsync(
+    public virtual Task<UserEvent> FireAsync(
         string name,
         ReadOnlyMemory<byte> payload,
-        string? node = null,
-        string? service = null,
-        string? tag = null,
-        RequestOptions? options = null,
+        FireEventOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<UserEvent>(
+            new ApiRequest(HttpMethod.Put, "event/fire/", options)
+                .For(name)
+                .WithBytes(payload),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Returns the recent events that this agent has received. The index identifies the newest event and does not
     /// always increase, so compare indexes only for equality. <c>GET /v1/event/list</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>event:read</c>. The response omits what the token may not read.</remarks>
-    /// <param name="name">Returns only the events with this name.</param>
     /// <returns>The events.</returns>
-    Task<QueryResult<IReadOnlyList<UserEvent>>> ListAsync(
-        string? name = null,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<UserEvent>>> ListAsync(
+        ListEventsOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class EventClient(ApiTransport transport) : IEventClient
-{
-    public Task<UserEvent> FireAsync(
-        string name,
-        ReadOnlyMemory<byte> payload,
-        string? node,
-        string? service,
-        string? tag,
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "event/fire/", options)
-                .For(name)
-                .With("node", node)
-                .With("service", service)
-                .With("tag", tag)
-                .WithBytes(payload),
-            ModelJson.Default.UserEvent,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyList<UserEvent>>> ListAsync(
-        string? name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "event/list", options)
-                .With("name", name),
-            ModelJson.Default.UserEventArray,
+        Transport.ListAsync<UserEvent>(
+            new ApiRequest(HttpMethod.Get, "event/list", options),
             cancellationToken);
 }
 
-public partial interface IHealthClient
+/// <summary>The instances of services, with the results of their checks.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class HealthClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected HealthClient() { }
+
+    internal HealthClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Returns the instances of a service with their nodes and checks. This is the usual endpoint for service
     /// discovery. Without <c>passing</c>, the response includes unhealthy instances. <c>GET
@@ -2305,25 +1499,16 @@ public partial interface IHealthClient
     /// ACL permission: <c>node:read</c> and <c>service:read</c>. The response omits what the token may not read.
     /// </remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="passing">
-    /// Returns only the instances whose checks are all passing. The parameter without a value means true.
-    /// </param>
-    /// <param name="peer">Returns the instances that are imported from this cluster peer.</param>
-    /// <param name="samenessGroup">
-    /// Uses the first member of this sameness group that has an instance that is not critical. You cannot also set
-    /// <c>peer</c>.
-    /// </param>
-    /// <param name="tags">Selects the instances that have this tag. Repeat it to require several tags.</param>
     /// <returns>The instances. The list is empty for an unknown service.</returns>
-    Task<QueryResult<IReadOnlyList<ServiceEntry>>> FindInstancesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListInstancesAsync(
         string service,
-        bool passing = false,
-        string? peer = null,
-        string? samenessGroup = null,
-        IReadOnlyList<string>? tags = null,
-        QueryOptions? options = null,
+        HealthInstancesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<ServiceEntry>(
+            new ApiRequest(HttpMethod.Get, "health/service/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>
     /// Returns the proxies and mesh-native instances that accept service mesh traffic for a service, with their checks.
@@ -2334,25 +1519,16 @@ public partial interface IHealthClient
     /// <c>service:read</c>.
     /// </remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="passing">
-    /// Returns only the instances whose checks are all passing. The parameter without a value means true.
-    /// </param>
-    /// <param name="peer">Returns the instances that are imported from this cluster peer.</param>
-    /// <param name="samenessGroup">
-    /// Uses the first member of this sameness group that has an instance that is not critical. You cannot also set
-    /// <c>peer</c>.
-    /// </param>
-    /// <param name="tags">Selects the instances that have this tag. Repeat it to require several tags.</param>
     /// <returns>The proxies and instances.</returns>
-    Task<QueryResult<IReadOnlyList<ServiceEntry>>> FindMeshInstancesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListMeshInstancesAsync(
         string service,
-        bool passing = false,
-        string? peer = null,
-        string? samenessGroup = null,
-        IReadOnlyList<string>? tags = null,
-        QueryOptions? options = null,
+        HealthInstancesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<ServiceEntry>(
+            new ApiRequest(HttpMethod.Get, "health/connect/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>
     /// Returns the instances of the ingress gateways that expose a service, with their checks. <c>GET
@@ -2363,16 +1539,16 @@ public partial interface IHealthClient
     /// <c>service:read</c>.
     /// </remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="passing">
-    /// Returns only the instances whose checks are all passing. The parameter without a value means true.
-    /// </param>
     /// <returns>The gateway instances.</returns>
-    Task<QueryResult<IReadOnlyList<ServiceEntry>>> FindIngressGatewaysAsync(
+    public virtual Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListIngressGatewaysAsync(
         string service,
-        bool passing = false,
-        QueryOptions? options = null,
+        ListIngressGatewaysOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<ServiceEntry>(
+            new ApiRequest(HttpMethod.Get, "health/ingress/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>
     /// Returns the checks of all instances of a service, without the checks of their nodes. <c>GET
@@ -2383,11 +1559,15 @@ public partial interface IHealthClient
     /// </remarks>
     /// <param name="service">The name of the service.</param>
     /// <returns>The checks.</returns>
-    Task<QueryResult<IReadOnlyList<CheckResult>>> ListServiceChecksAsync(
+    public virtual Task<QueryResult<IReadOnlyList<CheckResult>>> ListServiceChecksAsync(
         string service,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<CheckResult>(
+            new ApiRequest(HttpMethod.Get, "health/checks/", options)
+                .For(service),
+            cancellationToken);
 
     /// <summary>
     /// Returns the checks of a node and of the service instances on the node. <c>GET /v1/health/node/{node}</c>.
@@ -2397,131 +1577,27 @@ public partial interface IHealthClient
     /// </remarks>
     /// <param name="node">The name of the node.</param>
     /// <returns>The checks.</returns>
-    Task<QueryResult<IReadOnlyList<CheckResult>>> ListNodeChecksAsync(
+    public virtual Task<QueryResult<IReadOnlyList<CheckResult>>> ListNodeChecksAsync(
         string node,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns all checks in the datacenter that have the given state. <c>GET /v1/health/state/{state}</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>node:read</c> and <c>service:read</c>. The response omits what the token may not read.
-    /// </remarks>
-    /// <param name="state">The state, which is <c>passing</c>, <c>warning</c>, <c>critical</c> or <c>any</c>.</param>
-    /// <returns>The checks.</returns>
-    Task<QueryResult<IReadOnlyList<CheckResult>>> ListChecksInStateAsync(
-        string state,
-        QueryOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class HealthClient
-{
-    public Task<QueryResult<IReadOnlyList<ServiceEntry>>> FindInstancesAsync(
-        string service,
-        bool passing,
-        string? peer,
-        string? samenessGroup,
-        IReadOnlyList<string>? tags,
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/service/", options)
-                .For(service)
-                .WithFlag("passing", passing)
-                .With("peer", peer)
-                .With("sameness-group", samenessGroup)
-                .WithEach("tag", tags),
-            ModelJson.Default.ServiceEntryArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<ServiceEntry>>> FindMeshInstancesAsync(
-        string service,
-        bool passing,
-        string? peer,
-        string? samenessGroup,
-        IReadOnlyList<string>? tags,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/connect/", options)
-                .For(service)
-                .WithFlag("passing", passing)
-                .With("peer", peer)
-                .With("sameness-group", samenessGroup)
-                .WithEach("tag", tags),
-            ModelJson.Default.ServiceEntryArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<ServiceEntry>>> FindIngressGatewaysAsync(
-        string service,
-        bool passing,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/ingress/", options)
-                .For(service)
-                .WithFlag("passing", passing),
-            ModelJson.Default.ServiceEntryArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<CheckResult>>> ListServiceChecksAsync(
-        string service,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/checks/", options)
-                .For(service),
-            ModelJson.Default.CheckResultArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<CheckResult>>> ListNodeChecksAsync(
-        string node,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
+        Transport.ListAsync<CheckResult>(
             new ApiRequest(HttpMethod.Get, "health/node/", options)
                 .For(node),
-            ModelJson.Default.CheckResultArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<CheckResult>>> ListChecksInStateAsync(
-        string state,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/state/", options)
-                .For(state),
-            ModelJson.Default.CheckResultArray,
             cancellationToken);
 }
 
-public partial interface IIntentionClient
+/// <summary>Which service of the mesh may connect to which.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class IntentionClient
 {
-    /// <summary>
-    /// Creates or replaces the intention from one source to one destination. The destination's other intentions are
-    /// kept. <c>PUT /v1/connect/intentions/exact</c>.
-    /// </summary>
-    /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
-    /// <param name="source">The name of the source service, or <c>*</c>.</param>
-    /// <param name="destination">The name of the destination service, or <c>*</c>.</param>
-    /// <param name="intention">The request body. Fields that are null are not sent.</param>
-    Task PutIntentionAsync(
-        string source,
-        string destination,
-        Intention intention,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected IntentionClient() { }
+
+    internal IntentionClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
 
     /// <summary>
     /// Returns the intention with exactly this source and destination. Write a source in a cluster peer as
@@ -2531,12 +1607,47 @@ public partial interface IIntentionClient
     /// <param name="source">The name of the source service, or <c>*</c>.</param>
     /// <param name="destination">The name of the destination service, or <c>*</c>.</param>
     /// <returns>The intention. Null if it does not exist.</returns>
-    Task<QueryResult<Intention?>> GetAsync(
+    public virtual Task<QueryResult<Intention?>> GetAsync(
         string source,
         string destination,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<Intention>(
+            new ApiRequest(HttpMethod.Get, "connect/intentions/exact", options)
+                .With("source", ApiRequest.Require(source))
+                .With("destination", ApiRequest.Require(destination))
+                .OrNotFound(),
+            cancellationToken);
+
+    /// <summary>
+    /// Deletes the intention with exactly this source and destination. <c>DELETE /v1/connect/intentions/exact</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
+    /// <param name="source">The name of the source service, or <c>*</c>.</param>
+    /// <param name="destination">The name of the destination service, or <c>*</c>.</param>
+    public virtual Task DeleteAsync(
+        string source,
+        string destination,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "connect/intentions/exact", options)
+                .With("source", ApiRequest.Require(source))
+                .With("destination", ApiRequest.Require(destination)),
+            cancellationToken);
+
+    /// <summary>Returns all intentions that the token may read. <c>GET /v1/connect/intentions</c>.</summary>
+    /// <remarks>ACL permission: <c>intention:read</c> on the source or on the destination.</remarks>
+    /// <returns>The intentions.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<Intention>>> ListAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<Intention>(
+            new ApiRequest(HttpMethod.Get, "connect/intentions", options),
+            cancellationToken);
 
     /// <summary>
     /// Creates an intention that is addressed by an ID. This legacy endpoint does not support <c>Permissions</c>. New
@@ -2545,11 +1656,17 @@ public partial interface IIntentionClient
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="intention">The request body. Fields that are null are not sent.</param>
     /// <returns>The ID of the new intention.</returns>
-    Task<string> CreateWithIdAsync(
+    public virtual Task<string> CreateWithIdAsync(
         Intention intention,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<ObjectId>(
+            new ApiRequest(HttpMethod.Post, "connect/intentions", options)
+                .WithJson(intention),
+            cancellationToken)
+            .SelectAsync(static it => it.Id)
+            .ValueAsync();
 
     /// <summary>
     /// Returns the intentions that match a service, including wildcard intentions, in order of precedence. <c>GET
@@ -2559,12 +1676,38 @@ public partial interface IIntentionClient
     /// <param name="by">The side to match, which is <c>source</c> or <c>destination</c>.</param>
     /// <param name="names">The name of a service. Repeat the parameter for several services.</param>
     /// <returns>The intentions, by service name. A service without intentions has the value null.</returns>
-    Task<QueryResult<IReadOnlyDictionary<string, IReadOnlyList<Intention>?>>> MatchAsync(
+    public virtual Task<QueryResult<IReadOnlyDictionary<string, IReadOnlyList<Intention>?>>> MatchAsync(
         string by,
         IReadOnlyList<string> names,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<IReadOnlyDictionary<string, IReadOnlyList<Intention>?>>(
+            new ApiRequest(HttpMethod.Get, "connect/intentions/match", options)
+                .With("by", ApiRequest.Require(by))
+                .WithEach("name", ApiRequest.Require(names)),
+            cancellationToken);
+
+    /// <summary>
+    /// Evaluates the intentions and the default policy for a connection. An intention with HTTP permissions counts as a
+    /// denial. <c>GET /v1/connect/intentions/check</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>service:read</c> on the destination.</remarks>
+    /// <param name="source">The name of the source service.</param>
+    /// <param name="destination">The name of the destination service.</param>
+    /// <returns>The decision.</returns>
+    public virtual Task<QueryResult<bool>> IsAllowedAsync(
+        string source,
+        string destination,
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<IntentionCheckResponse>(
+            new ApiRequest(HttpMethod.Get, "connect/intentions/check", options)
+                .With("source", ApiRequest.Require(source))
+                .With("destination", ApiRequest.Require(destination)),
+            cancellationToken)
+            .SelectAsync(static it => it.Allowed);
 
     /// <summary>
     /// Evaluates the agent's cached intentions for a mesh-native application or a custom proxy. Verify the client's
@@ -2574,141 +1717,57 @@ public partial interface IIntentionClient
     /// <remarks>ACL permission: <c>service:write</c> on the target service.</remarks>
     /// <param name="request">The request body. Fields that are null are not sent.</param>
     /// <returns>The decision.</returns>
-    Task<ConnectAuthorizeResponse> AuthorizeConnectionAsync(
+    public virtual Task<ConnectAuthorizeResponse> AuthorizeConnectionAsync(
         ConnectAuthorizeRequest request,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<ConnectAuthorizeResponse>(
+            new ApiRequest(HttpMethod.Post, "agent/connect/authorize", options)
+                .WithJson(request),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>Returns an intention that was created with an ID. <c>GET /v1/connect/intentions/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>intention:read</c> on the source or on the destination.</remarks>
     /// <param name="id">The ID of the intention.</param>
     /// <returns>The intention. Null if it does not exist.</returns>
-    Task<QueryResult<Intention?>> GetByIdAsync(
+    public virtual Task<QueryResult<Intention?>> GetByIdAsync(
         string id,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<Intention>(
+            new ApiRequest(HttpMethod.Get, "connect/intentions/", options)
+                .For(id)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>Replaces an intention that was created with an ID. <c>PUT /v1/connect/intentions/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="id">The ID of the intention.</param>
     /// <param name="intention">The request body. Fields that are null are not sent.</param>
-    Task UpdateByIdAsync(
+    public virtual Task UpdateByIdAsync(
         string id,
         Intention intention,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "connect/intentions/", options)
+                .For(id)
+                .WithJson(intention),
+            cancellationToken);
 
     /// <summary>Deletes an intention that was created with an ID. <c>DELETE /v1/connect/intentions/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="id">The ID of the intention.</param>
-    Task DeleteByIdAsync(
+    public virtual Task DeleteByIdAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class IntentionClient
-{
-    public Task PutIntentionAsync(
-        string source,
-        string destination,
-        Intention intention,
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "connect/intentions/exact", options)
-                .With("source", source)
-                .With("destination", destination)
-                .WithJson(intention, ModelJson.Default.Intention),
-            cancellationToken);
-
-    public Task<QueryResult<Intention?>> GetAsync(
-        string source,
-        string destination,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/exact", options)
-                .With("source", source)
-                .With("destination", destination)
-                .OrNotFound(),
-            ModelJson.Default.Intention,
-            cancellationToken);
-
-    public Task<string> CreateWithIdAsync(
-        Intention intention,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "connect/intentions", options)
-                .WithJson(intention, ModelJson.Default.Intention),
-            ModelJson.Default.ObjectId,
-            cancellationToken)
-            .SelectAsync(static it => it.Id)
-            .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyDictionary<string, IReadOnlyList<Intention>?>>> MatchAsync(
-        string by,
-        IReadOnlyList<string> names,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync<IReadOnlyDictionary<string, IReadOnlyList<Intention>?>>(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/match", options)
-                .With("by", by)
-                .WithEach("name", names),
-            ModelJson.Default.IReadOnlyDictionaryStringIReadOnlyListIntention!,
-            cancellationToken);
-
-    public Task<ConnectAuthorizeResponse> AuthorizeConnectionAsync(
-        ConnectAuthorizeRequest request,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "agent/connect/authorize", options)
-                .WithJson(request, ModelJson.Default.ConnectAuthorizeRequest),
-            ModelJson.Default.ConnectAuthorizeResponse,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<QueryResult<Intention?>> GetByIdAsync(
-        string id,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/", options)
-                .For(id)
-                .OrNotFound(),
-            ModelJson.Default.Intention,
-            cancellationToken);
-
-    public Task UpdateByIdAsync(
-        string id,
-        Intention intention,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "connect/intentions/", options)
-                .For(id)
-                .WithJson(intention, ModelJson.Default.Intention),
-            cancellationToken);
-
-    public Task DeleteByIdAsync(
-        string id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
+        Transport.SendAsync(
             new ApiRequest(HttpMethod.Delete, "connect/intentions/", options)
                 .For(id),
             cancellationToken);
@@ -2716,8 +1775,15 @@ internal sealed partial class IntentionClient
 
 /// <summary>The history of changes in a Praetor cluster.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IJournalClient
+public partial class JournalClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected JournalClient() { }
+
+    internal JournalClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Returns recent changes, starting with the newest. The leader responds. If there is no leader, any server
     /// responds. <c>GET /v1/praetor/journal</c>.
@@ -2726,38 +1792,14 @@ public partial interface IJournalClient
     /// ACL permission: The read permission for each event's object, such as <c>key:read</c>, <c>node:read</c>,
     /// <c>service:read</c>, <c>acl:read</c> or <c>operator:read</c>. The response omits the other events.
     /// </remarks>
-    /// <param name="kind">The kinds of events to return, separated by commas.</param>
-    /// <param name="name">Returns only the events with this <c>Name</c>.</param>
-    /// <param name="prefix">Returns only the events whose <c>Name</c> starts with this text.</param>
-    /// <param name="node">Returns only the events of this node.</param>
-    /// <param name="service">Returns only the events of this service.</param>
-    /// <param name="since">Returns only the events that are not older than this duration.</param>
-    /// <param name="failing">
-    /// For each check and member that is not passing now, returns the event with which that status began, if the
-    /// journal still has the event.
-    /// </param>
-    /// <param name="limit">
-    /// The maximum number of events, up to 1,000. The default is 100. A page also ends after 2 MiB.
-    /// </param>
-    /// <param name="before">
-    /// Returns the events before this index. To get the next page, pass <c>Next</c> from the previous response.
-    /// </param>
-    /// <param name="values">Adds <c>Before</c> and <c>After</c> to the events that have <c>HasValues</c>.</param>
     /// <returns>One page of events.</returns>
-    Task<QueryResult<JournalPage>> ListEventsAsync(
-        string? kind = null,
-        string? name = null,
-        string? prefix = null,
-        string? node = null,
-        string? service = null,
-        TimeSpan? since = null,
-        bool failing = false,
-        int? limit = null,
-        string? before = null,
-        bool values = false,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<JournalPage>> ListEventsAsync(
+        ListJournalEventsOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<JournalPage>(
+            new ApiRequest(HttpMethod.Get, "praetor/journal", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the key prefixes for which the journal keeps old values. The longest matching prefix decides. <c>GET
@@ -2765,10 +1807,13 @@ public partial interface IJournalClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>The prefixes.</returns>
-    Task<QueryResult<JournalPrefixes>> GetPrefixesAsync(
+    public virtual Task<QueryResult<JournalPrefixes>> GetPrefixesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<JournalPrefixes>(
+            new ApiRequest(HttpMethod.Get, "praetor/journal/prefixes", options),
+            cancellationToken);
 
     /// <summary>
     /// Replaces both lists, which together can have 64 prefixes of up to 512 bytes. Without <c>Keep</c>, no value is
@@ -2778,11 +1823,15 @@ public partial interface IJournalClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="prefixes">The request body. Fields that are null are not sent.</param>
-    Task SetPrefixesAsync(
+    public virtual Task SetPrefixesAsync(
         JournalPrefixes prefixes,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/journal/prefixes", options)
+                .WithJson(prefixes),
+            cancellationToken);
 
     /// <summary>
     /// Removes the old values of a key from the journal, for example after a secret was written by mistake. <c>DELETE
@@ -2790,112 +1839,119 @@ public partial interface IJournalClient
     /// </summary>
     /// <remarks>ACL permission: <c>key:write</c> on the key, or on the whole prefix with <c>recurse</c>.</remarks>
     /// <param name="key">The key or prefix, which can contain slashes.</param>
-    /// <param name="recurse">Purges the values of all keys that start with the prefix.</param>
-    Task PurgeValuesAsync(
+    public virtual Task PurgeValuesAsync(
         string key,
-        bool recurse = false,
-        RequestOptions? options = null,
+        PurgeJournalValuesOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class JournalClient(ApiTransport transport) : IJournalClient
-{
-    public Task<QueryResult<JournalPage>> ListEventsAsync(
-        string? kind,
-        string? name,
-        string? prefix,
-        string? node,
-        string? service,
-        TimeSpan? since,
-        bool failing,
-        int? limit,
-        string? before,
-        bool values,
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/journal", options)
-                .With("kind", kind)
-                .With("name", name)
-                .With("prefix", prefix)
-                .With("node", node)
-                .With("service", service)
-                .WithDuration("since", since)
-                .WithFlag("failing", failing)
-                .WithNumber("limit", limit)
-                .With("before", before)
-                .WithFlag("values", values),
-            ModelJson.Default.JournalPage,
-            cancellationToken);
-
-    public Task<QueryResult<JournalPrefixes>> GetPrefixesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/journal/prefixes", options),
-            ModelJson.Default.JournalPrefixes,
-            cancellationToken);
-
-    public Task SetPrefixesAsync(
-        JournalPrefixes prefixes,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/journal/prefixes", options)
-                .WithJson(prefixes, ModelJson.Default.JournalPrefixes),
-            cancellationToken);
-
-    public Task PurgeValuesAsync(
-        string key,
-        bool recurse,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
+        Transport.SendAsync(
             new ApiRequest(HttpMethod.Delete, "praetor/journal/kv/", options)
-                .For(key)
-                .WithFlag("recurse", recurse),
+                .For(key),
             cancellationToken);
 }
 
-public partial interface IKeyValueClient
+/// <summary>The key/value (KV) store. A key has no leading slash.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class KeyValueClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected KeyValueClient() { }
+
+    internal KeyValueClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Stores the request body as the value of the key. The setting <c>limits.kv_max_value_size</c> limits a value to
     /// 512 KiB by default. Use at most one of <c>cas</c>, <c>acquire</c> and <c>release</c>. <c>PUT /v1/kv/{key}</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>key:write</c> on the key.</remarks>
     /// <param name="key">The key, which can contain slashes.</param>
-    /// <param name="flags">A number to store with the value. The default is 0.</param>
-    /// <param name="modifyIndex">
-    /// Writes only if the key's <c>ModifyIndex</c> equals this number (check-and-set). With 0, writes only if the key
-    /// does not exist.
-    /// </param>
-    /// <param name="acquire">
+    /// <param name="value">The request body, which can be empty.</param>
+    public virtual Task PutAsync(
+        string key,
+        ReadOnlyMemory<byte> value,
+        PutKeyOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "kv/", options)
+                .For(key)
+                .WithBytes(value),
+            cancellationToken);
+
+    /// <summary>
+    /// Stores the request body as the value of the key. The setting <c>limits.kv_max_value_size</c> limits a value to
+    /// 512 KiB by default. Use at most one of <c>cas</c>, <c>acquire</c> and <c>release</c>. <c>PUT /v1/kv/{key}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>key:write</c> on the key.</remarks>
+    /// <param name="key">The key, which can contain slashes.</param>
+    /// <param name="sessionId">
     /// A session ID. Writes the value and locks the key, unless another session holds the lock or a lock delay is in
     /// progress.
     /// </param>
-    /// <param name="release">
+    /// <param name="value">The request body, which can be empty.</param>
+    /// <returns>
+    /// The body is <c>false</c> if the condition of <c>cas</c>, <c>acquire</c> or <c>release</c> was not met.
+    /// </returns>
+    public virtual Task<bool> TryAcquireAsync(
+        string key,
+        ReadOnlyMemory<byte> value,
+        string sessionId,
+        PutKeyOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<bool>(
+            new ApiRequest(HttpMethod.Put, "kv/", options)
+                .For(key)
+                .With("acquire", ApiRequest.Require(sessionId))
+                .WithBytes(value),
+            cancellationToken)
+            .ValueAsync();
+
+    /// <summary>
+    /// Stores the request body as the value of the key. The setting <c>limits.kv_max_value_size</c> limits a value to
+    /// 512 KiB by default. Use at most one of <c>cas</c>, <c>acquire</c> and <c>release</c>. <c>PUT /v1/kv/{key}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>key:write</c> on the key.</remarks>
+    /// <param name="key">The key, which can contain slashes.</param>
+    /// <param name="sessionId">
     /// A session ID. Writes the value and unlocks the key, if this session holds the lock.
     /// </param>
     /// <param name="value">The request body, which can be empty.</param>
     /// <returns>
     /// The body is <c>false</c> if the condition of <c>cas</c>, <c>acquire</c> or <c>release</c> was not met.
     /// </returns>
-    Task<bool> TryWriteAsync(
+    public virtual Task<bool> TryReleaseAsync(
         string key,
         ReadOnlyMemory<byte> value,
-        ulong? flags = null,
-        ulong? modifyIndex = null,
-        string? acquire = null,
-        string? release = null,
+        string sessionId,
+        PutKeyOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<bool>(
+            new ApiRequest(HttpMethod.Put, "kv/", options)
+                .For(key)
+                .With("release", ApiRequest.Require(sessionId))
+                .WithBytes(value),
+            cancellationToken)
+            .ValueAsync();
+
+    /// <summary>
+    /// Deletes one key, or all keys with a prefix. Deleting a key that does not exist is not an error. <c>DELETE
+    /// /v1/kv/{key}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>key:write</c> on the key, or on the whole prefix with <c>recurse</c>.</remarks>
+    /// <param name="key">The key or prefix, which can contain slashes.</param>
+    public virtual Task DeleteAsync(
+        string key,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "kv/", options)
+                .For(key),
+            cancellationToken);
 
     /// <summary>
     /// Deletes one key, or all keys with a prefix. Deleting a key that does not exist is not an error. <c>DELETE
@@ -2907,101 +1963,48 @@ public partial interface IKeyValueClient
     /// Deletes only if the key's <c>ModifyIndex</c> equals this number. You cannot also set <c>recurse</c>.
     /// </param>
     /// <returns>The body is <c>false</c> if the condition of <c>cas</c> was not met.</returns>
-    Task<bool> TryDeleteAsync(
+    public virtual Task<bool> TryDeleteAsync(
         string key,
         ulong modifyIndex,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the first 2,000 KV entries that meet all given conditions. <c>GET /v1/praetor/keys</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>key:read</c> for each result. With <c>acl.enable_key_list_policy</c>, also <c>key:list</c> on
-    /// the empty prefix.
-    /// </remarks>
-    /// <param name="locked">Returns only the keys that a session has locked.</param>
-    /// <param name="contains">Returns only the keys whose value contains this text of up to 256 characters.</param>
-    /// <returns>The KV entries, without their values.</returns>
-    Task<QueryResult<IReadOnlyList<KeyValueEntry>>> SearchAsync(
-        bool locked = false,
-        string? contains = null,
-        QueryOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class KeyValueClient
-{
-    public Task<bool> TryWriteAsync(
-        string key,
-        ReadOnlyMemory<byte> value,
-        ulong? flags,
-        ulong? modifyIndex,
-        string? acquire,
-        string? release,
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "kv/", options)
-                .For(key)
-                .WithNumber("flags", flags)
-                .WithNumber("cas", modifyIndex)
-                .With("acquire", acquire)
-                .With("release", release)
-                .WithBytes(value),
-            ModelJson.Default.Boolean,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<bool> TryDeleteAsync(
-        string key,
-        ulong modifyIndex,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
+        Transport.QueryAsync<bool>(
             new ApiRequest(HttpMethod.Delete, "kv/", options)
                 .For(key)
                 .WithNumber("cas", modifyIndex),
-            ModelJson.Default.Boolean,
             cancellationToken)
             .ValueAsync();
-
-    public Task<QueryResult<IReadOnlyList<KeyValueEntry>>> SearchAsync(
-        bool locked,
-        string? contains,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/keys", options)
-                .WithFlag("locked", locked)
-                .With("contains", contains),
-            ModelJson.Default.KeyValueEntryArray,
-            cancellationToken);
 }
 
-/// <summary>The discovery chains, proxies and topology of the service mesh.</summary>
+/// <summary>The discovery chains of the service mesh.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IMeshClient
+public partial class MeshClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected MeshClient() { }
+
+    internal MeshClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Compiles the service's config entries into the steps that a proxy follows to choose an instance. <c>GET
     /// /v1/discovery-chain/{service}</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>service:read</c> on the service.</remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="compileDatacenter">Compiles the chain for a proxy in this datacenter.</param>
     /// <returns>The discovery chain.</returns>
-    Task<QueryResult<DiscoveryChain>> GetDiscoveryChainAsync(
+    public virtual Task<QueryResult<DiscoveryChain>> GetDiscoveryChainAsync(
         string service,
-        string? compileDatacenter = null,
-        QueryOptions? options = null,
+        DiscoveryChainOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<CompiledChain>(
+            new ApiRequest(HttpMethod.Get, "discovery-chain/", options)
+                .For(service),
+            cancellationToken)
+            .SelectAsync(static it => ApiJson.Required(it.Chain));
 
     /// <summary>
     /// Compiles the discovery chain with settings that take precedence over the config entries. The request changes
@@ -3009,178 +2012,94 @@ public partial interface IMeshClient
     /// </summary>
     /// <remarks>ACL permission: <c>service:read</c> on the service.</remarks>
     /// <param name="service">The name of the service.</param>
-    /// <param name="compileDatacenter">Compiles the chain for a proxy in this datacenter.</param>
     /// <param name="overrides">The request body. Fields that are null are not sent.</param>
     /// <returns>The discovery chain.</returns>
-    Task<QueryResult<DiscoveryChain>> CompileDiscoveryChainAsync(
+    public virtual Task<QueryResult<DiscoveryChain>> CompileDiscoveryChainAsync(
         string service,
         ChainOverrides overrides,
-        string? compileDatacenter = null,
-        QueryOptions? options = null,
+        DiscoveryChainOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the agent's proxies, and reports whether each proxy has its current configuration. <c>GET
-    /// /v1/praetor/proxies</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>agent:read</c> on the agent's node. Each listed proxy needs <c>node:read</c> and
-    /// <c>service:read</c>.
-    /// </remarks>
-    /// <returns>The proxies.</returns>
-    Task<IReadOnlyList<ProxyStatus>> ListAgentProxiesAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the proxies that all agents have reported to the leader, with up to three notes for each proxy. <c>GET
-    /// /v1/praetor/mesh/proxies</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>agent:read</c>, <c>node:read</c> and <c>service:read</c>. The response omits what the token
-    /// may not read.
-    /// </remarks>
-    /// <returns>The proxies.</returns>
-    Task<IReadOnlyList<ProxyStatus>> ListProxiesAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Checks the conditions that a call in the service mesh depends on, without sending traffic. <c>praetor
-    /// troubleshoot call</c> prints this result. <c>GET /v1/praetor/mesh/explain</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>service:read</c> on both services. Examining their instances also needs <c>node:read</c>.
-    /// </remarks>
-    /// <param name="source">The name of the source service.</param>
-    /// <param name="destination">The name of the destination service.</param>
-    /// <returns>The result of each condition.</returns>
-    Task<CallExplanation> ExplainCallAsync(
-        string source,
-        string destination,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-
-    /// <summary>
-    /// Returns the services of the service mesh and the connections between them within one datacenter. <c>GET
-    /// /v1/praetor/mesh/topology</c>.
-    /// </summary>
-    /// <remarks>
-    /// ACL permission: <c>node:read</c> and <c>service:read</c> for instances, and <c>intention:read</c> for
-    /// intentions. The response omits what the token may not read.
-    /// </remarks>
-    /// <returns>The topology.</returns>
-    Task<MeshTopology> GetTopologyAsync(
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class MeshClient(ApiTransport transport) : IMeshClient
-{
-    public Task<QueryResult<DiscoveryChain>> GetDiscoveryChainAsync(
-        string service,
-        string? compileDatacenter,
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "discovery-chain/", options)
-                .For(service)
-                .With("compile-dc", compileDatacenter),
-            ModelJson.Default.CompiledChain,
-            cancellationToken)
-            .SelectAsync(static it => ApiJson.Required(it.Chain));
-
-    public Task<QueryResult<DiscoveryChain>> CompileDiscoveryChainAsync(
-        string service,
-        ChainOverrides overrides,
-        string? compileDatacenter,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
+        Transport.QueryAsync<CompiledChain>(
             new ApiRequest(HttpMethod.Post, "discovery-chain/", options)
                 .For(service)
-                .With("compile-dc", compileDatacenter)
-                .WithJson(overrides, ModelJson.Default.ChainOverrides),
-            ModelJson.Default.CompiledChain,
+                .WithJson(overrides),
             cancellationToken)
             .SelectAsync(static it => ApiJson.Required(it.Chain));
-
-    public Task<IReadOnlyList<ProxyStatus>> ListAgentProxiesAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/proxies", options),
-            ModelJson.Default.ProxyStatusArray,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<IReadOnlyList<ProxyStatus>> ListProxiesAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/mesh/proxies", options),
-            ModelJson.Default.ProxyStatusArray,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<CallExplanation> ExplainCallAsync(
-        string source,
-        string destination,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/mesh/explain", options)
-                .With("source", source)
-                .With("destination", destination),
-            ModelJson.Default.CallExplanation,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<MeshTopology> GetTopologyAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/mesh/topology", options),
-            ModelJson.Default.MeshTopology,
-            cancellationToken)
-            .ValueAsync();
 }
 
-/// <summary>Raft peers, autopilot, gossip keys and usage.</summary>
+/// <summary>Raft peers, autopilot, gossip keys, usage and the cluster version.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IOperatorClient
+public partial class OperatorClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected OperatorClient() { }
+
+    internal OperatorClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
+    /// <summary>
+    /// Returns the networks that the servers may probe, and all checks that have an HTTP or TCP definition in the
+    /// catalog. Consul does not have this endpoint. <c>GET /v1/praetor/external-checks</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>operator:read</c>. The response omits the checks for which the token lacks <c>node:read</c>
+    /// or <c>service:read</c>.
+    /// </remarks>
+    /// <returns>The networks and the checks.</returns>
+    public virtual Task<QueryResult<ExternalCheckReport>> GetExternalChecksAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<ExternalCheckReport>(
+            new ApiRequest(HttpMethod.Get, "praetor/external-checks", options),
+            cancellationToken);
+
+    /// <summary>
+    /// Replaces the list of up to 1,000 networks that the servers may probe. While the list is not empty, the leader
+    /// runs the HTTP and TCP checks of nodes whose metadata <c>external-node</c> is <c>true</c>, and a new or changed
+    /// HTTP or TCP definition in the catalog needs <c>node:write</c>. This needs cluster version 1. Consul does not
+    /// have this endpoint. <c>PUT /v1/praetor/external-checks</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
+    /// <param name="setting">The request body. Fields that are null are not sent.</param>
+    public virtual Task SetExternalChecksAsync(
+        ExternalCheckSetting setting,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/external-checks", options)
+                .WithJson(setting),
+            cancellationToken);
+
     /// <summary>
     /// Returns the Raft peers and their roles. If the cluster has no leader, set <c>stale</c>. <c>GET
     /// /v1/operator/raft/configuration</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>The Raft peers.</returns>
-    Task<QueryResult<RaftConfiguration>> GetRaftConfigurationAsync(
+    public virtual Task<QueryResult<RaftConfiguration>> GetRaftConfigurationAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<RaftConfiguration>(
+            new ApiRequest(HttpMethod.Get, "operator/raft/configuration", options),
+            cancellationToken);
 
     /// <summary>Makes another voting server the leader. <c>POST /v1/operator/raft/transfer-leader</c>.</summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    /// <param name="id">The ID of the new leader. By default, the current leader chooses a server.</param>
     /// <returns>The leadership was transferred.</returns>
-    Task<bool> TransferLeaderAsync(
-        string? id = null,
-        RequestOptions? options = null,
+    public virtual Task<bool> TransferLeaderAsync(
+        TransferLeaderOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<LeaderTransfer>(
+            new ApiRequest(HttpMethod.Post, "operator/raft/transfer-leader", options),
+            cancellationToken)
+            .SelectAsync(static it => it.Success)
+            .ValueAsync();
 
     /// <summary>
     /// Removes a server from the Raft configuration. The cluster must have a leader. Set either <c>id</c> or
@@ -3188,13 +2107,31 @@ public partial interface IOperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="id">The ID of the server.</param>
-    /// <param name="address">The IP address and RPC port of the server.</param>
-    Task RemoveRaftPeerAsync(
-        string? id = null,
-        string? address = null,
+    public virtual Task RemoveRaftPeerAsync(
+        string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
+                .With("id", ApiRequest.Require(id)),
+            cancellationToken);
+
+    /// <summary>
+    /// Removes a server from the Raft configuration. The cluster must have a leader. Set either <c>id</c> or
+    /// <c>address</c>. <c>DELETE /v1/operator/raft/peer</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
+    /// <param name="address">The IP address and RPC port of the server.</param>
+    public virtual Task RemoveRaftPeerByAddressAsync(
+        string address,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
+                .With("address", ApiRequest.Require(address)),
+            cancellationToken);
 
     /// <summary>
     /// Returns the settings by which the leader promotes new servers and removes dead servers. <c>GET
@@ -3202,10 +2139,13 @@ public partial interface IOperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>The configuration.</returns>
-    Task<QueryResult<AutopilotConfiguration>> GetAutopilotConfigurationAsync(
+    public virtual Task<QueryResult<AutopilotConfiguration>> GetAutopilotConfigurationAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AutopilotConfiguration>(
+            new ApiRequest(HttpMethod.Get, "operator/autopilot/configuration", options),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the whole configuration. A field that you omit is reset to its default. <c>PUT
@@ -3213,36 +2153,48 @@ public partial interface IOperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="configuration">The request body. Fields that are null are not sent.</param>
-    Task SetAutopilotConfigurationAsync(
+    public virtual Task SetAutopilotConfigurationAsync(
         AutopilotConfiguration configuration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
+                .WithJson(configuration),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the whole configuration. A field that you omit is reset to its default. <c>PUT
     /// /v1/operator/autopilot/configuration</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    /// <param name="modifyIndex">Writes only if the configuration's <c>ModifyIndex</c> equals this number.</param>
     /// <param name="configuration">The request body. Fields that are null are not sent.</param>
     /// <returns>The body is <c>false</c> if the condition of <c>cas</c> was not met.</returns>
-    Task<bool> TrySetAutopilotConfigurationAsync(
+    public virtual Task<bool> TrySetAutopilotConfigurationAsync(
         AutopilotConfiguration configuration,
-        ulong modifyIndex,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<bool>(
+            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
+                .WithJson(configuration)
+                .WithNumber("cas", configuration.ModifyIndex),
+            cancellationToken)
+            .ValueAsync();
 
     /// <summary>
     /// Reports whether the leader considers each server healthy. <c>GET /v1/operator/autopilot/health</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>All servers are healthy.</returns>
-    Task<AutopilotHealth> GetAutopilotHealthAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<AutopilotHealth>> GetAutopilotHealthAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AutopilotHealth>(
+            new ApiRequest(HttpMethod.Get, "operator/autopilot/health", options)
+                .WithHealthAsStatus(),
+            cancellationToken);
 
     /// <summary>
     /// Returns the health and the role of each server. The status is 200 even if a server is unhealthy. <c>GET
@@ -3250,240 +2202,155 @@ public partial interface IOperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>The state.</returns>
-    Task<AutopilotReport> GetAutopilotStateAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<AutopilotReport>> GetAutopilotStateAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<AutopilotReport>(
+            new ApiRequest(HttpMethod.Get, "operator/autopilot/state", options),
+            cancellationToken);
 
     /// <summary>
     /// Asks the members of all gossip pools which encryption keys they have. <c>GET /v1/operator/keyring</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:read</c>.</remarks>
-    /// <param name="relayFactor">
-    /// The number of other members, from 0 to 5, through which each member also sends its reply. The default is 0.
-    /// </param>
-    /// <param name="localOnly">With <c>true</c>, queries only the local datacenter.</param>
     /// <returns>One result for each gossip pool.</returns>
-    Task<IReadOnlyList<KeyringResponse>> ListGossipKeysAsync(
-        int? relayFactor = null,
-        bool localOnly = false,
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<KeyringResponse>>> ListGossipKeysAsync(
+        ListGossipKeysOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<KeyringResponse>(
+            new ApiRequest(HttpMethod.Get, "operator/keyring", options),
+            cancellationToken);
 
     /// <summary>
     /// Adds a key to all members. The members can then decrypt messages with the key. <c>POST /v1/operator/keyring</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:write</c>.</remarks>
-    /// <param name="relayFactor">
-    /// The number of other members, from 0 to 5, through which each member also sends its reply. The default is 0.
-    /// </param>
     /// <param name="key">The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</param>
-    Task InstallGossipKeyAsync(
+    public virtual Task InstallGossipKeyAsync(
         string key,
-        int? relayFactor = null,
-        RequestOptions? options = null,
+        GossipKeyOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Post, "operator/keyring", options)
+                .WithField("Key", ApiRequest.Require(key)),
+            cancellationToken);
 
     /// <summary>
     /// Makes all members encrypt with the given key. Install the key first. <c>PUT /v1/operator/keyring</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:write</c>.</remarks>
-    /// <param name="relayFactor">
-    /// The number of other members, from 0 to 5, through which each member also sends its reply. The default is 0.
-    /// </param>
     /// <param name="key">The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</param>
-    Task UseGossipKeyAsync(
+    public virtual Task UseGossipKeyAsync(
         string key,
-        int? relayFactor = null,
-        RequestOptions? options = null,
+        GossipKeyOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "operator/keyring", options)
+                .WithField("Key", ApiRequest.Require(key)),
+            cancellationToken);
 
     /// <summary>
     /// Removes a key from all members. You cannot remove the primary key. <c>DELETE /v1/operator/keyring</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:write</c>.</remarks>
-    /// <param name="relayFactor">
-    /// The number of other members, from 0 to 5, through which each member also sends its reply. The default is 0.
-    /// </param>
     /// <param name="key">The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</param>
-    Task RemoveGossipKeyAsync(
+    public virtual Task RemoveGossipKeyAsync(
         string key,
-        int? relayFactor = null,
-        RequestOptions? options = null,
+        GossipKeyOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "operator/keyring", options)
+                .WithField("Key", ApiRequest.Require(key)),
+            cancellationToken);
 
     /// <summary>Returns the number of nodes, services and service instances. <c>GET /v1/operator/usage</c>.</summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
-    /// <param name="global">Includes all known datacenters.</param>
     /// <returns>The counts.</returns>
-    Task<QueryResult<IReadOnlyDictionary<string, ServiceUsage>>> GetUsageAsync(
-        bool global = false,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyDictionary<string, ServiceUsage>>> GetUsageAsync(
+        GetUsageOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class OperatorClient(ApiTransport transport) : IOperatorClient
-{
-    public Task<QueryResult<RaftConfiguration>> GetRaftConfigurationAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "operator/raft/configuration", options),
-            ModelJson.Default.RaftConfiguration,
-            cancellationToken);
-
-    public Task<bool> TransferLeaderAsync(
-        string? id,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "operator/raft/transfer-leader", options)
-                .With("id", id),
-            ModelJson.Default.LeaderTransfer,
-            cancellationToken)
-            .SelectAsync(static it => it.Success)
-            .ValueAsync();
-
-    public Task RemoveRaftPeerAsync(
-        string? id,
-        string? address,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
-                .With("id", id)
-                .With("address", address),
-            cancellationToken);
-
-    public Task<QueryResult<AutopilotConfiguration>> GetAutopilotConfigurationAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "operator/autopilot/configuration", options),
-            ModelJson.Default.AutopilotConfiguration,
-            cancellationToken);
-
-    public Task SetAutopilotConfigurationAsync(
-        AutopilotConfiguration configuration,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
-                .WithJson(configuration, ModelJson.Default.AutopilotConfiguration),
-            cancellationToken);
-
-    public Task<bool> TrySetAutopilotConfigurationAsync(
-        AutopilotConfiguration configuration,
-        ulong modifyIndex,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
-                .WithNumber("cas", modifyIndex)
-                .WithJson(configuration, ModelJson.Default.AutopilotConfiguration),
-            ModelJson.Default.Boolean,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AutopilotHealth> GetAutopilotHealthAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "operator/autopilot/health", options)
-                .WithHealthAsStatus(),
-            ModelJson.Default.AutopilotHealth,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<AutopilotReport> GetAutopilotStateAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "operator/autopilot/state", options),
-            ModelJson.Default.AutopilotReport,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<IReadOnlyList<KeyringResponse>> ListGossipKeysAsync(
-        int? relayFactor,
-        bool localOnly,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "operator/keyring", options)
-                .WithNumber("relay-factor", relayFactor)
-                .WithFlag("local-only", localOnly),
-            ModelJson.Default.KeyringResponseArray,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task InstallGossipKeyAsync(
-        string key,
-        int? relayFactor,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Post, "operator/keyring", options)
-                .WithNumber("relay-factor", relayFactor)
-                .WithField("Key", key),
-            cancellationToken);
-
-    public Task UseGossipKeyAsync(
-        string key,
-        int? relayFactor,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "operator/keyring", options)
-                .WithNumber("relay-factor", relayFactor)
-                .WithField("Key", key),
-            cancellationToken);
-
-    public Task RemoveGossipKeyAsync(
-        string key,
-        int? relayFactor,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "operator/keyring", options)
-                .WithNumber("relay-factor", relayFactor)
-                .WithField("Key", key),
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyDictionary<string, ServiceUsage>>> GetUsageAsync(
-        bool global,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "operator/usage", options)
-                .WithFlag("global", global),
-            ModelJson.Default.UsageReply,
+        Transport.QueryAsync<UsageReply>(
+            new ApiRequest(HttpMethod.Get, "operator/usage", options),
             cancellationToken)
             .SelectAsync(static it => it.Usage);
+
+    /// <summary>
+    /// Returns the cluster version, which determines the features that the servers accept. <c>GET
+    /// /v1/praetor/cluster-version</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>operator:read</c>. The names of records in <c>Conflicts</c> need <c>acl:write</c>.
+    /// </remarks>
+    /// <returns>The version and its limits.</returns>
+    public virtual Task<QueryResult<ClusterVersionStatus>> GetClusterVersionAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<ClusterVersionStatus>(
+            new ApiRequest(HttpMethod.Get, "praetor/cluster-version", options),
+            cancellationToken);
+
+    /// <summary>
+    /// Lowers the cluster to a version, holds it there, and makes every server take a snapshot. The request fails if a
+    /// stored record uses a feature of a higher version. <c>PUT /v1/praetor/cluster-version/hold</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
+    /// <param name="version">The version to hold, which must not be above the current version.</param>
+    public virtual Task HoldClusterVersionAsync(
+        int version,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold", options)
+                .WithNumber("version", version),
+            cancellationToken);
+
+    /// <summary>
+    /// Releases the hold, so that the leader raises the version as far as all servers support it. <c>PUT
+    /// /v1/praetor/cluster-version/release</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
+    public virtual Task ReleaseClusterVersionAsync(
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/release", options),
+            cancellationToken);
+
+    /// <summary>
+    /// Returns the stored objects that use features that Consul 1.16 does not have, and the access rules that it would
+    /// not enforce. <c>GET /v1/praetor/downgrade-check</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
+    /// <returns>The objects to change or delete before a downgrade.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<DowngradeObstacle>>> CheckDowngradeAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<DowngradeObstacle>(
+            new ApiRequest(HttpMethod.Get, "praetor/downgrade-check", options),
+            cancellationToken);
 }
 
 /// <summary>Cluster peerings and the services that they share.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IPeeringClient
+public partial class PeeringClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected PeeringClient() { }
+
+    internal PeeringClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Creates a pending peering, and returns the token with which the other cluster establishes the peering. The
     /// servers need a gRPC port with TLS. <c>POST /v1/peering/token</c>.
@@ -3491,32 +2358,47 @@ public partial interface IPeeringClient
     /// <remarks>ACL permission: <c>peering:write</c>.</remarks>
     /// <param name="parameters">The request body. Fields that are null are not sent.</param>
     /// <returns>The peering token.</returns>
-    Task<string> GenerateTokenAsync(
+    public virtual Task<string> GenerateTokenAsync(
         PeeringParameters parameters,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<PeeringTokenReply>(
+            new ApiRequest(HttpMethod.Post, "peering/token", options)
+                .WithJson(parameters),
+            cancellationToken)
+            .SelectAsync(static it => it.PeeringToken)
+            .ValueAsync();
 
     /// <summary>
     /// Makes this cluster dial the cluster that generated the peering token. <c>POST /v1/peering/establish</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>peering:write</c>.</remarks>
     /// <param name="parameters">The request body. Fields that are null are not sent.</param>
-    Task EstablishAsync(
+    public virtual Task EstablishAsync(
         PeeringParameters parameters,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Post, "peering/establish", options)
+                .WithJson(parameters),
+            cancellationToken);
 
     /// <summary>Returns a peering with the state of its connection. <c>GET /v1/peering/{name}</c>.</summary>
     /// <remarks>ACL permission: <c>peering:read</c>.</remarks>
     /// <param name="name">This cluster's name for the peer.</param>
     /// <returns>The peering. Null if it does not exist.</returns>
-    Task<QueryResult<PeeringDetails?>> GetAsync(
+    public virtual Task<QueryResult<PeeringDetails?>> GetAsync(
         string name,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.FindAsync<PeeringDetails>(
+            new ApiRequest(HttpMethod.Get, "peering/", options)
+                .For(name)
+                .OrNotFound(),
+            cancellationToken);
 
     /// <summary>
     /// Marks the peering for deletion. The leader then removes the imported data and the peering in the background.
@@ -3524,19 +2406,26 @@ public partial interface IPeeringClient
     /// </summary>
     /// <remarks>ACL permission: <c>peering:write</c>.</remarks>
     /// <param name="name">This cluster's name for the peer.</param>
-    Task DeleteAsync(
+    public virtual Task DeleteAsync(
         string name,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "peering/", options)
+                .For(name),
+            cancellationToken);
 
     /// <summary>Returns all peerings of the agent's datacenter. <c>GET /v1/peerings</c>.</summary>
     /// <remarks>ACL permission: <c>peering:read</c>.</remarks>
     /// <returns>The peerings.</returns>
-    Task<QueryResult<IReadOnlyList<PeeringDetails>>> ListAsync(
+    public virtual Task<QueryResult<IReadOnlyList<PeeringDetails>>> ListAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<PeeringDetails>(
+            new ApiRequest(HttpMethod.Get, "peerings", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the services of the <c>exported-services</c> config entry, with wildcards and sameness groups expanded.
@@ -3544,10 +2433,13 @@ public partial interface IPeeringClient
     /// </summary>
     /// <remarks>ACL permission: <c>mesh:read</c>.</remarks>
     /// <returns>The services and their consumers.</returns>
-    Task<QueryResult<IReadOnlyList<ResolvedExportedService>>> ListExportedServicesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<ResolvedExportedService>>> ListExportedServicesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<ResolvedExportedService>(
+            new ApiRequest(HttpMethod.Get, "exported-services", options),
+            cancellationToken);
 
     /// <summary>
     /// Returns the services that cluster peers export to this cluster. A service is listed once for each peer from
@@ -3558,98 +2450,97 @@ public partial interface IPeeringClient
     /// Without these permissions, the list is empty.
     /// </remarks>
     /// <returns>The services and their peers, sorted by name and then by peer.</returns>
-    Task<QueryResult<IReadOnlyList<ImportedServiceName>>> ListImportedServicesAsync(
+    public virtual Task<QueryResult<IReadOnlyList<ImportedServiceName>>> ListImportedServicesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<ImportedServiceName>(
+            new ApiRequest(HttpMethod.Get, "imported-services", options),
+            cancellationToken);
 }
 
-internal sealed partial class PeeringClient(ApiTransport transport) : IPeeringClient
+/// <summary>Stored searches for healthy instances.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class PreparedQueryClient
 {
-    public Task<string> GenerateTokenAsync(
-        PeeringParameters parameters,
-        RequestOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected PreparedQueryClient() { }
+
+    internal PreparedQueryClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
+    /// <summary>Stores a query that clients can execute through HTTP or DNS. <c>POST /v1/query</c>.</summary>
+    /// <remarks>ACL permission: <c>query:write</c> on the query's name.</remarks>
+    /// <param name="query">The request body. Fields that are null are not sent.</param>
+    /// <returns>The ID of the new query.</returns>
+    public virtual Task<string> CreateAsync(
+        PreparedQuery query,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Post, "peering/token", options)
-                .WithJson(parameters, ModelJson.Default.PeeringParameters),
-            ModelJson.Default.PeeringTokenReply,
+        Transport.QueryAsync<ObjectId>(
+            new ApiRequest(HttpMethod.Post, "query", options)
+                .WithJson(query),
             cancellationToken)
-            .SelectAsync(static it => it.PeeringToken)
+            .SelectAsync(static it => it.Id)
             .ValueAsync();
 
-    public Task EstablishAsync(
-        PeeringParameters parameters,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Post, "peering/establish", options)
-                .WithJson(parameters, ModelJson.Default.PeeringParameters),
-            cancellationToken);
-
-    public Task<QueryResult<PeeringDetails?>> GetAsync(
-        string name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.FindAsync(
-            new ApiRequest(HttpMethod.Get, "peering/", options)
-                .For(name)
-                .OrNotFound(),
-            ModelJson.Default.PeeringDetails,
-            cancellationToken);
-
-    public Task DeleteAsync(
-        string name,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "peering/", options)
-                .For(name),
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<PeeringDetails>>> ListAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "peerings", options),
-            ModelJson.Default.PeeringDetailsArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<ResolvedExportedService>>> ListExportedServicesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "exported-services", options),
-            ModelJson.Default.ResolvedExportedServiceArray,
-            cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<ImportedServiceName>>> ListImportedServicesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "imported-services", options),
-            ModelJson.Default.ImportedServiceNameArray,
-            cancellationToken);
-}
-
-public partial interface IPreparedQueryClient
-{
-    /// <summary>Returns the definition of one prepared query. <c>GET /v1/query/{query}</c>.</summary>
-    /// <remarks>ACL permission: <c>query:read</c> on the query's name.</remarks>
-    /// <param name="query">The ID of the query.</param>
-    /// <returns>A list with one query. Null if it does not exist.</returns>
-    Task<QueryResult<PreparedQuery?>> GetAsync(
-        string query,
+    /// <summary>Returns the definitions of the datacenter's prepared queries. <c>GET /v1/query</c>.</summary>
+    /// <remarks>ACL permission: <c>query:read</c>. The response omits what the token may not read.</remarks>
+    /// <returns>The queries.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<PreparedQuery>>> ListAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<PreparedQuery>(
+            new ApiRequest(HttpMethod.Get, "query", options),
+            cancellationToken);
+
+    /// <summary>Returns the definition of one prepared query. <c>GET /v1/query/{query}</c>.</summary>
+    /// <remarks>ACL permission: <c>query:read</c> on the query's name.</remarks>
+    /// <param name="id">The ID of the query.</param>
+    /// <returns>A list with one query. Null if it does not exist.</returns>
+    public virtual Task<QueryResult<PreparedQuery?>> GetAsync(
+        string id,
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<PreparedQuery>(
+            new ApiRequest(HttpMethod.Get, "query/", options)
+                .For(id)
+                .OrNotFound(),
+            cancellationToken)
+            .SelectAsync(static it => it.FirstOrDefault());
+
+    /// <summary>Replaces the whole definition of a prepared query. <c>PUT /v1/query/{query}</c>.</summary>
+    /// <remarks>ACL permission: <c>query:write</c> on the old name and on the new name.</remarks>
+    /// <param name="id">The ID of the query.</param>
+    /// <param name="query">The request body. Fields that are null are not sent.</param>
+    public virtual Task UpdateAsync(
+        string id,
+        PreparedQuery query,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "query/", options)
+                .For(id)
+                .WithJson(query),
+            cancellationToken);
+
+    /// <summary>Deletes the prepared query with the given ID. <c>DELETE /v1/query/{query}</c>.</summary>
+    /// <remarks>ACL permission: <c>query:write</c> on the query's name.</remarks>
+    /// <param name="id">The ID of the query.</param>
+    public virtual Task DeleteAsync(
+        string id,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "query/", options)
+                .For(id),
+            cancellationToken);
 
     /// <summary>
     /// Returns the healthy instances that the query selects. With <c>cached</c>, the <c>Cache-Control</c> header can
@@ -3659,79 +2550,69 @@ public partial interface IPreparedQueryClient
     /// ACL permission: <c>node:read</c> and <c>service:read</c> for each result. If the query has its own <c>Token</c>,
     /// the permissions of that token apply.
     /// </remarks>
-    /// <param name="query">The ID or name of a query, or a name that a template matches.</param>
-    /// <param name="limit">The maximum number of instances to return. By default, there is no limit.</param>
-    /// <param name="connect">With <c>true</c>, returns the service's sidecar proxies and mesh-native instances.</param>
+    /// <param name="id">The ID or name of a query, or a name that a template matches.</param>
     /// <returns>The instances.</returns>
-    Task<QueryResult<PreparedQueryResult>> FindInstancesAsync(
-        string query,
-        int? limit = null,
-        bool connect = false,
-        QueryOptions? options = null,
+    public virtual Task<QueryResult<PreparedQueryResult>> ExecuteAsync(
+        string id,
+        ExecutePreparedQueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<PreparedQueryResult>(
+            new ApiRequest(HttpMethod.Get, "query/", options)
+                .For(id)
+                .For("execute"),
+            cancellationToken);
 
     /// <summary>
     /// Shows which query a name selects and how a template is rendered, without executing the query. <c>GET
     /// /v1/query/{query}/explain</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>query:read</c> on the query's name.</remarks>
-    /// <param name="query">The ID or name of a query, or a name that a template matches.</param>
+    /// <param name="id">The ID or name of a query, or a name that a template matches.</param>
     /// <returns>The rendered query.</returns>
-    Task<QueryResult<PreparedQuery>> ExplainAsync(
-        string query,
+    public virtual Task<QueryResult<PreparedQuery>> ExplainAsync(
+        string id,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class PreparedQueryClient
-{
-    public Task<QueryResult<PreparedQuery?>> GetAsync(
-        string query,
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.ListAsync(
+        Transport.QueryAsync<PreparedQueryExplainResponse>(
             new ApiRequest(HttpMethod.Get, "query/", options)
-                .For(query)
-                .OrNotFound(),
-            ModelJson.Default.PreparedQueryArray,
-            cancellationToken)
-            .SelectAsync(static it => it.FirstOrDefault());
-
-    public Task<QueryResult<PreparedQueryResult>> FindInstancesAsync(
-        string query,
-        int? limit,
-        bool connect,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "query/", options)
-                .For(query)
-                .For("execute")
-                .WithNumber("limit", limit)
-                .WithFlag("connect", connect),
-            ModelJson.Default.PreparedQueryResult,
-            cancellationToken);
-
-    public Task<QueryResult<PreparedQuery>> ExplainAsync(
-        string query,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "query/", options)
-                .For(query)
+                .For(id)
                 .For("explain"),
-            ModelJson.Default.PreparedQueryExplainResponse,
             cancellationToken)
             .SelectAsync(static it => ApiJson.Required(it.Query));
 }
 
-public partial interface ISessionClient
+/// <summary>Sessions, which hold locks. <c>LockClient</c> creates and renews its own.</summary>
+/// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
+public partial class SessionClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected SessionClient() { }
+
+    internal SessionClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
+    /// <summary>
+    /// Creates a session that can lock keys. To create a session in another datacenter, send the request to a server.
+    /// <c>PUT /v1/session/create</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>session:write</c> on the session's node.</remarks>
+    /// <param name="definition">The request body. Fields that are null are not sent.</param>
+    /// <returns>The ID of the new session.</returns>
+    public virtual Task<string> CreateAsync(
+        SessionDefinition definition,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<ObjectId>(
+            new ApiRequest(HttpMethod.Put, "session/create", options)
+                .WithJson(definition),
+            cancellationToken)
+            .SelectAsync(static it => it.Id)
+            .ValueAsync();
+
     /// <summary>Returns the session with the given ID. <c>GET /v1/session/info/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>session:read</c> on the session's node.</remarks>
     /// <param name="id">The ID of the session.</param>
@@ -3739,63 +2620,83 @@ public partial interface ISessionClient
     /// A list with one session. The list is empty if the session does not exist or the token may not read it. Null if
     /// it does not exist.
     /// </returns>
-    Task<QueryResult<SessionEntry?>> GetAsync(
+    public virtual Task<QueryResult<SessionEntry?>> GetAsync(
         string id,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.ListAsync<SessionEntry>(
+            new ApiRequest(HttpMethod.Get, "session/info/", options)
+                .For(id),
+            cancellationToken)
+            .SelectAsync(static it => it.FirstOrDefault());
+
+    /// <summary>Returns all sessions in the datacenter. <c>GET /v1/session/list</c>.</summary>
+    /// <remarks>ACL permission: <c>session:read</c>. The response omits what the token may not read.</remarks>
+    /// <returns>The sessions.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<SessionEntry>>> ListAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<SessionEntry>(
+            new ApiRequest(HttpMethod.Get, "session/list", options),
+            cancellationToken);
 
     /// <summary>Returns the sessions that belong to one node. <c>GET /v1/session/node/{node}</c>.</summary>
     /// <remarks>ACL permission: <c>session:read</c>. The response omits what the token may not read.</remarks>
     /// <param name="node">The name of the node.</param>
     /// <returns>The sessions.</returns>
-    Task<QueryResult<IReadOnlyList<SessionEntry>>> ListForNodeAsync(
+    public virtual Task<QueryResult<IReadOnlyList<SessionEntry>>> ListForNodeAsync(
         string node,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class SessionClient
-{
-    public Task<QueryResult<SessionEntry?>> GetAsync(
-        string id,
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "session/info/", options)
-                .For(id),
-            ModelJson.Default.SessionEntryArray,
-            cancellationToken)
-            .SelectAsync(static it => it.FirstOrDefault());
-
-    public Task<QueryResult<IReadOnlyList<SessionEntry>>> ListForNodeAsync(
-        string node,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
+        Transport.ListAsync<SessionEntry>(
             new ApiRequest(HttpMethod.Get, "session/node/", options)
                 .For(node),
-            ModelJson.Default.SessionEntryArray,
+            cancellationToken);
+
+    /// <summary>
+    /// Invalidates the session. The session's <c>Behavior</c> determines whether its locked keys are released or
+    /// deleted. <c>PUT /v1/session/destroy/{id}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>session:write</c> on the session's node.</remarks>
+    /// <param name="id">The ID of the session.</param>
+    public virtual Task DestroyAsync(
+        string id,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "session/destroy/", options)
+                .For(id),
             cancellationToken);
 }
 
 /// <summary>Snapshots and scheduled backups.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface ISnapshotClient
+public partial class SnapshotClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected SnapshotClient() { }
+
+    internal SnapshotClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>
     /// Returns the plan for automatic backups that the cluster stores. Consul does not have this endpoint. <c>GET
     /// /v1/praetor/backup-plan</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:read</c>.</remarks>
     /// <returns>The plan.</returns>
-    Task<QueryResult<BackupSettings>> GetBackupPlanAsync(
+    public virtual Task<QueryResult<BackupSettings>> GetBackupPlanAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<BackupSettings>(
+            new ApiRequest(HttpMethod.Get, "praetor/backup-plan", options),
+            cancellationToken);
 
     /// <summary>
     /// Replaces the plan for automatic backups. An empty object turns the backups off. A server whose configuration has
@@ -3803,31 +2704,41 @@ public partial interface ISnapshotClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>, because a backup contains all ACL tokens.</remarks>
     /// <param name="plan">The request body. Fields that are null are not sent.</param>
-    Task SetBackupPlanAsync(
-        StoredBackupPlan plan,
+    public virtual Task SetBackupPlanAsync(
+        BackupPlan plan,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan", options)
+                .WithJson(plan),
+            cancellationToken);
 
     /// <summary>
     /// Stops the servers from writing and deleting backups, also if the plan is in their configuration. A snapshot
     /// agent is not affected. Consul does not have this endpoint. <c>PUT /v1/praetor/backup-plan/pause</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
-    Task PauseBackupsAsync(
+    public virtual Task PauseBackupsAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/pause", options),
+            cancellationToken);
 
     /// <summary>
     /// Resumes the backups, for example after <c>praetor init -restore</c>. Consul does not have this endpoint.
     /// <c>DELETE /v1/praetor/backup-plan/pause</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
-    Task ResumeBackupsAsync(
+    public virtual Task ResumeBackupsAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "praetor/backup-plan/pause", options),
+            cancellationToken);
 
     /// <summary>
     /// Stores the public key for which the servers encrypt the cluster's identity in each backup. The command
@@ -3840,103 +2751,48 @@ public partial interface ISnapshotClient
     /// </remarks>
     /// <param name="publicKey">An X25519 public key, as 64 lowercase hexadecimal digits.</param>
     /// <returns>The stored key.</returns>
-    Task<PublicRecoveryKey> SetRecoveryKeyAsync(
+    public virtual Task<PublicRecoveryKey> SetRecoveryKeyAsync(
         string publicKey,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class SnapshotClient(ApiTransport transport) : ISnapshotClient
-{
-    public Task<QueryResult<BackupSettings>> GetBackupPlanAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "praetor/backup-plan", options),
-            ModelJson.Default.BackupSettings,
-            cancellationToken);
-
-    public Task SetBackupPlanAsync(
-        StoredBackupPlan plan,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/backup-plan", options)
-                .WithJson(plan, ModelJson.Default.StoredBackupPlan),
-            cancellationToken);
-
-    public Task PauseBackupsAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/pause", options),
-            cancellationToken);
-
-    public Task ResumeBackupsAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "praetor/backup-plan/pause", options),
-            cancellationToken);
-
-    public Task<PublicRecoveryKey> SetRecoveryKeyAsync(
-        string publicKey,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.QueryAsync(
+        Transport.QueryAsync<PublicRecoveryKey>(
             new ApiRequest(HttpMethod.Put, "praetor/backup-plan/recovery-key", options)
-                .With("public-key", publicKey),
-            ModelJson.Default.PublicRecoveryKey,
+                .With("public-key", ApiRequest.Require(publicKey)),
             cancellationToken)
             .ValueAsync();
 }
 
 /// <summary>The addresses of the leader and of the other Raft peers.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public partial interface IStatusClient
+public partial class StatusClient
 {
+    /// <summary>Creates a client for mocking. Override the methods that the test calls.</summary>
+    protected StatusClient() { }
+
+    internal StatusClient(ApiTransport transport) => Transport = transport;
+
+    private ApiTransport Transport { get => field ?? throw ApiTransport.CreateMockError(); }
+
     /// <summary>Returns the RPC address of the datacenter's leader. <c>GET /v1/status/leader</c>.</summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>An address such as <c>10.0.0.1:8300</c>. The string is empty if there is no leader.</returns>
-    Task<string> GetLeaderAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<string>> GetLeaderAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
+    ) =>
+        Transport.QueryAsync<string>(
+            new ApiRequest(HttpMethod.Get, "status/leader", options),
+            cancellationToken);
 
     /// <summary>Returns the RPC addresses of the datacenter's Raft peers. <c>GET /v1/status/peers</c>.</summary>
     /// <remarks>ACL permission: None.</remarks>
     /// <returns>The addresses.</returns>
-    Task<IReadOnlyList<string>> ListPeersAsync(
-        RequestOptions? options = null,
+    public virtual Task<QueryResult<IReadOnlyList<string>>> ListPeersAsync(
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    );
-}
-
-internal sealed partial class StatusClient(ApiTransport transport) : IStatusClient
-{
-    public Task<string> GetLeaderAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
-            new ApiRequest(HttpMethod.Get, "status/leader", options),
-            ModelJson.Default.String,
-            cancellationToken)
-            .ValueAsync();
-
-    public Task<IReadOnlyList<string>> ListPeersAsync(
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
+        Transport.ListAsync<string>(
             new ApiRequest(HttpMethod.Get, "status/peers", options),
-            ModelJson.Default.StringArray,
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
 }

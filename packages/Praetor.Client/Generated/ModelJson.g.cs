@@ -2,16 +2,10 @@
 #nullable enable
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 
-namespace Praetor.Client;
+namespace Praetor.Client.Models;
 
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNameCaseInsensitive = true,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    Converters = [typeof(DurationConverter), typeof(TimeConverter), typeof(CheckStatusConverter)]
-)]
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(AclAuthMethod))]
 [JsonSerializable(typeof(AclAuthMethodSummary[]))]
 [JsonSerializable(typeof(AclBindingRule))]
@@ -29,8 +23,6 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(AclTemplateVariables))]
 [JsonSerializable(typeof(AclToken))]
 [JsonSerializable(typeof(AclToken[]))]
-[JsonSerializable(typeof(AgentCommand))]
-[JsonSerializable(typeof(AgentLoad))]
 [JsonSerializable(typeof(AgentMetrics))]
 [JsonSerializable(typeof(AgentSelf))]
 [JsonSerializable(typeof(AgentServiceHealth))]
@@ -40,20 +32,20 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(AutopilotConfiguration))]
 [JsonSerializable(typeof(AutopilotHealth))]
 [JsonSerializable(typeof(AutopilotReport))]
+[JsonSerializable(typeof(BackupPlan))]
 [JsonSerializable(typeof(BackupSettings))]
-[JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(BoundApiGatewayEntry))]
 [JsonSerializable(typeof(CAConfiguration))]
 [JsonSerializable(typeof(CARoots))]
-[JsonSerializable(typeof(CallExplanation))]
-[JsonSerializable(typeof(CatalogDeregisterRequest))]
-[JsonSerializable(typeof(CatalogRegisterRequest))]
+[JsonSerializable(typeof(CatalogNode[]))]
+[JsonSerializable(typeof(CatalogRegistration))]
+[JsonSerializable(typeof(CatalogRemoval))]
 [JsonSerializable(typeof(CatalogService[]))]
-[JsonSerializable(typeof(CatalogSummary))]
 [JsonSerializable(typeof(ChainOverrides))]
+[JsonSerializable(typeof(ChangeEvent))]
+[JsonSerializable(typeof(CheckRegistration))]
 [JsonSerializable(typeof(CheckResult[]))]
-[JsonSerializable(typeof(ClusterFinding[]))]
-[JsonSerializable(typeof(ClusterStatus))]
+[JsonSerializable(typeof(CheckUpdate))]
 [JsonSerializable(typeof(ClusterVersionStatus))]
 [JsonSerializable(typeof(CompiledChain))]
 [JsonSerializable(typeof(ConnectAuthorizeRequest))]
@@ -62,28 +54,33 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(DatacenterMap[]))]
 [JsonSerializable(typeof(DowngradeObstacle[]))]
 [JsonSerializable(typeof(ExportedServicesEntry))]
+[JsonSerializable(typeof(ExternalCheckReport))]
+[JsonSerializable(typeof(ExternalCheckSetting))]
 [JsonSerializable(typeof(FileSystemCertificateEntry))]
 [JsonSerializable(typeof(GatewayService[]))]
-[JsonSerializable(typeof(GossipHealth))]
 [JsonSerializable(typeof(GossipMember[]))]
 [JsonSerializable(typeof(HttpRouteEntry))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, AclTemplateDescription>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, CheckResult>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, IReadOnlyList<Intention>?>))]
+[JsonSerializable(typeof(IReadOnlyDictionary<string, IReadOnlyList<string>>))]
+[JsonSerializable(typeof(IReadOnlyDictionary<string, ServiceInstance>))]
 [JsonSerializable(typeof(ImportedServiceName[]))]
 [JsonSerializable(typeof(IngressGatewayEntry))]
 [JsonSerializable(typeof(InlineCertificateEntry))]
 [JsonSerializable(typeof(Intention))]
-[JsonSerializable(typeof(IssuedCert))]
+[JsonSerializable(typeof(IntentionCheckResponse))]
+[JsonSerializable(typeof(Intention[]))]
 [JsonSerializable(typeof(JournalPage))]
 [JsonSerializable(typeof(JournalPrefixes))]
 [JsonSerializable(typeof(JsonObject))]
+[JsonSerializable(typeof(JsonObject[]))]
 [JsonSerializable(typeof(JwtProviderEntry))]
 [JsonSerializable(typeof(KeyValueEntry[]))]
 [JsonSerializable(typeof(KeyringResponse[]))]
 [JsonSerializable(typeof(LeaderTransfer))]
+[JsonSerializable(typeof(LeafCertificate))]
 [JsonSerializable(typeof(MeshEntry))]
-[JsonSerializable(typeof(MeshTopology))]
 [JsonSerializable(typeof(NodeCoordinate[]))]
 [JsonSerializable(typeof(NodeServiceList))]
 [JsonSerializable(typeof(NodeServices))]
@@ -95,55 +92,76 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(PeeringDetails[]))]
 [JsonSerializable(typeof(PeeringParameters))]
 [JsonSerializable(typeof(PeeringTokenReply))]
-[JsonSerializable(typeof(PreparedQuery[]))]
+[JsonSerializable(typeof(PreparedQuery))]
 [JsonSerializable(typeof(PreparedQueryExplainResponse))]
 [JsonSerializable(typeof(PreparedQueryResult))]
+[JsonSerializable(typeof(PreparedQuery[]))]
 [JsonSerializable(typeof(ProxyDefaultsEntry))]
-[JsonSerializable(typeof(ProxyStatus[]))]
 [JsonSerializable(typeof(PublicRecoveryKey))]
 [JsonSerializable(typeof(RaftConfiguration))]
-[JsonSerializable(typeof(ReaderList))]
 [JsonSerializable(typeof(ResolvedExportedService[]))]
 [JsonSerializable(typeof(SamenessGroupEntry))]
+[JsonSerializable(typeof(SemaphoreState))]
 [JsonSerializable(typeof(ServiceDefaultsEntry))]
 [JsonSerializable(typeof(ServiceEntry[]))]
+[JsonSerializable(typeof(ServiceInstance))]
 [JsonSerializable(typeof(ServiceIntentionsEntry))]
+[JsonSerializable(typeof(ServiceRegistration))]
 [JsonSerializable(typeof(ServiceResolverEntry))]
 [JsonSerializable(typeof(ServiceRouterEntry))]
 [JsonSerializable(typeof(ServiceSplitterEntry))]
+[JsonSerializable(typeof(SessionDefinition))]
 [JsonSerializable(typeof(SessionEntry[]))]
-[JsonSerializable(typeof(StateComparison))]
-[JsonSerializable(typeof(StoredBackupPlan))]
-[JsonSerializable(typeof(string))]
-[JsonSerializable(typeof(string[]))]
 [JsonSerializable(typeof(TcpRouteEntry))]
 [JsonSerializable(typeof(TerminatingGatewayEntry))]
+[JsonSerializable(typeof(TransactionResponse))]
+[JsonSerializable(typeof(TransactionStep[]))]
 [JsonSerializable(typeof(UnknownConfigEntry))]
 [JsonSerializable(typeof(UsageReply))]
 [JsonSerializable(typeof(UserEvent))]
 [JsonSerializable(typeof(UserEvent[]))]
+[JsonSerializable(typeof(bool))]
+[JsonSerializable(typeof(string))]
+[JsonSerializable(typeof(string[]))]
 internal sealed partial class ModelJson : JsonSerializerContext
 {
-    public static JsonTypeInfo OfKind(string? kind) => kind switch
+    public static readonly Dictionary<string, Type> Kinds = new()
     {
-        "service-defaults" => Default.ServiceDefaultsEntry,
-        "proxy-defaults" => Default.ProxyDefaultsEntry,
-        "service-router" => Default.ServiceRouterEntry,
-        "service-splitter" => Default.ServiceSplitterEntry,
-        "service-resolver" => Default.ServiceResolverEntry,
-        "ingress-gateway" => Default.IngressGatewayEntry,
-        "terminating-gateway" => Default.TerminatingGatewayEntry,
-        "service-intentions" => Default.ServiceIntentionsEntry,
-        "mesh" => Default.MeshEntry,
-        "exported-services" => Default.ExportedServicesEntry,
-        "sameness-group" => Default.SamenessGroupEntry,
-        "api-gateway" => Default.ApiGatewayEntry,
-        "bound-api-gateway" => Default.BoundApiGatewayEntry,
-        "http-route" => Default.HttpRouteEntry,
-        "tcp-route" => Default.TcpRouteEntry,
-        "inline-certificate" => Default.InlineCertificateEntry,
-        "jwt-provider" => Default.JwtProviderEntry,
-        "file-system-certificate" => Default.FileSystemCertificateEntry,
-        _ => Default.UnknownConfigEntry,
+        ["service-defaults"] = typeof(ServiceDefaultsEntry),
+        ["proxy-defaults"] = typeof(ProxyDefaultsEntry),
+        ["service-router"] = typeof(ServiceRouterEntry),
+        ["service-splitter"] = typeof(ServiceSplitterEntry),
+        ["service-resolver"] = typeof(ServiceResolverEntry),
+        ["ingress-gateway"] = typeof(IngressGatewayEntry),
+        ["terminating-gateway"] = typeof(TerminatingGatewayEntry),
+        ["service-intentions"] = typeof(ServiceIntentionsEntry),
+        ["mesh"] = typeof(MeshEntry),
+        ["exported-services"] = typeof(ExportedServicesEntry),
+        ["sameness-group"] = typeof(SamenessGroupEntry),
+        ["api-gateway"] = typeof(ApiGatewayEntry),
+        ["bound-api-gateway"] = typeof(BoundApiGatewayEntry),
+        ["http-route"] = typeof(HttpRouteEntry),
+        ["tcp-route"] = typeof(TcpRouteEntry),
+        ["inline-certificate"] = typeof(InlineCertificateEntry),
+        ["jwt-provider"] = typeof(JwtProviderEntry),
+        ["file-system-certificate"] = typeof(FileSystemCertificateEntry),
     };
+
+    public static readonly string[] NeverNull =
+    [
+        "AccessorId",
+        "Address",
+        "CheckId",
+        "CreateIndex",
+        "Id",
+        "Meta",
+        "ModifyIndex",
+        "Name",
+        "Node",
+        "Output",
+        "Port",
+        "SecretId",
+        "ServiceId",
+        "Tags",
+    ];
 }

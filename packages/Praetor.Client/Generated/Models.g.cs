@@ -5,9 +5,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
-namespace Praetor.Client;
+namespace Praetor.Client.Models;
 
-/// <summary>The type of <c>ConnectProxyConfig.AccessLogs</c>.</summary>
+/// <summary>The settings of the proxy's access logs. See <c>ConnectProxyConfig.AccessLogs</c>.</summary>
 public sealed partial class AccessLogsConfig : ApiObject
 {
     /// <summary>Whether the proxy writes access logs.</summary>
@@ -35,16 +35,17 @@ public sealed partial class AccessLogsConfig : ApiObject
     public string? TextFormat { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/acl/auth-method</c>.</summary>
+/// <summary>The input of the operation "Create an auth method".</summary>
 public sealed partial class AclAuthMethod : ApiObject
 {
     /// <summary>The unique name of the auth method.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// The type of the auth method, which is <c>jwt</c>, <c>oidc</c>, <c>kubernetes</c> or <c>aws-iam</c>.
     /// </summary>
-    public string? Type { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required AuthMethodType Type { get; set; }
 
     /// <summary>The name that login pages show.</summary>
     public string? DisplayName { get; set; }
@@ -76,40 +77,40 @@ public sealed partial class AclAuthMethod : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/acl/auth-methods</c>.</summary>
+/// <summary>One item of a collection. The auth methods. See <c>GET /v1/acl/auth-methods</c>.</summary>
 public sealed partial class AclAuthMethodSummary
 {
     /// <summary>The unique name of the auth method.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// The type of the auth method, which is <c>jwt</c>, <c>oidc</c>, <c>kubernetes</c> or <c>aws-iam</c>.
     /// </summary>
-    public string Type { get => field ?? ""; init; }
+    public AuthMethodType Type { get; set; }
 
     /// <summary>The name that login pages show.</summary>
-    public string DisplayName { get => field ?? ""; init; }
+    public string DisplayName { get => field ?? ""; set; }
 
     /// <summary>Your own description of the auth method.</summary>
-    public string Description { get => field ?? ""; init; }
+    public string Description { get => field ?? ""; set; }
 
     /// <summary>How long the ACL tokens from a login are valid. Zero means that the tokens do not expire.</summary>
     [JsonPropertyName("MaxTokenTTL")]
-    public TimeSpan? MaxTokenTtl { get; init; }
+    public TimeSpan? MaxTokenTtl { get; set; }
 
     /// <summary>
     /// Whether a login creates a <c>local</c> or a <c>global</c> ACL token. The default is <c>local</c>.
     /// </summary>
-    public string TokenLocality { get => field ?? ""; init; }
+    public string TokenLocality { get => field ?? ""; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/acl/binding-rule</c>.</summary>
+/// <summary>The input of the operation "Create a binding rule".</summary>
 public sealed partial class AclBindingRule : ApiObject
 {
     /// <summary>The UUID of the binding rule. The servers set this field.</summary>
@@ -129,7 +130,8 @@ public sealed partial class AclBindingRule : ApiObject
     /// What the new ACL token receives. The values are <c>service</c>, <c>node</c>, <c>role</c>, <c>policy</c> and
     /// <c>templated-policy</c>.
     /// </summary>
-    public string? BindType { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public AclBindType BindType { get; set; }
 
     /// <summary>
     /// The name of the service, node, role, policy or template. The name can contain values of the identity, for
@@ -149,210 +151,216 @@ public sealed partial class AclBindingRule : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>PUT /v1/acl/bootstrap</c>.</summary>
+/// <summary>The management token. See <c>PUT /v1/acl/bootstrap</c>.</summary>
 public sealed partial class AclBootstrapToken
 {
     /// <summary>A copy of <c>SecretID</c>, for clients that were written before Consul 1.4.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>
     /// The UUID that identifies the token in the API and in logs. The accessor ID grants no permissions.
     /// </summary>
     [JsonPropertyName("AccessorID")]
-    public string AccessorId { get => field ?? ""; init; }
+    public string AccessorId { get => field ?? ""; set; }
 
     /// <summary>The secret that a client sends to use the token.</summary>
     [JsonPropertyName("SecretID")]
-    public string SecretId { get => field ?? ""; init; }
+    public string SecretId { get => field ?? ""; set; }
 
     /// <summary>Your own description of the token.</summary>
-    public string Description { get => field ?? ""; init; }
+    public string Description { get => field ?? ""; set; }
 
     /// <summary>The linked ACL policies.</summary>
-    public IReadOnlyList<AclLink> Policies { get => field ?? []; init; }
+    public IReadOnlyList<AclLink> Policies { get => field ?? []; set; }
 
     /// <summary>The linked ACL roles.</summary>
-    public IReadOnlyList<AclLink> Roles { get => field ?? []; init; }
+    public IReadOnlyList<AclLink> Roles { get => field ?? []; set; }
 
     /// <summary>Each service identity grants the permissions that a service and its sidecar proxy need.</summary>
-    public IReadOnlyList<AclServiceIdentity> ServiceIdentities { get => field ?? []; init; }
+    public IReadOnlyList<AclServiceIdentity> ServiceIdentities { get => field ?? []; set; }
 
     /// <summary>Each node identity grants the permissions that the agent of a node needs.</summary>
-    public IReadOnlyList<AclNodeIdentity> NodeIdentities { get => field ?? []; init; }
+    public IReadOnlyList<AclNodeIdentity> NodeIdentities { get => field ?? []; set; }
 
     /// <summary>Each templated policy grants the permissions of a built-in template.</summary>
-    public IReadOnlyList<AclTemplatedPolicy> TemplatedPolicies { get => field ?? []; init; }
+    public IReadOnlyList<AclTemplatedPolicy> TemplatedPolicies { get => field ?? []; set; }
 
     /// <summary>Whether the token is valid only in the datacenter that stores it.</summary>
-    public bool Local { get; init; }
+    public bool Local { get; set; }
 
     /// <summary>The name of the auth method, if a login created the token.</summary>
-    public string AuthMethod { get => field ?? ""; init; }
+    public string AuthMethod { get => field ?? ""; set; }
 
     /// <summary>The time at which the token expires. Without this field, the token does not expire.</summary>
-    public DateTimeOffset? ExpirationTime { get; init; }
+    public DateTimeOffset? ExpirationTime { get; set; }
 
     /// <summary>
     /// The lifetime of a new token, for example <c>1h</c>. Set this field instead of <c>ExpirationTime</c> when you
     /// create a token.
     /// </summary>
     [JsonPropertyName("ExpirationTTL")]
-    public TimeSpan? ExpirationTtl { get; init; }
+    public TimeSpan? ExpirationTtl { get; set; }
 
     /// <summary>The time at which the token was created.</summary>
-    public DateTimeOffset? CreateTime { get; init; }
+    public DateTimeOffset? CreateTime { get; set; }
 
     /// <summary>A hash of the content, which replication uses to detect changes. The servers set this field.</summary>
-    public ReadOnlyMemory<byte> Hash { get; init; }
+    public ReadOnlyMemory<byte> Hash { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/acl/token/{accessor}</c>.</summary>
+/// <summary>
+/// The token. The fields from <c>ExpandedPolicies</c> on are present only with <c>expanded</c>. See <c>GET
+/// /v1/acl/token/{accessor}</c>.
+/// </summary>
 public sealed partial class AclExpandedToken
 {
     /// <summary>
     /// The UUID that identifies the token in the API and in logs. The accessor ID grants no permissions.
     /// </summary>
     [JsonPropertyName("AccessorID")]
-    public string AccessorId { get => field ?? ""; init; }
+    public string AccessorId { get => field ?? ""; set; }
 
     /// <summary>The secret that a client sends to use the token.</summary>
     [JsonPropertyName("SecretID")]
-    public string SecretId { get => field ?? ""; init; }
+    public string SecretId { get => field ?? ""; set; }
 
     /// <summary>Your own description of the token.</summary>
-    public string Description { get => field ?? ""; init; }
+    public string Description { get => field ?? ""; set; }
 
     /// <summary>The linked ACL policies.</summary>
-    public IReadOnlyList<AclLink> Policies { get => field ?? []; init; }
+    public IReadOnlyList<AclLink> Policies { get => field ?? []; set; }
 
     /// <summary>The linked ACL roles.</summary>
-    public IReadOnlyList<AclLink> Roles { get => field ?? []; init; }
+    public IReadOnlyList<AclLink> Roles { get => field ?? []; set; }
 
     /// <summary>Each service identity grants the permissions that a service and its sidecar proxy need.</summary>
-    public IReadOnlyList<AclServiceIdentity> ServiceIdentities { get => field ?? []; init; }
+    public IReadOnlyList<AclServiceIdentity> ServiceIdentities { get => field ?? []; set; }
 
     /// <summary>Each node identity grants the permissions that the agent of a node needs.</summary>
-    public IReadOnlyList<AclNodeIdentity> NodeIdentities { get => field ?? []; init; }
+    public IReadOnlyList<AclNodeIdentity> NodeIdentities { get => field ?? []; set; }
 
     /// <summary>Each templated policy grants the permissions of a built-in template.</summary>
-    public IReadOnlyList<AclTemplatedPolicy> TemplatedPolicies { get => field ?? []; init; }
+    public IReadOnlyList<AclTemplatedPolicy> TemplatedPolicies { get => field ?? []; set; }
 
     /// <summary>Whether the token is valid only in the datacenter that stores it.</summary>
-    public bool Local { get; init; }
+    public bool Local { get; set; }
 
     /// <summary>The name of the auth method, if a login created the token.</summary>
-    public string AuthMethod { get => field ?? ""; init; }
+    public string AuthMethod { get => field ?? ""; set; }
 
     /// <summary>The time at which the token expires. Without this field, the token does not expire.</summary>
-    public DateTimeOffset? ExpirationTime { get; init; }
+    public DateTimeOffset? ExpirationTime { get; set; }
 
     /// <summary>
     /// The lifetime of a new token, for example <c>1h</c>. Set this field instead of <c>ExpirationTime</c> when you
     /// create a token.
     /// </summary>
     [JsonPropertyName("ExpirationTTL")]
-    public TimeSpan? ExpirationTtl { get; init; }
+    public TimeSpan? ExpirationTtl { get; set; }
 
     /// <summary>The time at which the token was created.</summary>
-    public DateTimeOffset? CreateTime { get; init; }
+    public DateTimeOffset? CreateTime { get; set; }
 
     /// <summary>A hash of the content, which replication uses to detect changes. The servers set this field.</summary>
-    public ReadOnlyMemory<byte> Hash { get; init; }
+    public ReadOnlyMemory<byte> Hash { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 
     /// <summary>The policies that apply to the token, with their rules.</summary>
-    public IReadOnlyList<AclPolicy> ExpandedPolicies { get => field ?? []; init; }
+    public IReadOnlyList<AclPolicy> ExpandedPolicies { get => field ?? []; set; }
 
     /// <summary>The complete roles that are linked to the token.</summary>
-    public IReadOnlyList<AclRole> ExpandedRoles { get => field ?? []; init; }
+    public IReadOnlyList<AclRole> ExpandedRoles { get => field ?? []; set; }
 
     /// <summary>This field is always empty, because Praetor has no namespaces.</summary>
     [JsonPropertyName("NamespaceDefaultPolicyIDs")]
-    public IReadOnlyList<string> NamespaceDefaultPolicyIds { get => field ?? []; init; }
+    public IReadOnlyList<string> NamespaceDefaultPolicyIds { get => field ?? []; set; }
 
     /// <summary>This field is always empty, because Praetor has no namespaces.</summary>
     [JsonPropertyName("NamespaceDefaultRoleIDs")]
-    public IReadOnlyList<string> NamespaceDefaultRoleIds { get => field ?? []; init; }
+    public IReadOnlyList<string> NamespaceDefaultRoleIds { get => field ?? []; set; }
 
     /// <summary>The <c>acl.default_policy</c> setting of the server that resolved the token.</summary>
     [JsonPropertyName("AgentACLDefaultPolicy")]
-    public string AgentAclDefaultPolicy { get => field ?? ""; init; }
+    public string AgentAclDefaultPolicy { get => field ?? ""; set; }
 
     /// <summary>The <c>acl.down_policy</c> setting of the server that resolved the token.</summary>
     [JsonPropertyName("AgentACLDownPolicy")]
-    public string AgentAclDownPolicy { get => field ?? ""; init; }
+    public string AgentAclDownPolicy { get => field ?? ""; set; }
 
     /// <summary>The node name of the server that resolved the token.</summary>
-    public string ResolvedByAgent { get => field ?? ""; init; }
+    public string ResolvedByAgent { get => field ?? ""; set; }
 }
 
-/// <summary>The type of an item of <c>AclExplanation.Rules</c>.</summary>
+/// <summary>
+/// One item of a collection. The token's matching rules, starting with the rules that decide. See
+/// <c>AclExplanation.Rules</c>.
+/// </summary>
 public sealed partial class AclExplainedRule
 {
     /// <summary>The rule as it is written in a policy, for example <c>key_prefix "app/"</c>.</summary>
-    public string Rule { get => field ?? ""; init; }
+    public string Rule { get => field ?? ""; set; }
 
     /// <summary>The access level of the rule, which is <c>read</c>, <c>list</c>, <c>write</c> or <c>deny</c>.</summary>
-    public string Level { get => field ?? ""; init; }
+    public string Level { get => field ?? ""; set; }
 
     /// <summary>
     /// The origin of the rule, which is <c>policy</c>, <c>service-identity</c>, <c>node-identity</c> or
     /// <c>templated-policy</c>.
     /// </summary>
-    public string Source { get => field ?? ""; init; }
+    public string Source { get => field ?? ""; set; }
 
     /// <summary>The ID of the policy, if the source is a policy.</summary>
     [JsonPropertyName("SourceID")]
-    public string SourceId { get => field ?? ""; init; }
+    public string SourceId { get => field ?? ""; set; }
 
     /// <summary>The name of the policy, identity or template.</summary>
-    public string SourceName { get => field ?? ""; init; }
+    public string SourceName { get => field ?? ""; set; }
 
     /// <summary>
     /// The ID of the role through which the token has the rule. The ID is empty if no role is involved.
     /// </summary>
     [JsonPropertyName("RoleID")]
-    public string RoleId { get => field ?? ""; init; }
+    public string RoleId { get => field ?? ""; set; }
 
     /// <summary>The name of the role in <c>RoleID</c>.</summary>
-    public string RoleName { get => field ?? ""; init; }
+    public string RoleName { get => field ?? ""; set; }
 
     /// <summary>Whether this rule determines the result.</summary>
-    public bool Decides { get; init; }
+    public bool Decides { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/acl/explain</c>.</summary>
+/// <summary>The decision and its reasons. See <c>GET /v1/acl/explain</c>.</summary>
 public sealed partial class AclExplanation
 {
     /// <summary>The accessor ID of the token that was evaluated.</summary>
     [JsonPropertyName("AccessorID")]
-    public string AccessorId { get => field ?? ""; init; }
+    public string AccessorId { get => field ?? ""; set; }
 
     /// <summary>Whether the token has the permission.</summary>
-    public bool Allow { get; init; }
+    public bool Allow { get; set; }
 
     /// <summary>A sentence that explains the decision.</summary>
-    public string Reason { get => field ?? ""; init; }
+    public string Reason { get => field ?? ""; set; }
 
     /// <summary>
     /// The token's matching rules, starting with the rules that decide. If no rule decides, the default policy applies.
     /// </summary>
-    public IReadOnlyList<AclExplainedRule> Rules { get => field ?? []; init; }
+    public IReadOnlyList<AclExplainedRule> Rules { get => field ?? []; set; }
 }
 
-/// <summary>The type of an item of <c>AclToken.Policies</c>.</summary>
+/// <summary>One item of a collection. The linked ACL policies. See <c>AclToken.Policies</c>.</summary>
 public sealed partial class AclLink : ApiObject
 {
     /// <summary>The ID of the policy or role.</summary>
@@ -363,22 +371,25 @@ public sealed partial class AclLink : ApiObject
     public string Name { get => field ?? ""; set; }
 }
 
-/// <summary>The type of the request body of <c>POST /v1/acl/login</c>.</summary>
+/// <summary>The input of the operation "Log in".</summary>
 public sealed partial class AclLoginParameters : ApiObject
 {
     /// <summary>The name of the auth method to log in with. This field is required.</summary>
-    public string? AuthMethod { get; set; }
+    public required string AuthMethod { get => field ?? ""; set; }
 
     /// <summary>
     /// The credential that the auth method verifies, for example a JSON Web Token. This field is required.
     /// </summary>
-    public string? BearerToken { get; set; }
+    public required string BearerToken { get => field ?? ""; set; }
 
     /// <summary>Key/value pairs that are added to the description of the new ACL token.</summary>
-    public IReadOnlyDictionary<string, string>? Meta { get; set; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 }
 
-/// <summary>The type of an item of <c>AclToken.NodeIdentities</c>.</summary>
+/// <summary>
+/// One item of a collection. Each node identity grants the permissions that the agent of a node needs. See
+/// <c>AclToken.NodeIdentities</c>.
+/// </summary>
 public sealed partial class AclNodeIdentity : ApiObject
 {
     /// <summary>The name of the node whose agent uses the token.</summary>
@@ -388,7 +399,7 @@ public sealed partial class AclNodeIdentity : ApiObject
     public string? Datacenter { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/acl/policy</c>.</summary>
+/// <summary>The input of the operation "Create a policy".</summary>
 public sealed partial class AclPolicy : ApiObject
 {
     /// <summary>The UUID of the policy. The servers set this field.</summary>
@@ -396,7 +407,7 @@ public sealed partial class AclPolicy : ApiObject
     public string Id { get => field ?? ""; set; }
 
     /// <summary>The unique name of the policy.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>Your own description of the policy.</summary>
     public string? Description { get; set; }
@@ -419,69 +430,69 @@ public sealed partial class AclPolicy : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/acl/policies</c>.</summary>
+/// <summary>One item of a collection. The policies. See <c>GET /v1/acl/policies</c>.</summary>
 public sealed partial class AclPolicySummary
 {
     /// <summary>The UUID of the policy. The servers set this field.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The unique name of the policy.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>Your own description of the policy.</summary>
-    public string Description { get => field ?? ""; init; }
+    public string Description { get => field ?? ""; set; }
 
     /// <summary>The datacenters in which the permissions apply. An empty list means all datacenters.</summary>
-    public IReadOnlyList<string> Datacenters { get => field ?? []; init; }
+    public IReadOnlyList<string> Datacenters { get => field ?? []; set; }
 
     /// <summary>A hash of the content, which replication uses to detect changes. The servers set this field.</summary>
-    public ReadOnlyMemory<byte> Hash { get; init; }
+    public ReadOnlyMemory<byte> Hash { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/acl/replication</c>.</summary>
+/// <summary>The status. See <c>GET /v1/acl/replication</c>.</summary>
 public sealed partial class AclReplicationStatus
 {
     /// <summary>Whether ACL replication is enabled in this datacenter.</summary>
-    public bool Enabled { get; init; }
+    public bool Enabled { get; set; }
 
     /// <summary>Whether ACL replication is currently running.</summary>
-    public bool Running { get; init; }
+    public bool Running { get; set; }
 
     /// <summary>The primary datacenter, from which the ACL data is copied.</summary>
-    public string SourceDatacenter { get => field ?? ""; init; }
+    public string SourceDatacenter { get => field ?? ""; set; }
 
     /// <summary>
     /// With <c>policies</c>, policies and roles are replicated. With <c>tokens</c>, global tokens are replicated too.
     /// </summary>
-    public string ReplicationType { get => field ?? ""; init; }
+    public string ReplicationType { get => field ?? ""; set; }
 
     /// <summary>The primary datacenter's index up to which policies have been replicated.</summary>
-    public ulong ReplicatedIndex { get; init; }
+    public ulong ReplicatedIndex { get; set; }
 
     /// <summary>The primary datacenter's index up to which roles have been replicated.</summary>
-    public ulong ReplicatedRoleIndex { get; init; }
+    public ulong ReplicatedRoleIndex { get; set; }
 
     /// <summary>The primary datacenter's index up to which tokens have been replicated.</summary>
-    public ulong ReplicatedTokenIndex { get; init; }
+    public ulong ReplicatedTokenIndex { get; set; }
 
     /// <summary>The time of the last successful replication.</summary>
-    public DateTimeOffset? LastSuccess { get; init; }
+    public DateTimeOffset? LastSuccess { get; set; }
 
     /// <summary>The time of the last failed replication.</summary>
-    public DateTimeOffset? LastError { get; init; }
+    public DateTimeOffset? LastError { get; set; }
 
     /// <summary>The error message of the last failed replication.</summary>
-    public string LastErrorMessage { get => field ?? ""; init; }
+    public string LastErrorMessage { get => field ?? ""; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/acl/role</c>.</summary>
+/// <summary>The input of the operation "Create a role".</summary>
 public sealed partial class AclRole : ApiObject
 {
     /// <summary>The UUID of the role. The servers set this field.</summary>
@@ -489,7 +500,7 @@ public sealed partial class AclRole : ApiObject
     public string Id { get => field ?? ""; set; }
 
     /// <summary>The unique name of the role.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>Your own description of the role.</summary>
     public string? Description { get; set; }
@@ -518,7 +529,10 @@ public sealed partial class AclRole : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of an item of <c>AclToken.ServiceIdentities</c>.</summary>
+/// <summary>
+/// One item of a collection. Each service identity grants the permissions that a service and its sidecar proxy need.
+/// See <c>AclToken.ServiceIdentities</c>.
+/// </summary>
 public sealed partial class AclServiceIdentity : ApiObject
 {
     /// <summary>The name of the service that uses the token.</summary>
@@ -528,25 +542,27 @@ public sealed partial class AclServiceIdentity : ApiObject
     public IReadOnlyList<string>? Datacenters { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/acl/templated-policies</c>.</summary>
+/// <summary>One item of a collection. The templates, by name. See <c>GET /v1/acl/templated-policies</c>.</summary>
 public sealed partial class AclTemplateDescription
 {
     /// <summary>The name of the built-in template, for example <c>builtin/service</c>.</summary>
-    public string TemplateName { get => field ?? ""; init; }
+    public string TemplateName { get => field ?? ""; set; }
 
     /// <summary>
     /// The JSON Schema of the template's variables. The schema is empty if the template has no variables.
     /// </summary>
-    public string Schema { get => field ?? ""; init; }
+    public string Schema { get => field ?? ""; set; }
 
     /// <summary>The ACL rules, with placeholders for the variables.</summary>
-    public string Template { get => field ?? ""; init; }
+    public string Template { get => field ?? ""; set; }
 
     /// <summary>Explains what the template is for.</summary>
-    public string Description { get => field ?? ""; init; }
+    public string Description { get => field ?? ""; set; }
 }
 
-/// <summary>The type of <c>AclBindingRule.BindVars</c>.</summary>
+/// <summary>
+/// The template's variables, if <c>BindType</c> is <c>templated-policy</c>. See <c>AclBindingRule.BindVars</c>.
+/// </summary>
 public sealed partial class AclTemplateVariables : ApiObject
 {
     /// <summary>The name of the service, node or gateway that the rules are for.</summary>
@@ -554,7 +570,10 @@ public sealed partial class AclTemplateVariables : ApiObject
     public string Name { get => field ?? ""; set; }
 }
 
-/// <summary>The type of an item of <c>AclToken.TemplatedPolicies</c>.</summary>
+/// <summary>
+/// One item of a collection. Each templated policy grants the permissions of a built-in template. See
+/// <c>AclToken.TemplatedPolicies</c>.
+/// </summary>
 public sealed partial class AclTemplatedPolicy : ApiObject
 {
     /// <summary>The ID of the built-in template. The servers set this field.</summary>
@@ -629,305 +648,134 @@ public sealed partial class AclToken : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/praetor/agent-command</c>.</summary>
-public sealed partial class AgentCommand : ApiObject
-{
-    /// <summary>
-    /// The leader sets this ID and shares it only with the agent that runs the command. Leave this field empty.
-    /// </summary>
-    [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; set; }
-
-    /// <summary>
-    /// The action, which is <c>register</c>, <c>deregister</c>, <c>set-weights</c>, <c>start-maintenance</c>,
-    /// <c>end-maintenance</c> or <c>force-leave</c>.
-    /// </summary>
-    public string? Action { get; set; }
-
-    /// <summary>The name of the node whose registrations are changed.</summary>
-    public string? Node { get; set; }
-
-    /// <summary>The ID of the service instance. Leave the ID empty for an action on the whole node.</summary>
-    [JsonPropertyName("ServiceID")]
-    public string? ServiceId { get; set; }
-
-    /// <summary>
-    /// The name of the service, for which the ACL permissions are checked. The agent rejects the command if the
-    /// instance belongs to another service.
-    /// </summary>
-    public string? ServiceName { get; set; }
-
-    /// <summary>The reason for <c>start-maintenance</c>.</summary>
-    public string? Reason { get; set; }
-
-    /// <summary>The weights of the instance, for <c>register</c> and <c>set-weights</c>.</summary>
-    public ServiceWeights? Weights { get; set; }
-
-    /// <summary>The address of the instance, for <c>register</c>.</summary>
-    public string? Address { get; set; }
-
-    /// <summary>The port of the instance, for <c>register</c>.</summary>
-    public int? Port { get; set; }
-
-    /// <summary>The tags of the instance, for <c>register</c>.</summary>
-    public IReadOnlyList<string>? Tags { get; set; }
-
-    /// <summary>Whether <c>register</c> adds a TCP check that runs every 5 seconds.</summary>
-    public bool? CheckPort { get; set; }
-
-    /// <summary>
-    /// The ACL token with which the agent writes a new instance to the catalog. The default is the agent's default
-    /// token.
-    /// </summary>
-    public string? ServiceToken { get; set; }
-}
-
-/// <summary>The type of <c>AgentSelf.Config</c>.</summary>
+/// <summary>The agent's name, role and version. See <c>AgentSelf.Config</c>.</summary>
 public sealed partial class AgentIdentity
 {
     /// <summary>The agent's datacenter.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>The name of the primary datacenter.</summary>
-    public string PrimaryDatacenter { get => field ?? ""; init; }
+    public string PrimaryDatacenter { get => field ?? ""; set; }
 
     /// <summary>The name of the agent's node.</summary>
-    public string NodeName { get => field ?? ""; init; }
+    public string NodeName { get => field ?? ""; set; }
 
     /// <summary>The UUID of the agent's node.</summary>
     [JsonPropertyName("NodeID")]
-    public string NodeId { get => field ?? ""; init; }
+    public string NodeId { get => field ?? ""; set; }
 
     /// <summary>The revision of Praetor.</summary>
-    public string Revision { get => field ?? ""; init; }
+    public string Revision { get => field ?? ""; set; }
 
     /// <summary>Whether the agent is a server.</summary>
-    public bool Server { get; init; }
+    public bool Server { get; set; }
 
     /// <summary>The Consul version that the agent reports to clients.</summary>
-    public string Version { get => field ?? ""; init; }
+    public string Version { get => field ?? ""; set; }
 
     /// <summary>A fixed date in 1970, because builds are reproducible.</summary>
-    public DateTimeOffset? BuildDate { get; init; }
+    public DateTimeOffset? BuildDate { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/load/agent</c>.</summary>
-public sealed partial class AgentLoad
-{
-    /// <summary>The node name of the agent.</summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>Whether the agent is a server. Client agents report no commits and no watchers.</summary>
-    public bool Server { get; init; }
-
-    /// <summary>Up to 360 samples of 10 seconds each, starting with the oldest.</summary>
-    public IReadOnlyList<LoadSample> Samples { get => field ?? []; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/agent/metrics</c>.</summary>
+/// <summary>The metrics. See <c>GET /v1/agent/metrics</c>.</summary>
 public sealed partial class AgentMetrics
 {
     /// <summary>The start of the interval, for example <c>2026-01-31 12:00:00 +0000 UTC</c>.</summary>
-    public string Timestamp { get => field ?? ""; init; }
+    public string Timestamp { get => field ?? ""; set; }
 
     /// <summary>The metrics that have a current value.</summary>
-    public IReadOnlyList<MetricGauge> Gauges { get => field ?? []; init; }
+    public IReadOnlyList<MetricGauge> Gauges { get => field ?? []; set; }
 
     /// <summary>This list is always empty.</summary>
-    public IReadOnlyList<JsonElement> Points { get => field ?? []; init; }
+    public IReadOnlyList<JsonElement> Points { get => field ?? []; set; }
 
     /// <summary>The metrics that count events.</summary>
-    public IReadOnlyList<MetricSummary> Counters { get => field ?? []; init; }
+    public IReadOnlyList<MetricSummary> Counters { get => field ?? []; set; }
 
     /// <summary>The metrics that record measurements, such as durations.</summary>
-    public IReadOnlyList<MetricSummary> Samples { get => field ?? []; init; }
+    public IReadOnlyList<MetricSummary> Samples { get => field ?? []; set; }
 }
 
-/// <summary>The type of <c>AgentStatus.Report</c>.</summary>
-public sealed partial class AgentReport
-{
-    /// <summary>The time at which the agent started the report, by the agent's own clock.</summary>
-    public DateTimeOffset? Began { get; init; }
-
-    /// <summary>The time at which the agent had tested all ports, by the agent's own clock.</summary>
-    public DateTimeOffset? Ended { get; init; }
-
-    /// <summary>
-    /// The size of the data directory's file system, without the space that is reserved for root. The value is 0
-    /// without a data directory.
-    /// </summary>
-    public long DiskBytes { get; init; }
-
-    /// <summary>The free space on the data directory's file system. The value is 0 without a data directory.</summary>
-    public long DiskBytesFree { get; init; }
-
-    /// <summary>The certificate that expires first in each of the agent's certificate chains.</summary>
-    public IReadOnlyList<CertificateExpiry> Certificates { get => field ?? []; init; }
-
-    /// <summary>The security settings that are missing from the agent's configuration.</summary>
-    public IReadOnlyList<string> MissingSettings { get => field ?? []; init; }
-
-    /// <summary>The ports of other members that the agent could not reach.</summary>
-    public IReadOnlyList<ClosedPort> ClosedPorts { get => field ?? []; init; }
-
-    /// <summary>
-    /// The start time of the last successful backup that this server knows of. The year 1 means that there is no
-    /// backup.
-    /// </summary>
-    public DateTimeOffset? LastBackup { get; init; }
-
-    /// <summary>Whether this server has a backup plan that is paused.</summary>
-    public bool BackupsPaused { get; init; }
-
-    /// <summary>Whether the cluster's recovery key was created for another CA than that of this server.</summary>
-    public bool RecoveryKeyUnusable { get; init; }
-
-    /// <summary>The time between scheduled backups, or zero if no backups are scheduled.</summary>
-    public TimeSpan? BackupInterval { get; init; }
-
-    /// <summary>The servers that are running at two addresses at once.</summary>
-    public IReadOnlyList<CopiedServer> CopiedServers { get => field ?? []; init; }
-
-    /// <summary>
-    /// The index of a committed Raft log entry on this server that differs from the leader's log, or 0 if there is no
-    /// such entry.
-    /// </summary>
-    public ulong ContradictedIndex { get; init; }
-
-    /// <summary>The estimated memory of the replicated state, in bytes; 0 for a client agent.</summary>
-    public long StateBytes { get; init; }
-
-    /// <summary>
-    /// The quota of the state, in bytes; 0 if the quota is switched off. The leader's quota is in effect.
-    /// </summary>
-    public long StateQuotaBytes { get; init; }
-
-    /// <summary>Null unless the agent is under memory pressure or has recently rejected requests.</summary>
-    public OverloadReport? Overload { get; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/agent/self</c>.</summary>
+/// <summary>The agent's description. See <c>GET /v1/agent/self</c>.</summary>
 public sealed partial class AgentSelf
 {
     /// <summary>The agent's name, role and version.</summary>
-    public AgentIdentity? Config { get; init; }
+    public AgentIdentity? Config { get; set; }
 
     /// <summary>The agent's effective configuration, for debugging.</summary>
-    public JsonObject? DebugConfig { get; init; }
+    public JsonObject? DebugConfig { get; set; }
 
     /// <summary>The agent's network coordinate.</summary>
-    public NetworkCoordinate? Coord { get; init; }
+    public NetworkCoordinate? Coord { get; set; }
 
     /// <summary>The agent as a member of the LAN gossip pool.</summary>
-    public GossipMember? Member { get; init; }
+    public GossipMember? Member { get; set; }
 
     /// <summary>The statistics that <c>praetor info</c> prints, by group and name.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats { get => field ?? ReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>.Empty; init; }
+    public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats { get => field ?? ReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>.Empty; set; }
 
     /// <summary>The metadata of the agent's node.</summary>
-    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>
     /// Tells proxies where to get their configuration. The field is absent if the agent has no gRPC port.
     /// </summary>
     [JsonPropertyName("xDS")]
-    public AgentXds? Xds { get; init; }
+    public AgentXds? Xds { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/agent/health/service/id/{id}</c>.</summary>
+/// <summary>All checks pass. See <c>GET /v1/agent/health/service/id/{id}</c>.</summary>
 public sealed partial class AgentServiceHealth
 {
     /// <summary>
     /// The worst state among the checks, which is <c>passing</c>, <c>warning</c>, <c>critical</c> or
     /// <c>maintenance</c>.
     /// </summary>
-    public string AggregatedStatus { get => field ?? ""; init; }
+    public CheckStatus AggregatedStatus { get; set; }
 
     /// <summary>The service instance, or null if the agent has no such instance.</summary>
-    public ServiceInstance? Service { get; init; }
+    public ServiceInstance? Service { get; set; }
 
     /// <summary>The checks that determine the state, or null if the agent has no such instance.</summary>
-    public IReadOnlyList<CheckResult> Checks { get => field ?? []; init; }
+    public IReadOnlyList<CheckResult> Checks { get => field ?? []; set; }
 }
 
-/// <summary>The type of an item of <c>ClusterStatus.Agents</c>.</summary>
-public sealed partial class AgentStatus
-{
-    /// <summary>The node name. A voter that is not in the gossip pool is shown by its address.</summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>The RPC address of a server, or the gossip address of a client agent.</summary>
-    public string Address { get => field ?? ""; init; }
-
-    /// <summary>Whether the agent is a server.</summary>
-    public bool Server { get; init; }
-
-    /// <summary>Whether the agent votes in Raft.</summary>
-    public bool Voter { get; init; }
-
-    /// <summary>Whether a responding server reports this agent as the leader.</summary>
-    public bool Leader { get; init; }
-
-    /// <summary>The revision of a Praetor agent, or the version of a Consul agent.</summary>
-    public string Version { get => field ?? ""; init; }
-
-    /// <summary>The reason why the agent does not respond. The text is empty if the agent responds.</summary>
-    public string Failure { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The number of Raft log entries that an unhealthy voter is missing. The number is 0 for other agents.
-    /// </summary>
-    public ulong EntriesBehind { get; init; }
-
-    /// <summary>The agent's report about its own host, if the agent sent one. Consul servers send no report.</summary>
-    public AgentReport? Report { get; init; }
-
-    /// <summary>The error with which a responding server rejected the request for its report.</summary>
-    public string ReportError { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The minimum amount by which this agent's clock is ahead of the agent that received the request. The value is
-    /// negative if the clock is behind.
-    /// </summary>
-    public TimeSpan? ClockOffset { get; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/agent/version</c>.</summary>
+/// <summary>The version. See <c>GET /v1/agent/version</c>.</summary>
 public sealed partial class AgentVersion
 {
     /// <summary>The revision of Praetor.</summary>
     [JsonPropertyName("SHA")]
-    public string Sha { get => field ?? ""; init; }
+    public string Sha { get => field ?? ""; set; }
 
     /// <summary>A fixed date in 1970, because builds are reproducible.</summary>
-    public DateTimeOffset? BuildDate { get; init; }
+    public DateTimeOffset? BuildDate { get; set; }
 
     /// <summary>The Consul version that the agent reports to clients.</summary>
-    public string HumanVersion { get => field ?? ""; init; }
+    public string HumanVersion { get => field ?? ""; set; }
 
     /// <summary>This field is always empty.</summary>
     [JsonPropertyName("FIPS")]
-    public string Fips { get => field ?? ""; init; }
+    public string Fips { get => field ?? ""; set; }
 }
 
-/// <summary>The type of <c>AgentSelf.Xds</c>.</summary>
+/// <summary>Tells proxies where to get their configuration. See <c>AgentSelf.Xds</c>.</summary>
 public sealed partial class AgentXds
 {
     /// <summary>The Envoy versions that Consul 1.16 lists. Praetor also serves newer versions.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>> SupportedProxies { get => field ?? ReadOnlyDictionary<string, IReadOnlyList<string>>.Empty; init; }
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> SupportedProxies { get => field ?? ReadOnlyDictionary<string, IReadOnlyList<string>>.Empty; set; }
 
     /// <summary>The gRPC port with TLS if that port is enabled, and otherwise the plaintext gRPC port.</summary>
-    public int Port { get; init; }
+    public int Port { get; set; }
 
     /// <summary>The gRPC ports, with the keys <c>Plaintext</c> and <c>TLS</c>.</summary>
-    public IReadOnlyDictionary<string, int> Ports { get => field ?? ReadOnlyDictionary<string, int>.Empty; init; }
+    public IReadOnlyDictionary<string, int> Ports { get => field ?? ReadOnlyDictionary<string, int>.Empty; set; }
 }
 
 /// <summary>A config entry of the kind <c>api-gateway</c>.</summary>
 public sealed partial class ApiGatewayEntry() : ConfigEntry("api-gateway")
 {
     /// <summary>The ports on which the gateway accepts traffic. This field is required.</summary>
-    public IReadOnlyList<ApiGatewayListener>? Listeners { get; set; }
+    public required IReadOnlyList<ApiGatewayListener> Listeners { get => field ?? []; set; }
 
     /// <summary>
     /// Reports whether the gateway is valid and whether its routes conflict. The servers set this field.
@@ -938,14 +786,16 @@ public sealed partial class ApiGatewayEntry() : ConfigEntry("api-gateway")
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>ApiGatewayEntry.Listeners</c>.</summary>
+/// <summary>
+/// One item of a collection. The ports on which the gateway accepts traffic. See <c>ApiGatewayEntry.Listeners</c>.
+/// </summary>
 public sealed partial class ApiGatewayListener : ApiObject
 {
     /// <summary>
     /// A unique name of lowercase letters, digits, dashes and dots. A route selects the listener by this name in
     /// <c>SectionName</c>. This field is required.
     /// </summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// The host name that an <c>http</c> listener serves. The name may start with a wildcard label, for example
@@ -954,10 +804,12 @@ public sealed partial class ApiGatewayListener : ApiObject
     public string? Hostname { get; set; }
 
     /// <summary>The port to listen on, from 1 to 65535. This field is required.</summary>
-    public int? Port { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required int Port { get; set; }
 
     /// <summary>The protocol of the listener, which is <c>tcp</c> or <c>http</c>. This field is required.</summary>
-    public string? Protocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required ServiceProtocol Protocol { get; set; }
 
     /// <summary>
     /// The certificates and TLS settings of the listener. A listener without certificates does not use TLS.
@@ -979,7 +831,7 @@ public sealed partial class ApiGatewayListener : ApiObject
     public long? MaxRequestHeadersKB { get; set; }
 }
 
-/// <summary>The type of <c>ApiGatewayListener.Tls</c>.</summary>
+/// <summary>The certificates and TLS settings of the listener. See <c>ApiGatewayListener.Tls</c>.</summary>
 public sealed partial class ApiGatewayTls : ApiObject
 {
     /// <summary>
@@ -1005,7 +857,7 @@ public sealed partial class ApiGatewayTls : ApiObject
     public IReadOnlyList<string>? CipherSuites { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/operator/autopilot/configuration</c>.</summary>
+/// <summary>The configuration. See <c>GET /v1/operator/autopilot/configuration</c>.</summary>
 public sealed partial class AutopilotConfiguration : ApiObject
 {
     /// <summary>Whether the leader removes dead servers from the Raft peers. The default is <c>true</c>.</summary>
@@ -1047,106 +899,138 @@ public sealed partial class AutopilotConfiguration : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/operator/autopilot/health</c>.</summary>
+/// <summary>All servers are healthy. See <c>GET /v1/operator/autopilot/health</c>.</summary>
 public sealed partial class AutopilotHealth
 {
     /// <summary>Whether all servers are healthy.</summary>
-    public bool Healthy { get; init; }
+    public bool Healthy { get; set; }
 
     /// <summary>The number of servers that can fail without a loss of quorum.</summary>
-    public int FailureTolerance { get; init; }
+    public int FailureTolerance { get; set; }
 
     /// <summary>The health of each server.</summary>
-    public IReadOnlyList<ServerHealth> Servers { get => field ?? []; init; }
+    public IReadOnlyList<ServerHealth> Servers { get => field ?? []; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/operator/autopilot/state</c>.</summary>
+/// <summary>The state. See <c>GET /v1/operator/autopilot/state</c>.</summary>
 public sealed partial class AutopilotReport
 {
     /// <summary>Whether all servers are healthy.</summary>
-    public bool Healthy { get; init; }
+    public bool Healthy { get; set; }
 
     /// <summary>The number of servers that can fail without a loss of quorum.</summary>
-    public int FailureTolerance { get; init; }
+    public int FailureTolerance { get; set; }
 
     /// <summary>This number always equals <c>FailureTolerance</c>, because Praetor has no redundancy zones.</summary>
-    public int OptimisticFailureTolerance { get; init; }
+    public int OptimisticFailureTolerance { get; set; }
 
     /// <summary>The state of each server, by server ID.</summary>
-    public IReadOnlyDictionary<string, AutopilotServerReport> Servers { get => field ?? ReadOnlyDictionary<string, AutopilotServerReport>.Empty; init; }
+    public IReadOnlyDictionary<string, AutopilotServerReport> Servers { get => field ?? ReadOnlyDictionary<string, AutopilotServerReport>.Empty; set; }
 
     /// <summary>The ID of the leader.</summary>
-    public string Leader { get => field ?? ""; init; }
+    public string Leader { get => field ?? ""; set; }
 
     /// <summary>The IDs of the servers that vote.</summary>
-    public IReadOnlyList<string> Voters { get => field ?? []; init; }
+    public IReadOnlyList<string> Voters { get => field ?? []; set; }
 }
 
-/// <summary>The type of an item of <c>AutopilotReport.Servers</c>.</summary>
+/// <summary>
+/// One item of a collection. The state of each server, by server ID. See <c>AutopilotReport.Servers</c>.
+/// </summary>
 public sealed partial class AutopilotServerReport
 {
     /// <summary>The Raft ID of the server, which is its node ID.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The node name of the server.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The host and port of the server's RPC address.</summary>
-    public string Address { get => field ?? ""; init; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>The server's status in the LAN gossip pool, for example <c>alive</c>.</summary>
-    public string NodeStatus { get => field ?? ""; init; }
+    public string NodeStatus { get => field ?? ""; set; }
 
     /// <summary>The Consul version that the server reports.</summary>
-    public string Version { get => field ?? ""; init; }
+    public string Version { get => field ?? ""; set; }
 
     /// <summary>The time since the server's last contact with the leader.</summary>
-    public TimeSpan? LastContact { get; init; }
+    public TimeSpan? LastContact { get; set; }
 
     /// <summary>The last Raft term that the server has reported.</summary>
-    public ulong LastTerm { get; init; }
+    public ulong LastTerm { get; set; }
 
     /// <summary>The last known index of the server's Raft log.</summary>
-    public ulong LastIndex { get; init; }
+    public ulong LastIndex { get; set; }
 
     /// <summary>Whether autopilot considers the server healthy.</summary>
-    public bool Healthy { get; init; }
+    public bool Healthy { get; set; }
 
     /// <summary>The time at which <c>Healthy</c> last changed.</summary>
-    public DateTimeOffset? StableSince { get; init; }
+    public DateTimeOffset? StableSince { get; set; }
 
     /// <summary>Whether the server is a read replica, which never votes.</summary>
-    public bool ReadReplica { get; init; }
+    public bool ReadReplica { get; set; }
 
     /// <summary>
     /// The server's role in Raft, which is <c>leader</c>, <c>voter</c>, <c>non-voter</c> or <c>none</c>.
     /// </summary>
-    public string Status { get => field ?? ""; init; }
+    public string Status { get => field ?? ""; set; }
 
     /// <summary>The metadata of the server's node.</summary>
-    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The intended role of the server, which is <c>voter</c> or <c>read-replica</c>.</summary>
-    public string NodeType { get => field ?? ""; init; }
+    public string NodeType { get => field ?? ""; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/backup-plan</c>.</summary>
+/// <summary>The plan that the cluster stores. See <c>BackupSettings.Plan</c>.</summary>
+public sealed partial class BackupPlan : ApiObject
+{
+    /// <summary>
+    /// An absolute path on the servers, or <c>s3://BUCKET/PREFIX</c>. An empty location turns the backups off.
+    /// </summary>
+    public string? Location { get; set; }
+
+    /// <summary>The time between backups, such as <c>1h</c>.</summary>
+    public TimeSpan? Interval { get; set; }
+
+    /// <summary>The number of backups to keep. 0 keeps all backups.</summary>
+    public int? Retain { get; set; }
+
+    /// <summary>The region of the S3 bucket.</summary>
+    public string? Region { get; set; }
+
+    /// <summary>The URL of an S3-compatible object store to use instead of AWS.</summary>
+    public string? Endpoint { get; set; }
+
+    /// <summary>Whether the bucket name is in the URL path instead of the host name.</summary>
+    public bool? ForcePathStyle { get; set; }
+
+    /// <summary>Whether the object store encrypts the backups with a key that it manages.</summary>
+    public bool? ServerSideEncryption { get; set; }
+
+    /// <summary>The AWS KMS key with which the object store encrypts the backups.</summary>
+    public string? KmsKey { get; set; }
+}
+
+/// <summary>The plan. See <c>GET /v1/praetor/backup-plan</c>.</summary>
 public sealed partial class BackupSettings
 {
     /// <summary>The plan that the cluster stores.</summary>
-    public StoredBackupPlan? Plan { get; init; }
+    public BackupPlan? Plan { get; set; }
 
     /// <summary>
     /// The location in the leader's configuration files. If it is not empty, the leader ignores the stored plan.
     /// </summary>
-    public string LocalLocation { get => field ?? ""; init; }
+    public string LocalLocation { get => field ?? ""; set; }
 
     /// <summary>Whether backups are paused, as they are after <c>praetor init -restore</c>.</summary>
-    public bool Paused { get; init; }
+    public bool Paused { get; set; }
 
     /// <summary>The public half of the recovery key. It is empty if the cluster has no usable recovery key.</summary>
-    public string RecoveryPublicKey { get => field ?? ""; init; }
+    public string RecoveryPublicKey { get => field ?? ""; set; }
 }
 
 /// <summary>A config entry of the kind <c>bound-api-gateway</c>.</summary>
@@ -1162,7 +1046,10 @@ public sealed partial class BoundApiGatewayEntry() : ConfigEntry("bound-api-gate
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>BoundApiGatewayEntry.Listeners</c>.</summary>
+/// <summary>
+/// One item of a collection. The routes and certificates of each listener, in the order of the gateway's listeners. See
+/// <c>BoundApiGatewayEntry.Listeners</c>.
+/// </summary>
 public sealed partial class BoundListener : ApiObject
 {
     /// <summary>The name of the gateway's listener.</summary>
@@ -1175,7 +1062,7 @@ public sealed partial class BoundListener : ApiObject
     public IReadOnlyList<EntryReference>? Certificates { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/connect/ca/configuration</c>.</summary>
+/// <summary>The configuration. See <c>GET /v1/connect/ca/configuration</c>.</summary>
 public sealed partial class CAConfiguration : ApiObject
 {
     /// <summary>
@@ -1207,166 +1094,116 @@ public sealed partial class CAConfiguration : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of an item of <c>CARoots.Roots</c>.</summary>
+/// <summary>One item of a collection. All trusted root certificates. See <c>CARoots.Roots</c>.</summary>
 public sealed partial class CARoot
 {
     /// <summary>The fingerprint of the root certificate.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The display name of the root certificate.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The serial number of the root certificate.</summary>
-    public ulong SerialNumber { get; init; }
+    public ulong SerialNumber { get; set; }
 
     /// <summary>The ID of the key that signs leaf certificates.</summary>
     [JsonPropertyName("SigningKeyID")]
-    public string SigningKeyId { get => field ?? ""; init; }
+    public string SigningKeyId { get => field ?? ""; set; }
 
     /// <summary>The ID of the cluster for which the root certificate was created.</summary>
-    public string ExternalTrustDomain { get => field ?? ""; init; }
+    public string ExternalTrustDomain { get => field ?? ""; set; }
 
     /// <summary>The time at which the certificate becomes valid.</summary>
-    public DateTimeOffset? NotBefore { get; init; }
+    public DateTimeOffset? NotBefore { get; set; }
 
     /// <summary>The time at which the certificate expires.</summary>
-    public DateTimeOffset? NotAfter { get; init; }
+    public DateTimeOffset? NotAfter { get; set; }
 
     /// <summary>The root certificate, in PEM.</summary>
-    public string RootCert { get => field ?? ""; init; }
+    public string RootCert { get => field ?? ""; set; }
 
     /// <summary>The intermediate certificates in PEM format, or null if there are none.</summary>
-    public IReadOnlyList<string> IntermediateCerts { get => field ?? []; init; }
+    public IReadOnlyList<string> IntermediateCerts { get => field ?? []; set; }
 
     /// <summary>
     /// Whether new leaf certificates are issued under this root. An old root stays in the list until its leaf
     /// certificates have expired.
     /// </summary>
-    public bool Active { get; init; }
+    public bool Active { get; set; }
 
     /// <summary>The type of the private key, which is <c>ec</c> or <c>rsa</c>.</summary>
-    public string PrivateKeyType { get => field ?? ""; init; }
+    public string PrivateKeyType { get => field ?? ""; set; }
 
     /// <summary>The length of the private key in bits.</summary>
-    public int PrivateKeyBits { get; init; }
+    public int PrivateKeyBits { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/connect/ca/roots</c>.</summary>
+/// <summary>The root certificates. See <c>GET /v1/connect/ca/roots</c>.</summary>
 public sealed partial class CARoots
 {
     /// <summary>The ID of the root certificate under which new leaf certificates are issued.</summary>
     [JsonPropertyName("ActiveRootID")]
-    public string ActiveRootId { get => field ?? ""; init; }
+    public string ActiveRootId { get => field ?? ""; set; }
 
     /// <summary>The trust domain in the SPIFFE IDs of this cluster.</summary>
-    public string TrustDomain { get => field ?? ""; init; }
+    public string TrustDomain { get => field ?? ""; set; }
 
     /// <summary>All trusted root certificates.</summary>
-    public IReadOnlyList<CARoot> Roots { get => field ?? []; init; }
+    public IReadOnlyList<CARoot> Roots { get => field ?? []; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/mesh/explain</c>.</summary>
-public sealed partial class CallExplanation
-{
-    /// <summary>The conditions that the call depends on, in the order in which you should repair them.</summary>
-    public IReadOnlyList<CallStep> Steps { get => field ?? []; init; }
-}
-
-/// <summary>The type of an item of <c>CallExplanation.Steps</c>.</summary>
-public sealed partial class CallStep
-{
-    /// <summary>
-    /// The result, which is <c>passing</c>, <c>warning</c>, <c>critical</c>, or <c>unknown</c> if no calls were
-    /// observed. A condition that could not be examined is a warning.
-    /// </summary>
-    public string Status { get => field ?? ""; init; }
-
-    /// <summary>
-    /// A fixed name for scripts and translations, such as <c>intention-denies</c>. Its first word names the condition.
-    /// </summary>
-    public string Kind { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The service that the step describes. After a redirect or a split, this can be a service other than the source or
-    /// destination.
-    /// </summary>
-    public string Service { get => field ?? ""; init; }
-
-    /// <summary>A sentence that states the result. All steps of the same kind have the same sentence.</summary>
-    public string Text { get => field ?? ""; init; }
-
-    /// <summary>Supporting facts, such as names, counts, and the output of checks or proxies.</summary>
-    public string Detail { get => field ?? ""; init; }
-
-    /// <summary>What to do if the condition does not hold.</summary>
-    public string Remedy { get => field ?? ""; init; }
-}
-
-/// <summary>The type of the request body of <c>PUT /v1/catalog/deregister</c>.</summary>
-public sealed partial class CatalogDeregisterRequest : ApiObject
-{
-    /// <summary>The datacenter whose catalog is changed. The default is the agent's datacenter.</summary>
-    public string? Datacenter { get; set; }
-
-    /// <summary>The name of the node. This field is required.</summary>
-    public string? Node { get; set; }
-
-    /// <summary>The ID of the service instance to remove. This field takes precedence over <c>CheckID</c>.</summary>
-    [JsonPropertyName("ServiceID")]
-    public string? ServiceId { get; set; }
-
-    /// <summary>
-    /// The ID of the check to remove. Without <c>ServiceID</c> and <c>CheckID</c>, the whole node is removed.
-    /// </summary>
-    [JsonPropertyName("CheckID")]
-    public string? CheckId { get; set; }
-
-    /// <summary>The servers use this field for data from cluster peers. Leave it empty.</summary>
-    public string? PeerName { get; set; }
-
-    /// <summary>
-    /// The secret ID of the client's ACL token. An HTTP client usually sends the token in a header instead.
-    /// </summary>
-    public string? Token { get; set; }
-}
-
+/// <summary>A node in the catalog.</summary>
 public sealed partial class CatalogNode : ApiObject
 {
     /// <summary>The UUID of the node, which stays the same if the node is renamed. The ID can be empty.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
+
+    /// <summary>The name of the node. Names that differ only in case mean the same node.</summary>
+    [JsonPropertyName("Node")]
+    public required string Name { get => field ?? ""; set; }
+
+    /// <summary>The IP address or DNS name of the node.</summary>
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>The datacenter of the node.</summary>
-    public string? Datacenter { get; init; }
+    public string? Datacenter { get; set; }
 
     /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
-    public string? Partition { get; init; }
+    public string? Partition { get; set; }
 
     /// <summary>
     /// The cluster peer from which the object was imported. The name is empty for an object of the local cluster.
     /// </summary>
-    public string? PeerName { get; init; }
+    public string? PeerName { get; set; }
 
     /// <summary>Additional addresses of the node, with keys such as <c>lan</c> and <c>wan</c>.</summary>
-    public IReadOnlyDictionary<string, string>? TaggedAddresses { get; init; }
+    public IReadOnlyDictionary<string, string>? TaggedAddresses { get; set; }
+
+    /// <summary>The node's metadata, as key/value pairs that queries can filter by.</summary>
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The region and zone in which the node runs.</summary>
-    public Locality? Locality { get; init; }
+    public Locality? Locality { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
+
+    /// <summary>The Raft index at which the object was last changed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/catalog/register</c>.</summary>
-public sealed partial class CatalogRegisterRequest : ApiObject
+/// <summary>The input of the operation "Register in the catalog".</summary>
+public sealed partial class CatalogRegistration : ApiObject
 {
     /// <summary>The datacenter whose catalog is changed. The default is the agent's datacenter.</summary>
     public string? Datacenter { get; set; }
@@ -1376,10 +1213,10 @@ public sealed partial class CatalogRegisterRequest : ApiObject
     public string Id { get => field ?? ""; set; }
 
     /// <summary>The name of the node. This field is required.</summary>
-    public string? Node { get; set; }
+    public required string Node { get => field ?? ""; set; }
 
     /// <summary>The IP address or DNS name of the node.</summary>
-    public string? Address { get; set; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the node, with keys such as <c>lan</c> and <c>wan</c>.</summary>
     public IReadOnlyDictionary<string, string>? TaggedAddresses { get; set; }
@@ -1389,9 +1226,6 @@ public sealed partial class CatalogRegisterRequest : ApiObject
 
     /// <summary>A service instance to register on the node.</summary>
     public ServiceInstance? Service { get; set; }
-
-    /// <summary>One health check to register.</summary>
-    public CheckResult? Check { get; set; }
 
     /// <summary>Several health checks to register.</summary>
     public IReadOnlyList<CheckResult>? Checks { get; set; }
@@ -1405,147 +1239,107 @@ public sealed partial class CatalogRegisterRequest : ApiObject
     /// <summary>The servers use this field for data from cluster peers. Leave it empty.</summary>
     public string? PeerName { get; set; }
 
-    /// <summary>The Raft index at which the object was created.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ulong CreateIndex { get; set; }
-
-    /// <summary>The Raft index at which the object was last changed.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ulong ModifyIndex { get; set; }
-
     /// <summary>
     /// The secret ID of the client's ACL token. An HTTP client usually sends the token in a header instead.
     /// </summary>
     public string? Token { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/catalog/service/{service}</c>.</summary>
+/// <summary>
+/// One item of a collection. The instances. The list is empty for an unknown service. See <c>GET
+/// /v1/catalog/service/{service}</c>.
+/// </summary>
 public sealed partial class CatalogService
 {
     /// <summary>The UUID of the node, which stays the same if the node is renamed. The ID can be empty.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The name of the node. Names that differ only in case mean the same node.</summary>
-    public string Node { get => field ?? ""; init; }
+    public string Node { get => field ?? ""; set; }
 
     /// <summary>The IP address or DNS name of the node.</summary>
-    public string Address { get => field ?? ""; init; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>The datacenter of the node.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the node, with keys such as <c>lan</c> and <c>wan</c>.</summary>
-    public IReadOnlyDictionary<string, string> TaggedAddresses { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> TaggedAddresses { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The node's metadata, as key/value pairs that queries can filter by.</summary>
-    public IReadOnlyDictionary<string, string> NodeMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> NodeMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>
     /// The kind is empty for an ordinary service. The other kinds are <c>connect-proxy</c>, <c>mesh-gateway</c>,
     /// <c>terminating-gateway</c>, <c>ingress-gateway</c> and <c>api-gateway</c>.
     /// </summary>
-    public string ServiceKind { get => field ?? ""; init; }
+    public ServiceKind ServiceKind { get; set; }
 
     /// <summary>The ID of the service instance, which is unique on its node.</summary>
     [JsonPropertyName("ServiceID")]
-    public string ServiceId { get => field ?? ""; init; }
+    public string ServiceId { get => field ?? ""; set; }
 
     /// <summary>The name of the service, which all of its instances share.</summary>
-    public string ServiceName { get => field ?? ""; init; }
+    public string ServiceName { get => field ?? ""; set; }
 
     /// <summary>The instance's tags, which queries can filter by.</summary>
-    public IReadOnlyList<string> ServiceTags { get => field ?? []; init; }
+    public IReadOnlyList<string> ServiceTags { get => field ?? []; set; }
 
     /// <summary>The address of the instance. If the address is empty, use the node's address.</summary>
-    public string ServiceAddress { get => field ?? ""; init; }
+    public string ServiceAddress { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
-    public IReadOnlyDictionary<string, ServiceAddress> ServiceTaggedAddresses { get => field ?? ReadOnlyDictionary<string, ServiceAddress>.Empty; init; }
+    public IReadOnlyDictionary<string, ServiceAddress> ServiceTaggedAddresses { get => field ?? ReadOnlyDictionary<string, ServiceAddress>.Empty; set; }
 
     /// <summary>The weights of the instance for load balancing, for example in DNS SRV records.</summary>
-    public ServiceWeights? ServiceWeights { get; init; }
+    public ServiceWeights? ServiceWeights { get; set; }
 
     /// <summary>The instance's metadata, as key/value pairs that queries can filter by.</summary>
-    public IReadOnlyDictionary<string, string> ServiceMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> ServiceMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
-    public int ServicePort { get; init; }
+    public int ServicePort { get; set; }
 
     /// <summary>
     /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
     /// the default port.
     /// </summary>
-    public IReadOnlyList<NamedPort> ServicePorts { get => field ?? []; init; }
+    public IReadOnlyList<NamedPort> ServicePorts { get => field ?? []; set; }
 
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
-    public string ServiceSocketPath { get => field ?? ""; init; }
+    public string ServiceSocketPath { get => field ?? ""; set; }
 
     /// <summary>
     /// Whether the agent keeps changes that other clients make to the instance's tags in the catalog.
     /// </summary>
-    public bool ServiceEnableTagOverride { get; init; }
+    public bool ServiceEnableTagOverride { get; set; }
 
     /// <summary>The proxy settings, if the instance is a sidecar proxy or a gateway.</summary>
-    public ConnectProxyConfig? ServiceProxy { get; init; }
+    public ConnectProxyConfig? ServiceProxy { get; set; }
 
     /// <summary>Defines how the instance takes part in the service mesh.</summary>
-    public ServiceConnect? ServiceConnect { get; init; }
+    public ServiceConnect? ServiceConnect { get; set; }
 
     /// <summary>The region and zone in which the instance runs.</summary>
-    public Locality? ServiceLocality { get; init; }
+    public Locality? ServiceLocality { get; set; }
 
     /// <summary>
     /// The cluster peer from which the object was imported. The name is empty for an object of the local cluster.
     /// </summary>
-    public string PeerName { get => field ?? ""; init; }
+    public string PeerName { get => field ?? ""; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/summary</c>.</summary>
-public sealed partial class CatalogSummary
-{
-    /// <summary>
-    /// The number of services in each state. A service with a failed instance is critical if no instance is left, and
-    /// is otherwise a warning. Sidecar proxies are not counted.
-    /// </summary>
-    public StateCounts? ServiceCounts { get; init; }
-
-    /// <summary>The number of service instances in each state. Sidecar proxies are not counted.</summary>
-    public StateCounts? InstanceCounts { get; init; }
-
-    /// <summary>The number of nodes in each state.</summary>
-    public StateCounts? NodeCounts { get; init; }
-
-    /// <summary>The services that match the search, starting with the least healthy.</summary>
-    public IReadOnlyList<ServiceRow> Services { get => field ?? []; init; }
-
-    /// <summary>The nodes that match the search, starting with the least healthy.</summary>
-    public IReadOnlyList<NodeRow> Nodes { get => field ?? []; init; }
-}
-
-/// <summary>The type of an item of <c>AgentReport.Certificates</c>.</summary>
-public sealed partial class CertificateExpiry
-{
-    /// <summary>The subject name of the certificate.</summary>
-    public string Subject { get => field ?? ""; init; }
-
-    /// <summary>The time at which the certificate expires.</summary>
-    public DateTimeOffset? NotAfter { get; init; }
-
-    /// <summary>
-    /// The status is <c>warning</c> if the certificate expires soon, <c>critical</c> if it has expired or is not yet
-    /// valid, and otherwise <c>passing</c>.
-    /// </summary>
-    public string Status { get => field ?? ""; init; }
-}
-
-/// <summary>The type of <c>KeySetTrust.CaCertificateProviderInstance</c>.</summary>
+/// <summary>
+/// Takes the CA certificates from a certificate provider in Envoy's bootstrap configuration. See
+/// <c>KeySetTrust.CaCertificateProviderInstance</c>.
+/// </summary>
 public sealed partial class CertificateProviderInstance : ApiObject
 {
     /// <summary>The name of the certificate provider in Envoy's bootstrap configuration.</summary>
@@ -1555,399 +1349,571 @@ public sealed partial class CertificateProviderInstance : ApiObject
     public string? CertificateName { get; set; }
 }
 
-/// <summary>The type of <c>ChainResolver.Failover</c>.</summary>
+/// <summary>
+/// Defines where traffic goes if the primary target has no healthy instance. See <c>ChainResolver.Failover</c>.
+/// </summary>
 public sealed partial class ChainFailover
 {
     /// <summary>Keys in the chain's <c>Targets</c>, in the order in which the proxy tries them.</summary>
-    public IReadOnlyList<string> Targets { get => field ?? []; init; }
+    public IReadOnlyList<string> Targets { get => field ?? []; set; }
 
     /// <summary>Defines the order in which the proxy tries the targets.</summary>
-    public FailoverPolicy? Policy { get; init; }
+    public FailoverPolicy? Policy { get; set; }
 }
 
-/// <summary>The type of an item of <c>DiscoveryChain.Nodes</c>.</summary>
+/// <summary>One item of a collection. The steps of the chain, by their keys. See <c>DiscoveryChain.Nodes</c>.</summary>
 public sealed partial class ChainNode
 {
     /// <summary>The type of the step, which is <c>router</c>, <c>splitter</c> or <c>resolver</c>.</summary>
-    public string Type { get => field ?? ""; init; }
+    public string Type { get => field ?? ""; set; }
 
     /// <summary>The name of the step within its type.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The routes of a router, in the order of evaluation.</summary>
-    public IReadOnlyList<ChainRoute> Routes { get => field ?? []; init; }
+    public IReadOnlyList<ChainRoute> Routes { get => field ?? []; set; }
 
     /// <summary>The splits of a splitter.</summary>
-    public IReadOnlyList<ChainSplit> Splits { get => field ?? []; init; }
+    public IReadOnlyList<ChainSplit> Splits { get => field ?? []; set; }
 
     /// <summary>The target and failover of a resolver.</summary>
-    public ChainResolver? Resolver { get; init; }
+    public ChainResolver? Resolver { get; set; }
 
     /// <summary>Defines how a proxy chooses among the service's instances.</summary>
-    public LoadBalancer? LoadBalancer { get; init; }
+    public LoadBalancer? LoadBalancer { get; set; }
 }
 
-/// <summary>The type of the request body of <c>POST /v1/discovery-chain/{service}</c>.</summary>
+/// <summary>The input of the operation "Read a discovery chain with overrides".</summary>
 public sealed partial class ChainOverrides : ApiObject
 {
     /// <summary>Replaces the mesh gateway mode from the config entries.</summary>
     public MeshGatewayConfig? OverrideMeshGateway { get; set; }
 
     /// <summary>Replaces the protocol from the config entries.</summary>
-    public string? OverrideProtocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceProtocol OverrideProtocol { get; set; }
 
     /// <summary>Replaces the connect timeout from the config entries.</summary>
     public TimeSpan? OverrideConnectTimeout { get; set; }
 }
 
-/// <summary>The type of <c>ChainNode.Resolver</c>.</summary>
+/// <summary>The target and failover of a resolver. See <c>ChainNode.Resolver</c>.</summary>
 public sealed partial class ChainResolver
 {
     /// <summary>The timeout for connecting to an instance of the service. The default is <c>5s</c>.</summary>
-    public TimeSpan? ConnectTimeout { get; init; }
+    public TimeSpan? ConnectTimeout { get; set; }
 
     /// <summary>
     /// The timeout for a whole HTTP request, including its retries. The default is chosen by the proxy.
     /// </summary>
-    public TimeSpan? RequestTimeout { get; init; }
+    public TimeSpan? RequestTimeout { get; set; }
 
     /// <summary>Whether the step uses default settings because no <c>service-resolver</c> configures it.</summary>
-    public bool Default { get; init; }
+    public bool Default { get; set; }
 
     /// <summary>The key of the primary target in the chain's <c>Targets</c>.</summary>
-    public string Target { get => field ?? ""; init; }
+    public string Target { get => field ?? ""; set; }
 
     /// <summary>Defines where traffic goes if the primary target has no healthy instance.</summary>
-    public ChainFailover? Failover { get; init; }
+    public ChainFailover? Failover { get; set; }
 }
 
-/// <summary>The type of an item of <c>ChainNode.Routes</c>.</summary>
+/// <summary>
+/// One item of a collection. The routes of a router, in the order of evaluation. See <c>ChainNode.Routes</c>.
+/// </summary>
 public sealed partial class ChainRoute
 {
     /// <summary>The route as the <c>service-router</c> defines it.</summary>
-    public ServiceRoute? Definition { get; init; }
+    public ServiceRoute? Definition { get; set; }
 
     /// <summary>The key of the next step in the chain's <c>Nodes</c>. That step is a splitter or a resolver.</summary>
-    public string NextNode { get => field ?? ""; init; }
+    public string NextNode { get => field ?? ""; set; }
 }
 
-/// <summary>The type of an item of <c>ChainNode.Splits</c>.</summary>
+/// <summary>One item of a collection. The splits of a splitter. See <c>ChainNode.Splits</c>.</summary>
 public sealed partial class ChainSplit
 {
     /// <summary>
     /// The split as the <c>service-splitter</c> defines it. For nested splitters, this is the innermost split with the
     /// header changes of all levels.
     /// </summary>
-    public ServiceSplit? Definition { get; init; }
+    public ServiceSplit? Definition { get; set; }
 
     /// <summary>
     /// The percentage of the splitter's requests. Because of rounding, the weights of nested splitters may not add up
     /// to 100.
     /// </summary>
-    public double Weight { get; init; }
+    public double Weight { get; set; }
 
     /// <summary>The key of the next step in the chain's <c>Nodes</c>.</summary>
-    public string NextNode { get => field ?? ""; init; }
+    public string NextNode { get => field ?? ""; set; }
 }
 
-/// <summary>The type of an item of <c>DiscoveryChain.Targets</c>.</summary>
+/// <summary>
+/// One item of a collection. The sets of instances at which the chain ends, by their IDs. See
+/// <c>DiscoveryChain.Targets</c>.
+/// </summary>
 public sealed partial class ChainTarget
 {
     /// <summary>The timeout for connecting to an instance of the service. The default is <c>5s</c>.</summary>
-    public TimeSpan? ConnectTimeout { get; init; }
+    public TimeSpan? ConnectTimeout { get; set; }
 
     /// <summary>The key of this target in the chain's <c>Targets</c>.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The name of the service that receives the traffic.</summary>
-    public string Service { get => field ?? ""; init; }
+    public string Service { get => field ?? ""; set; }
 
     /// <summary>The name of the subset. An empty name means all instances.</summary>
-    public string ServiceSubset { get => field ?? ""; init; }
+    public string ServiceSubset { get => field ?? ""; set; }
 
     /// <summary>The namespace, which is <c>default</c> in Praetor.</summary>
-    public string Namespace { get => field ?? ""; init; }
+    public string Namespace { get => field ?? ""; set; }
 
     /// <summary>The admin partition, which is <c>default</c> in Praetor.</summary>
-    public string Partition { get => field ?? ""; init; }
+    public string Partition { get => field ?? ""; set; }
 
     /// <summary>The datacenter of the instances.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>The cluster peer from which the instances are imported.</summary>
-    public string Peer { get => field ?? ""; init; }
+    public string Peer { get => field ?? ""; set; }
 
     /// <summary>The region and zone of the cluster peer. Only a Consul server sets this field.</summary>
-    public Locality? Locality { get; init; }
+    public Locality? Locality { get; set; }
 
     /// <summary>Defines whether traffic to other datacenters goes through mesh gateways.</summary>
-    public MeshGatewayConfig? MeshGateway { get; init; }
+    public MeshGatewayConfig? MeshGateway { get; set; }
 
     /// <summary>The definition of the subset in <c>ServiceSubset</c>.</summary>
-    public ServiceSubset? Subset { get; init; }
+    public ServiceSubset? Subset { get; set; }
 
     /// <summary>The settings for the <c>transparent</c> mode.</summary>
-    public TransparentProxyConfig? TransparentProxy { get; init; }
+    public TransparentProxyConfig? TransparentProxy { get; set; }
 
     /// <summary>Whether <c>SNI</c> is a name outside the service mesh.</summary>
-    public bool External { get; init; }
+    public bool External { get; set; }
 
     /// <summary>The TLS server name that proxies send to the target.</summary>
     [JsonPropertyName("SNI")]
-    public string Sni { get => field ?? ""; init; }
+    public string Sni { get => field ?? ""; set; }
 
     /// <summary>The name of the target in a proxy's configuration.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>Defines whether proxies prefer instances in their own zone and region.</summary>
-    public LocalityPriority? PrioritizeByLocality { get; init; }
+    public LocalityPriority? PrioritizeByLocality { get; set; }
 }
 
+/// <summary>
+/// One item of a collection. Several health checks for the instance. See <c>SidecarRegistration.Checks</c>.
+/// </summary>
 public sealed partial class CheckDefinition : ApiObject
 {
+    /// <summary>
+    /// The ID of the check, which must be unique on the node. By default, the agent derives the ID from the service's
+    /// ID.
+    /// </summary>
+    [JsonPropertyName("CheckID")]
+    public string CheckId { get => field ?? ""; set; }
+
+    /// <summary>The display name of the check. The name is optional only within a service definition.</summary>
+    public string Name { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The initial state, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. The default is <c>critical</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public CheckStatus Status { get; set; }
+
     /// <summary>Your own description of the check.</summary>
-    public string? Notes { get; init; }
+    public string? Notes { get; set; }
 
     /// <summary>
     /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
     /// </summary>
-    public IReadOnlyList<string>? ScriptArgs { get; init; }
+    public IReadOnlyList<string>? ScriptArgs { get; set; }
+
+    /// <summary>
+    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
+    /// critical.
+    /// </summary>
+    [JsonPropertyName("HTTP")]
+    public string? Http { get; set; }
 
     /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
     [JsonPropertyName("H2PING")]
-    public string? H2Ping { get; init; }
+    public string? H2Ping { get; set; }
 
     /// <summary>Whether an HTTP/2 ping check uses TLS. The default is <c>true</c>.</summary>
     [JsonPropertyName("H2PingUseTLS")]
-    public bool? H2PingUseTls { get; init; }
+    public bool? H2PingUseTls { get; set; }
 
     /// <summary>The headers that an HTTP check sends, each with its values.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; init; }
+    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; set; }
 
     /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
-    public string? Method { get; init; }
+    public string? Method { get; set; }
 
     /// <summary>The request body that an HTTP check sends.</summary>
-    public string? Body { get; init; }
+    public string? Body { get; set; }
 
     /// <summary>Stops an HTTP check from following redirects.</summary>
-    public bool? DisableRedirects { get; init; }
+    public bool? DisableRedirects { get; set; }
+
+    /// <summary>The host and port to which a TCP check connects.</summary>
+    [JsonPropertyName("TCP")]
+    public string? Tcp { get; set; }
 
     /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
     [JsonPropertyName("TCPUseTLS")]
-    public bool? TcpUseTls { get; init; }
+    public bool? TcpUseTls { get; set; }
 
     /// <summary>The host and port to which a UDP check sends a datagram.</summary>
     [JsonPropertyName("UDP")]
-    public string? Udp { get; init; }
+    public string? Udp { get; set; }
+
+    /// <summary>
+    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
+    /// </summary>
+    public TimeSpan? Interval { get; set; }
 
     /// <summary>The node whose health an alias check mirrors.</summary>
-    public string? AliasNode { get; init; }
+    public string? AliasNode { get; set; }
 
     /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
-    public string? AliasService { get; init; }
+    public string? AliasService { get; set; }
 
     /// <summary>The container in which a Docker check runs its command.</summary>
     [JsonPropertyName("DockerContainerID")]
-    public string? DockerContainerId { get; init; }
+    public string? DockerContainerId { get; set; }
 
     /// <summary>The shell in which a Docker check runs its command.</summary>
-    public string? Shell { get; init; }
+    public string? Shell { get; set; }
+
+    /// <summary>
+    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
+    /// </summary>
+    [JsonPropertyName("GRPC")]
+    public string? Grpc { get; set; }
 
     /// <summary>Whether a gRPC check uses TLS.</summary>
     [JsonPropertyName("GRPCUseTLS")]
-    public bool? GrpcUseTls { get; init; }
+    public bool? GrpcUseTls { get; set; }
 
     /// <summary>The name of the operating system service that the check monitors.</summary>
-    public string? OSService { get; init; }
+    public string? OSService { get; set; }
 
     /// <summary>The name that the check expects in the server's TLS certificate.</summary>
     [JsonPropertyName("TLSServerName")]
-    public string? TlsServerName { get; init; }
+    public string? TlsServerName { get; set; }
 
     /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
     [JsonPropertyName("TLSSkipVerify")]
-    public bool? TlsSkipVerify { get; init; }
+    public bool? TlsSkipVerify { get; set; }
+
+    /// <summary>The timeout of one run of the check.</summary>
+    public TimeSpan? Timeout { get; set; }
+
+    /// <summary>
+    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
+    /// long.
+    /// </summary>
+    [JsonPropertyName("TTL")]
+    public TimeSpan? Ttl { get; set; }
 
     /// <summary>The number of consecutive successes after which the check becomes passing.</summary>
-    public int? SuccessBeforePassing { get; init; }
+    public int? SuccessBeforePassing { get; set; }
 
     /// <summary>
     /// The number of consecutive failures after which the check becomes a warning. The default is
     /// <c>FailuresBeforeCritical</c>.
     /// </summary>
-    public int? FailuresBeforeWarning { get; init; }
+    public int? FailuresBeforeWarning { get; set; }
 
     /// <summary>
     /// The number of consecutive failures after which the check becomes critical. By default, one failure is enough.
     /// </summary>
-    public int? FailuresBeforeCritical { get; init; }
+    public int? FailuresBeforeCritical { get; set; }
+
+    /// <summary>
+    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
+    /// stays registered.
+    /// </summary>
+    public TimeSpan? DeregisterCriticalServiceAfter { get; set; }
 
     /// <summary>
     /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
     /// upper limit.
     /// </summary>
-    public int? OutputMaxSize { get; init; }
+    public int? OutputMaxSize { get; set; }
 }
 
-public sealed partial class CheckResult : ApiObject
+/// <summary>The input of the operation "Register a check".</summary>
+public sealed partial class CheckRegistration : ApiObject
 {
-    /// <summary>The display name of the check.</summary>
-    public string Name { get => field ?? ""; init; }
+    /// <summary>The ID of the check, which must be unique on the node. The default is the check's name.</summary>
+    [JsonPropertyName("ID")]
+    public string Id { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The ID of the service instance that the check belongs to. The ID is empty for a check of the whole node.
+    /// </summary>
+    [JsonPropertyName("ServiceID")]
+    public string ServiceId { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The ACL token with which the agent writes the registration to the catalog. The default is the token of the
+    /// request.
+    /// </summary>
+    public string? Token { get; set; }
+
+    /// <summary>The display name of the check. The name is optional only within a service definition.</summary>
+    public required string Name { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The initial state, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. The default is <c>critical</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public CheckStatus Status { get; set; }
 
     /// <summary>Your own description of the check.</summary>
-    public string? Notes { get; init; }
+    public string? Notes { get; set; }
+
+    /// <summary>
+    /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
+    /// </summary>
+    public IReadOnlyList<string>? ScriptArgs { get; set; }
+
+    /// <summary>
+    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
+    /// critical.
+    /// </summary>
+    [JsonPropertyName("HTTP")]
+    public string? Http { get; set; }
+
+    /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
+    [JsonPropertyName("H2PING")]
+    public string? H2Ping { get; set; }
+
+    /// <summary>Whether an HTTP/2 ping check uses TLS. The default is <c>true</c>.</summary>
+    [JsonPropertyName("H2PingUseTLS")]
+    public bool? H2PingUseTls { get; set; }
+
+    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; set; }
+
+    /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
+    public string? Method { get; set; }
+
+    /// <summary>The request body that an HTTP check sends.</summary>
+    public string? Body { get; set; }
+
+    /// <summary>Stops an HTTP check from following redirects.</summary>
+    public bool? DisableRedirects { get; set; }
+
+    /// <summary>The host and port to which a TCP check connects.</summary>
+    [JsonPropertyName("TCP")]
+    public string? Tcp { get; set; }
+
+    /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
+    [JsonPropertyName("TCPUseTLS")]
+    public bool? TcpUseTls { get; set; }
+
+    /// <summary>The host and port to which a UDP check sends a datagram.</summary>
+    [JsonPropertyName("UDP")]
+    public string? Udp { get; set; }
+
+    /// <summary>
+    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
+    /// </summary>
+    public TimeSpan? Interval { get; set; }
+
+    /// <summary>The node whose health an alias check mirrors.</summary>
+    public string? AliasNode { get; set; }
+
+    /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
+    public string? AliasService { get; set; }
+
+    /// <summary>The container in which a Docker check runs its command.</summary>
+    [JsonPropertyName("DockerContainerID")]
+    public string? DockerContainerId { get; set; }
+
+    /// <summary>The shell in which a Docker check runs its command.</summary>
+    public string? Shell { get; set; }
+
+    /// <summary>
+    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
+    /// </summary>
+    [JsonPropertyName("GRPC")]
+    public string? Grpc { get; set; }
+
+    /// <summary>Whether a gRPC check uses TLS.</summary>
+    [JsonPropertyName("GRPCUseTLS")]
+    public bool? GrpcUseTls { get; set; }
+
+    /// <summary>The name of the operating system service that the check monitors.</summary>
+    public string? OSService { get; set; }
+
+    /// <summary>The name that the check expects in the server's TLS certificate.</summary>
+    [JsonPropertyName("TLSServerName")]
+    public string? TlsServerName { get; set; }
+
+    /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
+    [JsonPropertyName("TLSSkipVerify")]
+    public bool? TlsSkipVerify { get; set; }
+
+    /// <summary>The timeout of one run of the check.</summary>
+    public TimeSpan? Timeout { get; set; }
+
+    /// <summary>
+    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
+    /// long.
+    /// </summary>
+    [JsonPropertyName("TTL")]
+    public TimeSpan? Ttl { get; set; }
+
+    /// <summary>The number of consecutive successes after which the check becomes passing.</summary>
+    public int? SuccessBeforePassing { get; set; }
+
+    /// <summary>
+    /// The number of consecutive failures after which the check becomes a warning. The default is
+    /// <c>FailuresBeforeCritical</c>.
+    /// </summary>
+    public int? FailuresBeforeWarning { get; set; }
+
+    /// <summary>
+    /// The number of consecutive failures after which the check becomes critical. By default, one failure is enough.
+    /// </summary>
+    public int? FailuresBeforeCritical { get; set; }
+
+    /// <summary>
+    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
+    /// stays registered.
+    /// </summary>
+    public TimeSpan? DeregisterCriticalServiceAfter { get; set; }
+
+    /// <summary>
+    /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
+    /// upper limit.
+    /// </summary>
+    public int? OutputMaxSize { get; set; }
+}
+
+/// <summary>A health check with its last result.</summary>
+public sealed partial class CheckResult : ApiObject
+{
+    /// <summary>The name of the node that the check belongs to.</summary>
+    public string Node { get => field ?? ""; set; }
+
+    /// <summary>The ID of the check, which is unique on its node.</summary>
+    [JsonPropertyName("CheckID")]
+    public string CheckId { get => field ?? ""; set; }
+
+    /// <summary>The display name of the check.</summary>
+    public string Name { get => field ?? ""; set; }
+
+    /// <summary>The state of the check, which is <c>passing</c>, <c>warning</c> or <c>critical</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public CheckStatus Status { get; set; }
+
+    /// <summary>Your own description of the check.</summary>
+    public string? Notes { get; set; }
+
+    /// <summary>The output of the check's last run.</summary>
+    public string Output { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The ID of the service instance that the check belongs to. The ID is empty for a check of the whole node.
+    /// </summary>
+    [JsonPropertyName("ServiceID")]
+    public string ServiceId { get => field ?? ""; set; }
 
     /// <summary>The name of the service that the check belongs to.</summary>
-    public string? ServiceName { get; init; }
+    public string? ServiceName { get; set; }
 
     /// <summary>The tags of the instance that the check belongs to.</summary>
-    public IReadOnlyList<string>? ServiceTags { get; init; }
+    public IReadOnlyList<string>? ServiceTags { get; set; }
 
     /// <summary>
     /// The type of the check, for example <c>http</c>, <c>tcp</c> or <c>ttl</c>. The type can be empty if no agent runs
     /// the check.
     /// </summary>
-    public string? Type { get; init; }
+    public string? Type { get; set; }
 
     /// <summary>The time between two runs of the check, for example <c>10s</c>.</summary>
-    public TimeSpan? Interval { get; init; }
+    public TimeSpan? Interval { get; set; }
 
     /// <summary>The timeout of one run of the check, for example <c>5s</c>.</summary>
-    public TimeSpan? Timeout { get; init; }
+    public TimeSpan? Timeout { get; set; }
 
     /// <summary>The port at which the proxy exposes the checked path.</summary>
-    public int? ExposedPort { get; init; }
+    public int? ExposedPort { get; set; }
 
     /// <summary>
     /// The cluster peer from which the object was imported. The name is empty for an object of the local cluster.
     /// </summary>
-    public string? PeerName { get; init; }
+    public string? PeerName { get; set; }
 
     /// <summary>
-    /// Tells an external monitor how to run a check that was registered through the catalog. Agents do not run this
-    /// definition.
+    /// How to run a check that was registered through the catalog. If external checks are on, the leader runs the HTTP
+    /// and TCP definitions of external nodes.
     /// </summary>
-    public HealthCheckDefinition? Definition { get; init; }
+    public HealthCheckDefinition? Definition { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
+
+    /// <summary>The Raft index at which the object was last changed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of an item of <c>AgentReport.ClosedPorts</c>.</summary>
-public sealed partial class ClosedPort
+/// <summary>The input of the operation "Update a TTL check".</summary>
+public sealed partial class CheckUpdate : ApiObject
 {
-    /// <summary>The node name of the member that did not respond.</summary>
-    public string Node { get => field ?? ""; init; }
+    /// <summary>The state of the check, which is <c>passing</c>, <c>warning</c> or <c>critical</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required CheckStatus Status { get; set; }
 
-    /// <summary>The address, port and protocol, for example <c>10.0.0.2:8301/udp</c>.</summary>
-    public string Address { get => field ?? ""; init; }
+    /// <summary>A message to store as the check's output.</summary>
+    public string Output { get => field ?? ""; set; }
 }
 
-/// <summary>The type of an item of <c>ClusterStatus.Findings</c>.</summary>
-public sealed partial class ClusterFinding
-{
-    /// <summary>
-    /// The severity, which is <c>critical</c>, <c>warning</c>, or <c>note</c> if nothing needs to be repaired.
-    /// </summary>
-    public string Severity { get => field ?? ""; init; }
-
-    /// <summary>A fixed name for scripts, such as <c>no-leader</c>.</summary>
-    public string Kind { get => field ?? ""; init; }
-
-    /// <summary>A description of what is wrong.</summary>
-    public string Problem { get => field ?? ""; init; }
-
-    /// <summary>What to do to solve the problem.</summary>
-    public string Remedy { get => field ?? ""; init; }
-
-    /// <summary>The evidence, such as the output of a check or the last error of a proxy.</summary>
-    public string Detail { get => field ?? ""; init; }
-
-    /// <summary>The service that the finding is about. For calls, this is the destination.</summary>
-    public string Service { get => field ?? ""; init; }
-
-    /// <summary>The calling service, if the finding is about calls.</summary>
-    public string Source { get => field ?? ""; init; }
-
-    /// <summary>The node that the finding is about.</summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>How many of the instances, sidecars or voting servers are healthy.</summary>
-    public int Healthy { get; init; }
-
-    /// <summary>How many instances, sidecars or voting servers there should be.</summary>
-    public int Total { get; init; }
-
-    /// <summary>The time at which a service, a server or a node was lost, in the format of RFC 3339.</summary>
-    public string Since { get => field ?? ""; init; }
-
-    /// <summary>The health check that causes the finding.</summary>
-    public CheckResult? Cause { get; init; }
-
-    /// <summary>The ID with which you can dismiss the finding. Only a loss or a departure has an ID.</summary>
-    [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/praetor/status</c>.</summary>
-public sealed partial class ClusterStatus
-{
-    /// <summary>The datacenter of the agent that made the report.</summary>
-    public string Datacenter { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The number of voting servers. The number is 0 if no server responds or the cluster has not been bootstrapped.
-    /// </summary>
-    public int Voters { get; init; }
-
-    /// <summary>
-    /// The highest <c>bootstrap_expect</c> among the servers, or the number of voters before a server was lost if that
-    /// is higher.
-    /// </summary>
-    public int VotersExpected { get; init; }
-
-    /// <summary>The servers, the agent that received the request, and the client agents that have failed.</summary>
-    public IReadOnlyList<AgentStatus> Agents { get => field ?? []; init; }
-
-    /// <summary>The problems that were found, starting with the outages.</summary>
-    public IReadOnlyList<ClusterFinding> Findings { get => field ?? []; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/praetor/cluster-version</c>.</summary>
+/// <summary>The version and its limits. See <c>GET /v1/praetor/cluster-version</c>.</summary>
 public sealed partial class ClusterVersionStatus
 {
     /// <summary>The cluster version. Consul 1.16 supports version 0, and Praetor 1.0 supports version 1.</summary>
-    public int Version { get; init; }
+    public int Version { get; set; }
 
     /// <summary>Whether an operator holds the version, so that the leader does not raise it.</summary>
-    public bool Held { get; init; }
+    public bool Held { get; set; }
 
     /// <summary>The reasons why the version cannot be the highest version that the leader supports.</summary>
-    public IReadOnlyList<string> Limits { get => field ?? []; init; }
+    public IReadOnlyList<string> Limits { get => field ?? []; set; }
 
     /// <summary>One message for each server that is too old for the stored records.</summary>
-    public IReadOnlyList<string> Conflicts { get => field ?? []; init; }
+    public IReadOnlyList<string> Conflicts { get => field ?? []; set; }
 }
 
 /// <summary>A response of which only <c>Chain</c> is used.</summary>
 internal sealed partial class CompiledChain
 {
     /// <summary>The compiled discovery chain.</summary>
-    public DiscoveryChain? Chain { get; init; }
+    public DiscoveryChain? Chain { get; set; }
 }
 
-/// <summary>The type of the request body of <c>POST /v1/agent/connect/authorize</c>.</summary>
+/// <summary>The input of the operation "Authorize an incoming connection".</summary>
 public sealed partial class ConnectAuthorizeRequest : ApiObject
 {
     /// <summary>The name of the destination service. This field is required.</summary>
-    public string? Target { get; set; }
+    public required string Target { get => field ?? ""; set; }
 
     /// <summary>The SPIFFE ID from the client's certificate. This field is required.</summary>
     [JsonPropertyName("ClientCertURI")]
-    public string? ClientCertUri { get; set; }
+    public required string ClientCertUri { get => field ?? ""; set; }
 
     /// <summary>
     /// The serial number of the client's certificate. The agent ignores this field, because certificates are not
@@ -1956,17 +1922,19 @@ public sealed partial class ConnectAuthorizeRequest : ApiObject
     public string? ClientCertSerial { get; set; }
 }
 
-/// <summary>The type of the response of <c>POST /v1/agent/connect/authorize</c>.</summary>
+/// <summary>The decision. See <c>POST /v1/agent/connect/authorize</c>.</summary>
 public sealed partial class ConnectAuthorizeResponse
 {
     /// <summary>Whether the connection is allowed.</summary>
-    public bool Authorized { get; init; }
+    public bool Authorized { get; set; }
 
     /// <summary>Names the intention or the default policy that decided.</summary>
-    public string Reason { get => field ?? ""; init; }
+    public string Reason { get => field ?? ""; set; }
 }
 
-/// <summary>The type of <c>ServiceInstance.Proxy</c>.</summary>
+/// <summary>
+/// The proxy settings, if the instance is a sidecar proxy or a gateway. See <c>ServiceInstance.Proxy</c>.
+/// </summary>
 public sealed partial class ConnectProxyConfig : ApiObject
 {
     /// <summary>Extensions that change the generated Envoy configuration.</summary>
@@ -2015,7 +1983,9 @@ public sealed partial class ConnectProxyConfig : ApiObject
     public AccessLogsConfig? AccessLogs { get; set; }
 }
 
-/// <summary>The type of <c>HashPolicy.CookieConfig</c>.</summary>
+/// <summary>
+/// Makes the proxy create the cookie if a request does not have it. See <c>HashPolicy.CookieConfig</c>.
+/// </summary>
 public sealed partial class CookieConfig : ApiObject
 {
     /// <summary>
@@ -2031,14 +2001,14 @@ public sealed partial class CookieConfig : ApiObject
     public string? Path { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/coordinate/update</c>.</summary>
+/// <summary>The input of the operation "Update the coordinate of a node".</summary>
 public sealed partial class CoordinateUpdateRequest : ApiObject
 {
     /// <summary>The datacenter of the node. The default is the agent's datacenter.</summary>
     public string? Datacenter { get; set; }
 
     /// <summary>The name of the node.</summary>
-    public string? Node { get; set; }
+    public string Node { get => field ?? ""; set; }
 
     /// <summary>The node's network segment. The default segment has an empty name.</summary>
     public string? Segment { get; set; }
@@ -2052,136 +2022,118 @@ public sealed partial class CoordinateUpdateRequest : ApiObject
     public string? Token { get; set; }
 }
 
-/// <summary>The type of an item of <c>AgentReport.CopiedServers</c>.</summary>
-public sealed partial class CopiedServer
-{
-    /// <summary>The node name that two running agents use.</summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>The gossip addresses of both agents, sorted, such as <c>10.0.0.2:8301 and 10.0.0.4:8301</c>.</summary>
-    public string Addresses { get => field ?? ""; init; }
-}
-
-/// <summary>The type of an item of the response of <c>GET /v1/coordinate/datacenters</c>.</summary>
+/// <summary>
+/// One item of a collection. The coordinates, grouped by datacenter. See <c>GET /v1/coordinate/datacenters</c>.
+/// </summary>
 public sealed partial class DatacenterMap
 {
     /// <summary>The name of the datacenter.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>The network area, which is always <c>wan</c>.</summary>
     [JsonPropertyName("AreaID")]
-    public string AreaId { get => field ?? ""; init; }
+    public string AreaId { get => field ?? ""; set; }
 
     /// <summary>The coordinates of the datacenter's servers in the WAN pool.</summary>
-    public IReadOnlyList<NodeCoordinate> Coordinates { get => field ?? []; init; }
+    public IReadOnlyList<NodeCoordinate> Coordinates { get => field ?? []; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/discovery-chain/{service}</c>.</summary>
+/// <summary>
+/// One item of a collection. The checks that have an HTTP or TCP definition, and that the token may read. See
+/// <c>ExternalCheckReport.Checks</c>.
+/// </summary>
+public sealed partial class DefinedCheck
+{
+    /// <summary>The name of the check's node.</summary>
+    public string Node { get => field ?? ""; set; }
+
+    /// <summary>The ID of the check, which is unique on its node.</summary>
+    [JsonPropertyName("CheckID")]
+    public string CheckId { get => field ?? ""; set; }
+
+    /// <summary>What the check probes, for example <c>GET https://db/health</c> or <c>TCP db:5432</c>.</summary>
+    public string Target { get => field ?? ""; set; }
+
+    /// <summary>Whether the node is an external node. The leader runs only the checks of external nodes.</summary>
+    public bool External { get; set; }
+}
+
+/// <summary>The discovery chain. See <c>GET /v1/discovery-chain/{service}</c>.</summary>
 public sealed partial class DiscoveryChain
 {
     /// <summary>The name of the service at which the chain starts.</summary>
-    public string ServiceName { get => field ?? ""; init; }
+    public string ServiceName { get => field ?? ""; set; }
 
     /// <summary>The namespace, which is <c>default</c> in Praetor.</summary>
-    public string Namespace { get => field ?? ""; init; }
+    public string Namespace { get => field ?? ""; set; }
 
     /// <summary>The admin partition, which is <c>default</c> in Praetor.</summary>
-    public string Partition { get => field ?? ""; init; }
+    public string Partition { get => field ?? ""; set; }
 
     /// <summary>The datacenter for which the chain was compiled.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>
     /// Identifies the overrides that changed the chain. The hash is empty if no override had an effect.
     /// </summary>
-    public string CustomizationHash { get => field ?? ""; init; }
+    public string CustomizationHash { get => field ?? ""; set; }
 
     /// <summary>Whether the service has no router, splitter or resolver.</summary>
-    public bool Default { get; init; }
+    public bool Default { get; set; }
 
     /// <summary>The protocol that all services in the chain use.</summary>
-    public string Protocol { get => field ?? ""; init; }
+    public ServiceProtocol Protocol { get; set; }
 
     /// <summary>The <c>Meta</c> of the service's <c>service-defaults</c> config entry.</summary>
-    public IReadOnlyDictionary<string, string> ServiceMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> ServiceMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>Extensions that change the generated Envoy configuration.</summary>
-    public IReadOnlyList<EnvoyExtension> EnvoyExtensions { get => field ?? []; init; }
+    public IReadOnlyList<EnvoyExtension> EnvoyExtensions { get => field ?? []; set; }
 
     /// <summary>The key of the first step in <c>Nodes</c>.</summary>
-    public string StartNode { get => field ?? ""; init; }
+    public string StartNode { get => field ?? ""; set; }
 
     /// <summary>The steps of the chain, by their keys.</summary>
-    public IReadOnlyDictionary<string, ChainNode> Nodes { get => field ?? ReadOnlyDictionary<string, ChainNode>.Empty; init; }
+    public IReadOnlyDictionary<string, ChainNode> Nodes { get => field ?? ReadOnlyDictionary<string, ChainNode>.Empty; set; }
 
     /// <summary>The sets of instances at which the chain ends, by their IDs.</summary>
-    public IReadOnlyDictionary<string, ChainTarget> Targets { get => field ?? ReadOnlyDictionary<string, ChainTarget>.Empty; init; }
+    public IReadOnlyDictionary<string, ChainTarget> Targets { get => field ?? ReadOnlyDictionary<string, ChainTarget>.Empty; set; }
 
     /// <summary>The virtual IP addresses that the servers have assigned to the service.</summary>
-    public IReadOnlyList<string> AutoVirtualIPs { get => field ?? []; init; }
+    public IReadOnlyList<string> AutoVirtualIPs { get => field ?? []; set; }
 
     /// <summary>The virtual IP addresses that were assigned to the service manually.</summary>
-    public IReadOnlyList<string> ManualVirtualIPs { get => field ?? []; init; }
+    public IReadOnlyList<string> ManualVirtualIPs { get => field ?? []; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/praetor/downgrade-check</c>.</summary>
+/// <summary>
+/// One item of a collection. The objects to change or delete before a downgrade. See <c>GET
+/// /v1/praetor/downgrade-check</c>.
+/// </summary>
 public sealed partial class DowngradeObstacle
 {
     /// <summary>
     /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
-    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c> or <c>setting</c>.
+    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c>, <c>key</c> or <c>setting</c>.
     /// </summary>
-    public string Kind { get => field ?? ""; init; }
+    public string Kind { get => field ?? ""; set; }
 
     /// <summary>The name or ID of the object.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The features of the object that Consul 1.16 does not have.</summary>
-    public string Uses { get => field ?? ""; init; }
+    public string Uses { get => field ?? ""; set; }
 
     /// <summary>
     /// Whether the object is an access rule that Consul would not enforce. Such a rule does not harm a Consul server.
     /// </summary>
-    public bool Unenforced { get; init; }
+    public bool Unenforced { get; set; }
 }
 
-/// <summary>The type of <c>MeshEdge.Traffic</c>.</summary>
-public sealed partial class EdgeTraffic
-{
-    /// <summary>The number of calls per second, including failed and denied calls.</summary>
-    public double Rate { get; init; }
-
-    /// <summary>The number of calls per second that had a status of 500 or higher, or a proxy error.</summary>
-    public double FailedRate { get; init; }
-
-    /// <summary>The number of calls per second that the destination denied.</summary>
-    public double DeniedRate { get; init; }
-
-    /// <summary>
-    /// The last error of a proxy for these calls, if there was one in the last two minutes. Reading the error needs
-    /// <c>agent:read</c> and <c>node:read</c> on the proxy's node.
-    /// </summary>
-    public string LastError { get => field ?? ""; init; }
-
-    /// <summary>Whether a proxy has had an error in the last two minutes, and no call has succeeded since.</summary>
-    public bool LastCallFailed { get; init; }
-
-    /// <summary>The mean duration of the HTTP requests in milliseconds, or 0 if there were no HTTP requests.</summary>
-    public double MeanMilliseconds { get; init; }
-
-    /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>
-    public IntentionHits? Allowed { get; init; }
-
-    /// <summary>The calls that the destination's proxies have denied, or null if there were none.</summary>
-    public IntentionHits? Denied { get; init; }
-
-    /// <summary>
-    /// The subsets to which the source's proxies routed the calls before any failover, sorted by name.
-    /// </summary>
-    public IReadOnlyList<SubsetRate> Subsets { get => field ?? []; init; }
-}
-
-/// <summary>The type of an item of <c>EntryStatus.Conditions</c>.</summary>
+/// <summary>
+/// One item of a collection. The results of the servers' checks, with one condition for each type and resource. See
+/// <c>EntryStatus.Conditions</c>.
+/// </summary>
 public sealed partial class EntryCondition : ApiObject
 {
     /// <summary>What was checked, for example <c>Accepted</c>, <c>Bound</c> or <c>Conflicted</c>.</summary>
@@ -2205,7 +2157,10 @@ public sealed partial class EntryCondition : ApiObject
     public DateTimeOffset? LastTransitionTime { get; set; }
 }
 
-/// <summary>The type of an item of <c>ApiGatewayTls.Certificates</c>.</summary>
+/// <summary>
+/// One item of a collection. The <c>inline-certificate</c> or <c>file-system-certificate</c> config entries that the
+/// listener serves. See <c>ApiGatewayTls.Certificates</c>.
+/// </summary>
 public sealed partial class EntryReference : ApiObject
 {
     /// <summary>
@@ -2221,20 +2176,25 @@ public sealed partial class EntryReference : ApiObject
     public string? SectionName { get; set; }
 }
 
-/// <summary>The type of <c>ApiGatewayEntry.Status</c>.</summary>
+/// <summary>
+/// Reports whether the gateway is valid and whether its routes conflict. See <c>ApiGatewayEntry.Status</c>.
+/// </summary>
 public sealed partial class EntryStatus : ApiObject
 {
     /// <summary>The results of the servers' checks, with one condition for each type and resource.</summary>
     public IReadOnlyList<EntryCondition>? Conditions { get; set; }
 }
 
-/// <summary>The type of an item of <c>ConnectProxyConfig.EnvoyExtensions</c>.</summary>
+/// <summary>
+/// One item of a collection. Extensions that change the generated Envoy configuration. See
+/// <c>ConnectProxyConfig.EnvoyExtensions</c>.
+/// </summary>
 public sealed partial class EnvoyExtension : ApiObject
 {
     /// <summary>
     /// The name of the extension, for example <c>builtin/lua</c> or <c>builtin/ext-authz</c>. This field is required.
     /// </summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>Whether the proxy gets no configuration if the extension cannot be applied.</summary>
     public bool? Required { get; set; }
@@ -2254,17 +2214,20 @@ public sealed partial class EnvoyExtension : ApiObject
     public string? EnvoyVersion { get; set; }
 }
 
-/// <summary>The type of an item of <c>ExportedServicesEntry.Services</c>.</summary>
+/// <summary>
+/// One item of a collection. The services that cluster peers may discover and call. See
+/// <c>ExportedServicesEntry.Services</c>.
+/// </summary>
 public sealed partial class ExportedService : ApiObject
 {
     /// <summary>The name of the service to export, or <c>*</c> for all services. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     public string? Namespace { get; set; }
 
     /// <summary>The clusters to which the service is exported. This field is required.</summary>
-    public IReadOnlyList<ServiceConsumer>? Consumers { get; set; }
+    public required IReadOnlyList<ServiceConsumer> Consumers { get => field ?? []; set; }
 }
 
 /// <summary>A config entry of the kind <c>exported-services</c>.</summary>
@@ -2277,7 +2240,10 @@ public sealed partial class ExportedServicesEntry() : ConfigEntry("exported-serv
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>ConnectProxyConfig.Expose</c>.</summary>
+/// <summary>
+/// HTTP paths that clients can reach through the proxy without a certificate, for example for health checks. See
+/// <c>ConnectProxyConfig.Expose</c>.
+/// </summary>
 public sealed partial class ExposeConfig : ApiObject
 {
     /// <summary>Whether the proxy exposes the paths of the service's HTTP and gRPC health checks.</summary>
@@ -2287,7 +2253,7 @@ public sealed partial class ExposeConfig : ApiObject
     public IReadOnlyList<ExposePath>? Paths { get; set; }
 }
 
-/// <summary>The type of an item of <c>ExposeConfig.Paths</c>.</summary>
+/// <summary>One item of a collection. Additional paths that the proxy exposes. See <c>ExposeConfig.Paths</c>.</summary>
 public sealed partial class ExposePath : ApiObject
 {
     /// <summary>The port on which the proxy accepts requests for the path.</summary>
@@ -2300,13 +2266,39 @@ public sealed partial class ExposePath : ApiObject
     public int? LocalPathPort { get; set; }
 
     /// <summary>The protocol of the path, which is <c>http</c> or <c>http2</c>. The default is <c>http</c>.</summary>
-    public string? Protocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceProtocol Protocol { get; set; }
 
     /// <summary>Whether the agent derived the path from a health check. Do not set this field.</summary>
     public bool? ParsedFromCheck { get; set; }
 }
 
-/// <summary>The type of <c>ProxyDefaultsEntry.FailoverPolicy</c>.</summary>
+/// <summary>The networks and the checks. See <c>GET /v1/praetor/external-checks</c>.</summary>
+public sealed partial class ExternalCheckReport
+{
+    /// <summary>The networks that the servers may probe. The list is empty while the checks are off.</summary>
+    public IReadOnlyList<string> Networks { get => field ?? []; set; }
+
+    /// <summary>The checks that have an HTTP or TCP definition, and that the token may read.</summary>
+    public IReadOnlyList<DefinedCheck> Checks { get => field ?? []; set; }
+
+    /// <summary>Whether the catalog has further definitions that the token may not read.</summary>
+    public bool Filtered { get; set; }
+}
+
+/// <summary>The input of the operation "Turn external checks on or off".</summary>
+public sealed partial class ExternalCheckSetting : ApiObject
+{
+    /// <summary>
+    /// The networks that the servers may probe, for example <c>10.20.0.0/16</c>. An empty list turns the checks off.
+    /// </summary>
+    public IReadOnlyList<string>? Networks { get; set; }
+}
+
+/// <summary>
+/// The order of failover targets, for failovers that have no policy of their own. See
+/// <c>ProxyDefaultsEntry.FailoverPolicy</c>.
+/// </summary>
 public sealed partial class FailoverPolicy : ApiObject
 {
     /// <summary>
@@ -2319,7 +2311,9 @@ public sealed partial class FailoverPolicy : ApiObject
     public IReadOnlyList<string>? Regions { get; set; }
 }
 
-/// <summary>The type of an item of <c>ResolverFailover.Targets</c>.</summary>
+/// <summary>
+/// One item of a collection. The targets to fail over to, in order of preference. See <c>ResolverFailover.Targets</c>.
+/// </summary>
 public sealed partial class FailoverTarget : ApiObject
 {
     /// <summary>The service to fail over to. The default is the same service.</summary>
@@ -2347,136 +2341,120 @@ public sealed partial class FailoverTarget : ApiObject
 public sealed partial class FileSystemCertificateEntry() : ConfigEntry("file-system-certificate")
 {
     /// <summary>The path of the certificate's PEM file on the gateway's host. This field is required.</summary>
-    public string? Certificate { get; set; }
+    public required string Certificate { get => field ?? ""; set; }
 
     /// <summary>The path of the private key's PEM file on the gateway's host. This field is required.</summary>
-    public string? PrivateKey { get; set; }
+    public required string PrivateKey { get => field ?? ""; set; }
 
     /// <summary>A hash of the config entry's content. The servers set this field.</summary>
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/catalog/gateway-services/{gateway}</c>.</summary>
+/// <summary>
+/// One item of a collection. The links between the gateway and its services. See <c>GET
+/// /v1/catalog/gateway-services/{gateway}</c>.
+/// </summary>
 public sealed partial class GatewayService
 {
     /// <summary>The gateway that serves the service.</summary>
-    public ServiceReference? Gateway { get; init; }
+    public ServiceReference? Gateway { get; set; }
 
     /// <summary>The service that is linked to the gateway.</summary>
-    public ServiceReference? Service { get; init; }
+    public ServiceReference? Service { get; set; }
 
     /// <summary>The kind of the gateway, for example <c>ingress-gateway</c> or <c>terminating-gateway</c>.</summary>
-    public string GatewayKind { get => field ?? ""; init; }
+    public ServiceKind GatewayKind { get; set; }
 
     /// <summary>The port of the gateway's listener for the service.</summary>
-    public int Port { get; init; }
+    public int Port { get; set; }
 
     /// <summary>The protocol of the gateway's listener for the service.</summary>
-    public string Protocol { get => field ?? ""; init; }
+    public ServiceProtocol Protocol { get; set; }
 
     /// <summary>The host names under which the gateway serves the service.</summary>
-    public IReadOnlyList<string> Hosts { get => field ?? []; init; }
+    public IReadOnlyList<string> Hosts { get => field ?? []; set; }
 
     /// <summary>
     /// The path, on the gateway's host, of the CA certificates that verify the external service. Without this file, the
     /// gateway connects without TLS.
     /// </summary>
-    public string CAFile { get => field ?? ""; init; }
+    public string CAFile { get => field ?? ""; set; }
 
     /// <summary>
     /// The path of the client certificate that the gateway presents to the external service. Also set <c>CAFile</c> and
     /// <c>KeyFile</c>.
     /// </summary>
-    public string CertFile { get => field ?? ""; init; }
+    public string CertFile { get => field ?? ""; set; }
 
     /// <summary>The path of the private key for <c>CertFile</c>.</summary>
-    public string KeyFile { get => field ?? ""; init; }
+    public string KeyFile { get => field ?? ""; set; }
 
     /// <summary>The TLS server name (SNI) that the gateway sends to the external service.</summary>
     [JsonPropertyName("SNI")]
-    public string Sni { get => field ?? ""; init; }
+    public string Sni { get => field ?? ""; set; }
 
     /// <summary>
     /// Whether the gateway keeps the client's <c>Host</c> header. Otherwise, the gateway replaces the header if the
     /// address of the service instance is a DNS name.
     /// </summary>
-    public bool DisableAutoHostRewrite { get; init; }
+    public bool DisableAutoHostRewrite { get; set; }
 
     /// <summary>Whether the link comes from the service name <c>*</c> in the gateway's config entry.</summary>
-    public bool FromWildcard { get; init; }
+    public bool FromWildcard { get; set; }
 
     /// <summary>
     /// Whether the link leads to a registered <c>service</c> or to a <c>destination</c> from <c>service-defaults</c>.
     /// </summary>
-    public string ServiceKind { get => field ?? ""; init; }
+    public string ServiceKind { get => field ?? ""; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/gossip</c>.</summary>
-public sealed partial class GossipHealth
-{
-    /// <summary>
-    /// The agent's estimate of its own gossip problems. Zero is healthy, and a higher number is worse.
-    /// </summary>
-    public int HealthScore { get; init; }
-
-    /// <summary>The members that the agent suspects of having failed.</summary>
-    public IReadOnlyList<GossipSuspect> Suspects { get => field ?? []; init; }
-}
-
-/// <summary>The type of <c>AgentSelf.Member</c>.</summary>
+/// <summary>The agent as a member of the LAN gossip pool. See <c>AgentSelf.Member</c>.</summary>
 public sealed partial class GossipMember
 {
     /// <summary>The node name of the member.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The IP address for gossip.</summary>
-    public string Addr { get => field ?? ""; init; }
+    public string Addr { get => field ?? ""; set; }
 
     /// <summary>The port for gossip.</summary>
-    public int Port { get; init; }
+    public int Port { get; set; }
 
     /// <summary>The member's gossip tags, for example <c>role</c> and <c>dc</c>.</summary>
-    public IReadOnlyDictionary<string, string> Tags { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Tags { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The state, which is 1 for alive, 2 for leaving, 3 for left, or 4 for failed.</summary>
-    public int Status { get; init; }
+    public int Status { get; set; }
 
     /// <summary>The lowest version of the memberlist protocol that the member supports.</summary>
-    public int ProtocolMin { get; init; }
+    public int ProtocolMin { get; set; }
 
     /// <summary>The highest version of the memberlist protocol that the member supports.</summary>
-    public int ProtocolMax { get; init; }
+    public int ProtocolMax { get; set; }
 
     /// <summary>The version of the memberlist protocol that the member uses.</summary>
-    public int ProtocolCur { get; init; }
+    public int ProtocolCur { get; set; }
 
     /// <summary>The lowest version of the Serf protocol that the member supports.</summary>
-    public int DelegateMin { get; init; }
+    public int DelegateMin { get; set; }
 
     /// <summary>The highest version of the Serf protocol that the member supports.</summary>
-    public int DelegateMax { get; init; }
+    public int DelegateMax { get; set; }
 
     /// <summary>The version of the Serf protocol that the member uses.</summary>
-    public int DelegateCur { get; init; }
+    public int DelegateCur { get; set; }
 }
 
-/// <summary>The type of an item of <c>GossipHealth.Suspects</c>.</summary>
-public sealed partial class GossipSuspect
-{
-    /// <summary>The node name of the member.</summary>
-    public string Name { get => field ?? ""; init; }
-
-    /// <summary>The IP address of the member.</summary>
-    public string Address { get => field ?? ""; init; }
-}
-
-/// <summary>The type of an item of <c>LoadBalancer.HashPolicies</c>.</summary>
+/// <summary>
+/// One item of a collection. The parts of a request that <c>ring_hash</c> and <c>maglev</c> hash. See
+/// <c>LoadBalancer.HashPolicies</c>.
+/// </summary>
 public sealed partial class HashPolicy : ApiObject
 {
     /// <summary>
@@ -2499,7 +2477,7 @@ public sealed partial class HashPolicy : ApiObject
     public bool? Terminal { get; set; }
 }
 
-/// <summary>The type of <c>ServiceRouteDestination.RequestHeaders</c>.</summary>
+/// <summary>Changes to the HTTP headers of requests. See <c>ServiceRouteDestination.RequestHeaders</c>.</summary>
 public sealed partial class HeaderChanges : ApiObject
 {
     /// <summary>HTTP headers to append. Existing values of these headers are kept.</summary>
@@ -2512,14 +2490,16 @@ public sealed partial class HeaderChanges : ApiObject
     public IReadOnlyList<string>? Remove { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpRequestMatch.Header</c>.</summary>
+/// <summary>
+/// One item of a collection. Conditions on the request's HTTP headers. See <c>HttpPermissionMatch.Header</c>.
+/// </summary>
 public sealed partial class HeaderMatch : ApiObject
 {
     /// <summary>
     /// The name of the HTTP header. Also set exactly one of <c>Present</c>, <c>Exact</c>, <c>Prefix</c>, <c>Suffix</c>,
     /// <c>Contains</c> and <c>Regex</c>. This field is required.
     /// </summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>Matches if the request has the header, with any value.</summary>
     public bool? Present { get; set; }
@@ -2549,7 +2529,7 @@ public sealed partial class HeaderMatch : ApiObject
     public bool? IgnoreCase { get; set; }
 }
 
-/// <summary>The type of <c>CheckResult.Definition</c>.</summary>
+/// <summary>How to run a check that was registered through the catalog. See <c>CheckResult.Definition</c>.</summary>
 public sealed partial class HealthCheckDefinition : ApiObject
 {
     /// <summary>
@@ -2664,7 +2644,7 @@ public sealed partial class HealthCheckDefinition : ApiObject
     public string? SessionName { get; set; }
 }
 
-/// <summary>The type of <c>HttpRouteRule.Filters</c>.</summary>
+/// <summary>Changes to all requests that match the rule. See <c>HttpRouteRule.Filters</c>.</summary>
 public sealed partial class HttpFilters : ApiObject
 {
     /// <summary>Changes to the request's HTTP headers.</summary>
@@ -2687,7 +2667,7 @@ public sealed partial class HttpFilters : ApiObject
     public JwtRequirement? Jwt { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpFilters.Headers</c>.</summary>
+/// <summary>One item of a collection. Changes to the request's HTTP headers. See <c>HttpFilters.Headers</c>.</summary>
 public sealed partial class HttpHeaderFilter : ApiObject
 {
     /// <summary>HTTP headers to append. Existing values of these headers are kept.</summary>
@@ -2700,7 +2680,7 @@ public sealed partial class HttpHeaderFilter : ApiObject
     public IReadOnlyDictionary<string, string>? Set { get; set; }
 }
 
-/// <summary>The type of <c>PermissionRule.Http</c>.</summary>
+/// <summary>The conditions that a request must meet. See <c>PermissionRule.Http</c>.</summary>
 public sealed partial class HttpPermissionMatch : ApiObject
 {
     /// <summary>
@@ -2722,7 +2702,7 @@ public sealed partial class HttpPermissionMatch : ApiObject
     public IReadOnlyList<string>? Methods { get; set; }
 }
 
-/// <summary>The type of <c>ServiceRouteMatch.Http</c>.</summary>
+/// <summary>The conditions that a request must meet. See <c>ServiceRouteMatch.Http</c>.</summary>
 public sealed partial class HttpRequestMatch : ApiObject
 {
     /// <summary>
@@ -2753,7 +2733,9 @@ public sealed partial class HttpRequestMatch : ApiObject
     public IReadOnlyList<string>? Methods { get; set; }
 }
 
-/// <summary>The type of <c>HttpRouteRule.ResponseFilters</c>.</summary>
+/// <summary>
+/// Changes to the responses to those requests that match the rule. See <c>HttpRouteRule.ResponseFilters</c>.
+/// </summary>
 public sealed partial class HttpResponseFilters : ApiObject
 {
     /// <summary>Changes to the response's HTTP headers.</summary>
@@ -2783,7 +2765,10 @@ public sealed partial class HttpRouteEntry() : ConfigEntry("http-route")
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpRouteRule.Matches</c>.</summary>
+/// <summary>
+/// One item of a collection. The rule applies to a request that meets any of these matches. See
+/// <c>HttpRouteRule.Matches</c>.
+/// </summary>
 public sealed partial class HttpRouteMatch : ApiObject
 {
     /// <summary>Conditions on the request's HTTP headers.</summary>
@@ -2801,7 +2786,9 @@ public sealed partial class HttpRouteMatch : ApiObject
     public IReadOnlyList<NamedValueMatch>? Query { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpRouteEntry.Rules</c>.</summary>
+/// <summary>
+/// One item of a collection. The rules that select requests and send them to services. See <c>HttpRouteEntry.Rules</c>.
+/// </summary>
 public sealed partial class HttpRouteRule : ApiObject
 {
     /// <summary>Changes to all requests that match the rule.</summary>
@@ -2820,7 +2807,9 @@ public sealed partial class HttpRouteRule : ApiObject
     public IReadOnlyList<HttpRouteService>? Services { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpRouteRule.Services</c>.</summary>
+/// <summary>
+/// One item of a collection. The services that receive the matching requests. See <c>HttpRouteRule.Services</c>.
+/// </summary>
 public sealed partial class HttpRouteService : ApiObject
 {
     /// <summary>The name of the service that receives the requests.</summary>
@@ -2841,14 +2830,17 @@ public sealed partial class HttpRouteService : ApiObject
     public HttpResponseFilters? ResponseFilters { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/imported-services</c>.</summary>
+/// <summary>
+/// One item of a collection. The services and their peers, sorted by name and then by peer. See <c>GET
+/// /v1/imported-services</c>.
+/// </summary>
 public sealed partial class ImportedServiceName
 {
     /// <summary>The name of the imported service.</summary>
-    public string Service { get => field ?? ""; init; }
+    public string Service { get => field ?? ""; set; }
 
     /// <summary>The name of the cluster peer that exports the service.</summary>
-    public string SourcePeer { get => field ?? ""; init; }
+    public string SourcePeer { get => field ?? ""; set; }
 }
 
 /// <summary>A config entry of the kind <c>ingress-gateway</c>.</summary>
@@ -2868,7 +2860,9 @@ public sealed partial class IngressGatewayEntry() : ConfigEntry("ingress-gateway
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>IngressGatewayEntry.Defaults</c>.</summary>
+/// <summary>
+/// The limits for services that have no limits of their own. See <c>IngressGatewayEntry.Defaults</c>.
+/// </summary>
 public sealed partial class IngressLimits : ApiObject
 {
     /// <summary>The maximum number of connections from one gateway instance to the service.</summary>
@@ -2886,17 +2880,21 @@ public sealed partial class IngressLimits : ApiObject
     public PassiveHealthCheck? PassiveHealthCheck { get; set; }
 }
 
-/// <summary>The type of an item of <c>IngressGatewayEntry.Listeners</c>.</summary>
+/// <summary>
+/// One item of a collection. The ports on which the gateway accepts traffic. See <c>IngressGatewayEntry.Listeners</c>.
+/// </summary>
 public sealed partial class IngressListener : ApiObject
 {
     /// <summary>The port to listen on. Each listener needs a different port. This field is required.</summary>
-    public int? Port { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required int Port { get; set; }
 
     /// <summary>
     /// The protocol of the listener and its services, which is <c>tcp</c>, <c>http</c>, <c>http2</c> or <c>grpc</c>.
     /// The default is <c>tcp</c>.
     /// </summary>
-    public string? Protocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceProtocol Protocol { get; set; }
 
     /// <summary>The TLS settings of this listener. The default is the gateway's <c>TLS</c>.</summary>
     [JsonPropertyName("TLS")]
@@ -2905,17 +2903,19 @@ public sealed partial class IngressListener : ApiObject
     /// <summary>
     /// The services that the listener exposes. A <c>tcp</c> listener can have only one service. This field is required.
     /// </summary>
-    public IReadOnlyList<IngressService>? Services { get; set; }
+    public required IReadOnlyList<IngressService> Services { get => field ?? []; set; }
 }
 
-/// <summary>The type of an item of <c>IngressListener.Services</c>.</summary>
+/// <summary>
+/// One item of a collection. The services that the listener exposes. See <c>IngressListener.Services</c>.
+/// </summary>
 public sealed partial class IngressService : ApiObject
 {
     /// <summary>
     /// The name of the service. Except on a <c>tcp</c> listener, <c>*</c> selects all services that have the listener's
     /// protocol. This field is required.
     /// </summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// The values of the <c>Host</c> header that lead to the service. You cannot set hosts on a <c>tcp</c> listener or
@@ -2948,10 +2948,10 @@ public sealed partial class IngressService : ApiObject
     public PassiveHealthCheck? PassiveHealthCheck { get; set; }
 
     /// <summary>Your own key/value pairs for this service.</summary>
-    public IReadOnlyDictionary<string, string>? Meta { get; set; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 }
 
-/// <summary>The type of <c>IngressService.Tls</c>.</summary>
+/// <summary>A separate certificate for the names in <c>Hosts</c>. See <c>IngressService.Tls</c>.</summary>
 public sealed partial class IngressServiceTls : ApiObject
 {
     /// <summary>A certificate that Envoy fetches from your own secret discovery service (SDS).</summary>
@@ -2959,7 +2959,9 @@ public sealed partial class IngressServiceTls : ApiObject
     public SdsCertificate? Sds { get; set; }
 }
 
-/// <summary>The type of <c>IngressGatewayEntry.Tls</c>.</summary>
+/// <summary>
+/// The TLS settings for listeners that have no TLS settings of their own. See <c>IngressGatewayEntry.Tls</c>.
+/// </summary>
 public sealed partial class IngressTls : ApiObject
 {
     /// <summary>
@@ -2995,19 +2997,21 @@ public sealed partial class IngressTls : ApiObject
 public sealed partial class InlineCertificateEntry() : ConfigEntry("inline-certificate")
 {
     /// <summary>The certificate in PEM format. This field is required.</summary>
-    public string? Certificate { get; set; }
+    public required string Certificate { get => field ?? ""; set; }
 
     /// <summary>
     /// The private key in PEM format. An RSA key must have at least 2,048 bits. Every ACL token that may read the
     /// config entry can read the key. This field is required.
     /// </summary>
-    public string? PrivateKey { get; set; }
+    public required string PrivateKey { get => field ?? ""; set; }
 
     /// <summary>A hash of the config entry's content. The servers set this field.</summary>
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>RateLimits.InstanceLevel</c>.</summary>
+/// <summary>
+/// The rate limits that the proxy of each instance enforces separately. See <c>RateLimits.InstanceLevel</c>.
+/// </summary>
 public sealed partial class InstanceRateLimits : ApiObject
 {
     /// <summary>The average number of requests per second that one instance accepts. The default is no limit.</summary>
@@ -3023,6 +3027,7 @@ public sealed partial class InstanceRateLimits : ApiObject
     public IReadOnlyList<RouteRateLimits>? Routes { get; set; }
 }
 
+/// <summary>A rule for the connections from one service to another.</summary>
 public sealed partial class Intention : ApiObject
 {
     /// <summary>The creation time of an intention that has an ID.</summary>
@@ -3043,8 +3048,14 @@ public sealed partial class Intention : ApiObject
     /// <summary>The namespace of the source, which is always <c>default</c>.</summary>
     public string? SourceNS { get; set; }
 
+    /// <summary>The name of the source service, or <c>*</c> for all services.</summary>
+    public required string SourceName { get => field ?? ""; set; }
+
     /// <summary>The namespace of the destination, which is always <c>default</c>.</summary>
     public string? DestinationNS { get; set; }
+
+    /// <summary>The name of the destination service, or <c>*</c> for all services.</summary>
+    public required string DestinationName { get => field ?? ""; set; }
 
     /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     public string? SourcePartition { get; set; }
@@ -3064,6 +3075,13 @@ public sealed partial class Intention : ApiObject
     public string? SourceType { get; set; }
 
     /// <summary>
+    /// What happens to the source's connections, which is <c>allow</c> or <c>deny</c>. Set either <c>Action</c> or
+    /// <c>Permissions</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IntentionAction Action { get; set; }
+
+    /// <summary>
     /// Rules for individual HTTP requests. The first matching rule decides. The destination must use an HTTP protocol,
     /// and must not be <c>*</c>.
     /// </summary>
@@ -3074,7 +3092,7 @@ public sealed partial class Intention : ApiObject
     public JwtRequirement? Jwt { get; set; }
 
     /// <summary>Your own key/value pairs for the intention.</summary>
-    public IReadOnlyDictionary<string, string>? Meta { get; set; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>
     /// The rank of the intention. A higher number wins, and an exact name ranks higher than <c>*</c>. The servers set
@@ -3094,27 +3112,28 @@ public sealed partial class Intention : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of <c>EdgeTraffic.Allowed</c>.</summary>
-public sealed partial class IntentionHits
+/// <summary>A response of which only <c>Allowed</c> is used.</summary>
+internal sealed partial class IntentionCheckResponse
 {
-    /// <summary>The number of calls since the running proxies started.</summary>
-    public long Count { get; init; }
-
-    /// <summary>The time of the most recent call.</summary>
-    public DateTimeOffset? Last { get; init; }
+    /// <summary>Whether the source may connect to the destination.</summary>
+    public bool Allowed { get; set; }
 }
 
-/// <summary>The type of an item of <c>ServiceIntentionsEntry.Sources</c>.</summary>
+/// <summary>
+/// One item of a collection. The intentions, with one item for each source service. See
+/// <c>ServiceIntentionsEntry.Sources</c>.
+/// </summary>
 public sealed partial class IntentionSource : ApiObject
 {
     /// <summary>The name of the source service, or <c>*</c> for all services. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// What happens to the source's connections, which is <c>allow</c> or <c>deny</c>. Set either <c>Action</c> or
     /// <c>Permissions</c>.
     /// </summary>
-    public string? Action { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IntentionAction Action { get; set; }
 
     /// <summary>
     /// Rules for individual HTTP requests. The first matching rule decides. The destination must use an HTTP protocol,
@@ -3160,147 +3179,95 @@ public sealed partial class IntentionSource : ApiObject
     public string? SamenessGroup { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/agent/connect/ca/leaf/{service}</c>.</summary>
-public sealed partial class IssuedCert
-{
-    /// <summary>The serial number, as hexadecimal bytes with colons between them.</summary>
-    public string SerialNumber { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The leaf certificate, followed by the intermediate certificates of the active root, in PEM format.
-    /// </summary>
-    [JsonPropertyName("CertPEM")]
-    public string CertPem { get => field ?? ""; init; }
-
-    /// <summary>The private key in PEM format. The agent creates the key and does not send it to the servers.</summary>
-    [JsonPropertyName("PrivateKeyPEM")]
-    public string PrivateKeyPem { get => field ?? ""; init; }
-
-    /// <summary>The name of the service, if the certificate is for a service.</summary>
-    public string Service { get => field ?? ""; init; }
-
-    /// <summary>The SPIFFE ID, if the certificate is for a service.</summary>
-    [JsonPropertyName("ServiceURI")]
-    public string ServiceUri { get => field ?? ""; init; }
-
-    /// <summary>The node name, if the certificate is for a client agent.</summary>
-    public string Agent { get => field ?? ""; init; }
-
-    /// <summary>The SPIFFE ID, if the certificate is for a client agent.</summary>
-    [JsonPropertyName("AgentURI")]
-    public string AgentUri { get => field ?? ""; init; }
-
-    /// <summary>The SPIFFE ID, if the certificate is for a server.</summary>
-    [JsonPropertyName("ServerURI")]
-    public string ServerUri { get => field ?? ""; init; }
-
-    /// <summary>The value is <c>mesh-gateway</c> if the certificate is for a mesh gateway.</summary>
-    public string Kind { get => field ?? ""; init; }
-
-    /// <summary>The SPIFFE ID, if the certificate is for a mesh gateway.</summary>
-    [JsonPropertyName("KindURI")]
-    public string KindUri { get => field ?? ""; init; }
-
-    /// <summary>The time at which the certificate becomes valid.</summary>
-    public DateTimeOffset? ValidAfter { get; init; }
-
-    /// <summary>The time at which the certificate expires.</summary>
-    public DateTimeOffset? ValidBefore { get; init; }
-
-    /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
-
-    /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
-}
-
-/// <summary>The type of an item of <c>JournalPage.Events</c>.</summary>
+/// <summary>
+/// One item of a collection. The selected events, starting with the newest. See <c>JournalPage.Events</c>.
+/// </summary>
 public sealed partial class JournalEvent
 {
     /// <summary>The index of the Raft log entry that caused the event.</summary>
-    public ulong Index { get; init; }
+    public ulong Index { get; set; }
 
     /// <summary>The position of the event among the events of the same index, starting at 0.</summary>
-    public int Part { get; init; }
+    public int Part { get; set; }
 
     /// <summary>The time at which the leader appended the log entry, by the leader's clock.</summary>
-    public DateTimeOffset? Time { get; init; }
+    public DateTimeOffset? Time { get; set; }
 
     /// <summary>
     /// The kind of the changed object, for example <c>key</c>, <c>service</c> or <c>config-entry</c>.
     /// </summary>
-    public string Kind { get => field ?? ""; init; }
+    public string Kind { get => field ?? ""; set; }
 
     /// <summary>What happened to the object, for example <c>created</c>, <c>updated</c> or <c>deleted</c>.</summary>
-    public string Action { get => field ?? ""; init; }
+    public string Action { get => field ?? ""; set; }
 
     /// <summary>The key, ID or name of the object. A config entry is named <c>KIND/NAME</c>.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The name of the node that the object belongs to.</summary>
-    public string Node { get => field ?? ""; init; }
+    public string Node { get => field ?? ""; set; }
 
     /// <summary>The name of the service that the object belongs to.</summary>
-    public string Service { get => field ?? ""; init; }
+    public string Service { get => field ?? ""; set; }
 
     /// <summary>The status of a check or member after the event.</summary>
-    public string Status { get => field ?? ""; init; }
+    public string Status { get => field ?? ""; set; }
 
     /// <summary>
     /// Up to 1,024 characters of explanation, for example a check's output or the changed fields of an instance.
     /// </summary>
-    public string Detail { get => field ?? ""; init; }
+    public string Detail { get => field ?? ""; set; }
 
     /// <summary>
     /// The accessor ID of the ACL token that made the change. The ID is empty without ACLs, for the servers' own
     /// writes, and under a Consul leader.
     /// </summary>
     [JsonPropertyName("AccessorID")]
-    public string AccessorId { get => field ?? ""; init; }
+    public string AccessorId { get => field ?? ""; set; }
 
     /// <summary>
     /// The current description of the token in <c>AccessorID</c>. Reading this field needs <c>acl:read</c>.
     /// </summary>
-    public string Author { get => field ?? ""; init; }
+    public string Author { get => field ?? ""; set; }
 
     /// <summary>Whether the journal has kept the values from before and after the change.</summary>
-    public bool HasValues { get; init; }
+    public bool HasValues { get; set; }
 
     /// <summary>
     /// The value before the change, if values were kept and requested. The field is absent if the object did not exist.
     /// </summary>
-    public JournalValue? Before { get; init; }
+    public JournalValue? Before { get; set; }
 
     /// <summary>
     /// The value after the change, if values were kept and requested. The field is absent if the object was deleted.
     /// </summary>
-    public JournalValue? After { get; init; }
+    public JournalValue? After { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/journal</c>.</summary>
+/// <summary>One page of events. See <c>GET /v1/praetor/journal</c>.</summary>
 public sealed partial class JournalPage
 {
     /// <summary>
     /// The server has every selected event after this time. The server may also have some older events.
     /// </summary>
-    public DateTimeOffset? KnownSince { get; init; }
+    public DateTimeOffset? KnownSince { get; set; }
 
     /// <summary>
     /// Whether the journal keeps the values of the selected key. This field applies to a request with <c>kind=key</c>
     /// and <c>name</c>.
     /// </summary>
-    public bool KeepsValues { get; init; }
+    public bool KeepsValues { get; set; }
 
     /// <summary>
     /// The value of the <c>before</c> parameter that selects the next page. The value is empty on the last page.
     /// </summary>
-    public string Next { get => field ?? ""; init; }
+    public string Next { get => field ?? ""; set; }
 
     /// <summary>The selected events, starting with the newest.</summary>
-    public IReadOnlyList<JournalEvent> Events { get => field ?? []; init; }
+    public IReadOnlyList<JournalEvent> Events { get => field ?? []; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/journal/prefixes</c>.</summary>
+/// <summary>The prefixes. See <c>GET /v1/praetor/journal/prefixes</c>.</summary>
 public sealed partial class JournalPrefixes : ApiObject
 {
     /// <summary>The key prefixes whose values the journal keeps. The empty prefix matches all keys.</summary>
@@ -3312,40 +3279,42 @@ public sealed partial class JournalPrefixes : ApiObject
     public IReadOnlyList<string>? Except { get; set; }
 }
 
-/// <summary>The type of <c>JournalEvent.Before</c>.</summary>
+/// <summary>The value before the change, if values were kept and requested. See <c>JournalEvent.Before</c>.</summary>
 public sealed partial class JournalValue
 {
     /// <summary>The value of a KV entry, or the text of another object.</summary>
-    public ReadOnlyMemory<byte> Value { get; init; }
+    public ReadOnlyMemory<byte> Value { get; set; }
 
     /// <summary>The flags of a KV entry.</summary>
-    public ulong Flags { get; init; }
+    public ulong Flags { get; set; }
 }
 
-/// <summary>The type of <c>JwtProviderEntry.CacheConfig</c>.</summary>
+/// <summary>The settings of the proxy's cache of verified tokens. See <c>JwtProviderEntry.CacheConfig</c>.</summary>
 public sealed partial class JwtCache : ApiObject
 {
     /// <summary>How many verified tokens the cache holds.</summary>
     public int? Size { get; set; }
 }
 
-/// <summary>The type of <c>JwtProviderEntry.Forwarding</c>.</summary>
+/// <summary>
+/// Passes the payload of a verified token to the service in an HTTP header. See <c>JwtProviderEntry.Forwarding</c>.
+/// </summary>
 public sealed partial class JwtForwarding : ApiObject
 {
     /// <summary>
     /// The HTTP header in which the service receives the base64-encoded payload. This field is required.
     /// </summary>
-    public string? HeaderName { get; set; }
+    public required string HeaderName { get => field ?? ""; set; }
 
     /// <summary>Whether the base64 text is padded with <c>=</c>.</summary>
     public bool? PadForwardPayloadHeader { get; set; }
 }
 
-/// <summary>The type of <c>JwtLocation.Header</c>.</summary>
+/// <summary>Reads the token from an HTTP header. See <c>JwtLocation.Header</c>.</summary>
 public sealed partial class JwtHeader : ApiObject
 {
     /// <summary>The name of the HTTP header, for example <c>Authorization</c>. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// The text before the token in the header's value, for example <c>Bearer</c> followed by a space.
@@ -3356,7 +3325,7 @@ public sealed partial class JwtHeader : ApiObject
     public bool? Forward { get; set; }
 }
 
-/// <summary>The type of <c>JwtProviderEntry.JsonWebKeySet</c>.</summary>
+/// <summary>The public keys that verify the signatures of tokens. See <c>JwtProviderEntry.JsonWebKeySet</c>.</summary>
 public sealed partial class JwtKeySet : ApiObject
 {
     /// <summary>Keys from the config entry or from a file. Set either <c>Local</c> or <c>Remote</c>.</summary>
@@ -3366,7 +3335,10 @@ public sealed partial class JwtKeySet : ApiObject
     public RemoteKeySet? Remote { get; set; }
 }
 
-/// <summary>The type of an item of <c>JwtProviderEntry.Locations</c>.</summary>
+/// <summary>
+/// One item of a collection. The places in a request where the proxy looks for the token. See
+/// <c>JwtProviderEntry.Locations</c>.
+/// </summary>
 public sealed partial class JwtLocation : ApiObject
 {
     /// <summary>
@@ -3381,11 +3353,11 @@ public sealed partial class JwtLocation : ApiObject
     public JwtLocationName? Cookie { get; set; }
 }
 
-/// <summary>The type of <c>JwtLocation.QueryParam</c>.</summary>
+/// <summary>Reads the token from a query parameter. See <c>JwtLocation.QueryParam</c>.</summary>
 public sealed partial class JwtLocationName : ApiObject
 {
     /// <summary>The name of the query parameter or cookie. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 }
 
 /// <summary>A config entry of the kind <c>jwt-provider</c>.</summary>
@@ -3393,7 +3365,7 @@ public sealed partial class JwtProviderEntry() : ConfigEntry("jwt-provider")
 {
     /// <summary>The public keys that verify the signatures of tokens. This field is required.</summary>
     [JsonPropertyName("JSONWebKeySet")]
-    public JwtKeySet? JsonWebKeySet { get; set; }
+    public required JwtKeySet JsonWebKeySet { get; set; }
 
     /// <summary>The value that a token's <c>iss</c> claim must have.</summary>
     public string? Issuer { get; set; }
@@ -3425,14 +3397,14 @@ public sealed partial class JwtProviderEntry() : ConfigEntry("jwt-provider")
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>PermissionRule.Jwt</c>.</summary>
+/// <summary>Requires a valid JSON Web Token (JWT) in the matching requests. See <c>PermissionRule.Jwt</c>.</summary>
 public sealed partial class JwtRequirement : ApiObject
 {
     /// <summary>The accepted providers. A request needs a valid token from one of these providers.</summary>
     public IReadOnlyList<RequiredJwtProvider>? Providers { get; set; }
 }
 
-/// <summary>The type of <c>KeySetRetryPolicy.RetryPolicyBackOff</c>.</summary>
+/// <summary>The wait times between the retries. See <c>KeySetRetryPolicy.RetryPolicyBackOff</c>.</summary>
 public sealed partial class KeySetBackoff : ApiObject
 {
     /// <summary>The initial wait time between two retries.</summary>
@@ -3442,7 +3414,10 @@ public sealed partial class KeySetBackoff : ApiObject
     public TimeSpan? MaxInterval { get; set; }
 }
 
-/// <summary>The type of <c>RemoteKeySet.JwksCluster</c>.</summary>
+/// <summary>
+/// Defines how the proxy connects to the key server and verifies the server's certificate. See
+/// <c>RemoteKeySet.JwksCluster</c>.
+/// </summary>
 public sealed partial class KeySetCluster : ApiObject
 {
     /// <summary>
@@ -3460,7 +3435,7 @@ public sealed partial class KeySetCluster : ApiObject
     public TimeSpan? ConnectTimeout { get; set; }
 }
 
-/// <summary>The type of <c>RemoteKeySet.RetryPolicy</c>.</summary>
+/// <summary>Defines how the proxy retries a failed download. See <c>RemoteKeySet.RetryPolicy</c>.</summary>
 public sealed partial class KeySetRetryPolicy : ApiObject
 {
     /// <summary>How many times the proxy retries a failed download.</summary>
@@ -3470,7 +3445,7 @@ public sealed partial class KeySetRetryPolicy : ApiObject
     public KeySetBackoff? RetryPolicyBackOff { get; set; }
 }
 
-/// <summary>The type of <c>KeySetCluster.TlsCertificates</c>.</summary>
+/// <summary>The CA certificates that verify the key server. See <c>KeySetCluster.TlsCertificates</c>.</summary>
 public sealed partial class KeySetTrust : ApiObject
 {
     /// <summary>
@@ -3489,51 +3464,126 @@ public sealed partial class KeySetTrust : ApiObject
 public sealed partial class KeyValueEntry
 {
     /// <summary>How many times a session has acquired the lock on this key.</summary>
-    public ulong LockIndex { get; init; }
+    public ulong LockIndex { get; set; }
+
+    /// <summary>The full key of the KV entry.</summary>
+    public required string Key { get => field ?? ""; set; }
+
+    /// <summary>A number that the client stores with the value. Praetor does not interpret the number.</summary>
+    public ulong Flags { get; set; }
+
+    /// <summary>The value of the KV entry. An empty value is null.</summary>
+    public ReadOnlyMemory<byte> Value { get; set; }
+
+    /// <summary>The ID of the session that holds the lock, if the key is locked.</summary>
+    public string Session { get => field ?? ""; set; }
+
+    /// <summary>The time in UTC after which the leader deletes the key. It is absent if the key has no TTL.</summary>
+    public DateTimeOffset? ExpiresAt { get; set; }
+
+    /// <summary>The Raft index at which the object was created.</summary>
+    public ulong CreateIndex { get; set; }
+
+    /// <summary>The Raft index at which the object was last changed.</summary>
+    public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/operator/keyring</c>.</summary>
+/// <summary>One item of a collection. One result for each gossip pool. See <c>GET /v1/operator/keyring</c>.</summary>
 public sealed partial class KeyringResponse
 {
     /// <summary>
     /// Whether this result describes the WAN gossip pool, which contains the servers of all datacenters.
     /// </summary>
     [JsonPropertyName("WAN")]
-    public bool Wan { get; init; }
+    public bool Wan { get; set; }
 
     /// <summary>The datacenter of a LAN pool, or the datacenter whose server queried the WAN pool.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>The network segment of the pool, which is empty in Praetor.</summary>
-    public string Segment { get => field ?? ""; init; }
+    public string Segment { get => field ?? ""; set; }
 
     /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
-    public string Partition { get => field ?? ""; init; }
+    public string Partition { get => field ?? ""; set; }
 
     /// <summary>The messages that members returned, by node name.</summary>
-    public IReadOnlyDictionary<string, string> Messages { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Messages { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>Maps each key to the number of members that have installed the key.</summary>
-    public IReadOnlyDictionary<string, int> Keys { get => field ?? ReadOnlyDictionary<string, int>.Empty; init; }
+    public IReadOnlyDictionary<string, int> Keys { get => field ?? ReadOnlyDictionary<string, int>.Empty; set; }
 
     /// <summary>Maps each key to the number of members that encrypt with the key.</summary>
-    public IReadOnlyDictionary<string, int> PrimaryKeys { get => field ?? ReadOnlyDictionary<string, int>.Empty; init; }
+    public IReadOnlyDictionary<string, int> PrimaryKeys { get => field ?? ReadOnlyDictionary<string, int>.Empty; set; }
 
     /// <summary>The number of members in the gossip pool.</summary>
-    public int NumNodes { get; init; }
+    public int NumNodes { get; set; }
 
     /// <summary>The error message, if the operation failed on any member.</summary>
-    public string Error { get => field ?? ""; init; }
+    public string Error { get => field ?? ""; set; }
 }
 
 /// <summary>A response of which only <c>Success</c> is used.</summary>
 internal sealed partial class LeaderTransfer
 {
     /// <summary>This field is always true, because a failed transfer returns an error status.</summary>
-    public bool Success { get; init; }
+    public bool Success { get; set; }
 }
 
-/// <summary>The type of <c>LoadBalancer.LeastRequestConfig</c>.</summary>
+/// <summary>The certificate and its private key. See <c>GET /v1/agent/connect/ca/leaf/{service}</c>.</summary>
+public sealed partial class LeafCertificate
+{
+    /// <summary>The serial number, as hexadecimal bytes with colons between them.</summary>
+    public string SerialNumber { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The leaf certificate, followed by the intermediate certificates of the active root, in PEM format.
+    /// </summary>
+    [JsonPropertyName("CertPEM")]
+    public string CertPem { get => field ?? ""; set; }
+
+    /// <summary>The private key in PEM format. The agent creates the key and does not send it to the servers.</summary>
+    [JsonPropertyName("PrivateKeyPEM")]
+    public string PrivateKeyPem { get => field ?? ""; set; }
+
+    /// <summary>The name of the service, if the certificate is for a service.</summary>
+    public string Service { get => field ?? ""; set; }
+
+    /// <summary>The SPIFFE ID, if the certificate is for a service.</summary>
+    [JsonPropertyName("ServiceURI")]
+    public string ServiceUri { get => field ?? ""; set; }
+
+    /// <summary>The node name, if the certificate is for a client agent.</summary>
+    public string Agent { get => field ?? ""; set; }
+
+    /// <summary>The SPIFFE ID, if the certificate is for a client agent.</summary>
+    [JsonPropertyName("AgentURI")]
+    public string AgentUri { get => field ?? ""; set; }
+
+    /// <summary>The SPIFFE ID, if the certificate is for a server.</summary>
+    [JsonPropertyName("ServerURI")]
+    public string ServerUri { get => field ?? ""; set; }
+
+    /// <summary>The value is <c>mesh-gateway</c> if the certificate is for a mesh gateway.</summary>
+    public string Kind { get => field ?? ""; set; }
+
+    /// <summary>The SPIFFE ID, if the certificate is for a mesh gateway.</summary>
+    [JsonPropertyName("KindURI")]
+    public string KindUri { get => field ?? ""; set; }
+
+    /// <summary>The time at which the certificate becomes valid.</summary>
+    public DateTimeOffset? ValidAfter { get; set; }
+
+    /// <summary>The time at which the certificate expires.</summary>
+    public DateTimeOffset? ValidBefore { get; set; }
+
+    /// <summary>The Raft index at which the object was created.</summary>
+    public ulong CreateIndex { get; set; }
+
+    /// <summary>The Raft index at which the object was last changed.</summary>
+    public ulong ModifyIndex { get; set; }
+}
+
+/// <summary>The settings of the <c>least_request</c> policy. See <c>LoadBalancer.LeastRequestConfig</c>.</summary>
 public sealed partial class LeastRequestConfig : ApiObject
 {
     /// <summary>
@@ -3543,11 +3593,14 @@ public sealed partial class LeastRequestConfig : ApiObject
     public long? ChoiceCount { get; set; }
 }
 
-/// <summary>The type of an item of <c>TerminatingGatewayEntry.Services</c>.</summary>
+/// <summary>
+/// One item of a collection. The external services to which the gateway forwards connections. See
+/// <c>TerminatingGatewayEntry.Services</c>.
+/// </summary>
 public sealed partial class LinkedService : ApiObject
 {
     /// <summary>The name of the external service, or <c>*</c> for all services. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>
     /// The path, on the gateway's host, of the CA certificates that verify the external service. Without this file, the
@@ -3575,7 +3628,7 @@ public sealed partial class LinkedService : ApiObject
     public bool? DisableAutoHostRewrite { get; set; }
 }
 
-/// <summary>The type of <c>ApiGatewayListener.Override</c>.</summary>
+/// <summary>A policy for all routes of an <c>http</c> listener. See <c>ApiGatewayListener.Override</c>.</summary>
 public sealed partial class ListenerPolicy : ApiObject
 {
     /// <summary>Requires a valid JSON Web Token (JWT) in each request.</summary>
@@ -3583,7 +3636,9 @@ public sealed partial class ListenerPolicy : ApiObject
     public JwtRequirement? Jwt { get; set; }
 }
 
-/// <summary>The type of <c>ServiceResolverEntry.LoadBalancer</c>.</summary>
+/// <summary>
+/// Defines how a proxy chooses among the service's instances. See <c>ServiceResolverEntry.LoadBalancer</c>.
+/// </summary>
 public sealed partial class LoadBalancer : ApiObject
 {
     /// <summary>
@@ -3605,40 +3660,7 @@ public sealed partial class LoadBalancer : ApiObject
     public IReadOnlyList<HashPolicy>? HashPolicies { get; set; }
 }
 
-/// <summary>The type of an item of <c>AgentLoad.Samples</c>.</summary>
-public sealed partial class LoadSample
-{
-    /// <summary>The end of the interval, as a Unix time in seconds.</summary>
-    public long Time { get; init; }
-
-    /// <summary>The number of HTTP requests per second.</summary>
-    public double HttpRequests { get; init; }
-
-    /// <summary>The number of RPC requests per second.</summary>
-    public double RpcRequests { get; init; }
-
-    /// <summary>The number of DNS queries per second.</summary>
-    public double DnsRequests { get; init; }
-
-    /// <summary>
-    /// The mean duration of a Raft commit. The value is 0 without commits, for example on a follower.
-    /// </summary>
-    public double CommitMilliseconds { get; init; }
-
-    /// <summary>The duration of the slowest Raft commit in the interval.</summary>
-    public double CommitMillisecondsMax { get; init; }
-
-    /// <summary>The number of blocking queries and gRPC streams that are open on this server.</summary>
-    public long Watchers { get; init; }
-
-    /// <summary>The resident memory of the process.</summary>
-    public long MemoryBytes { get; init; }
-
-    /// <summary>The free space on the data directory's file system. The value is 0 without a data directory.</summary>
-    public long DiskBytesFree { get; init; }
-}
-
-/// <summary>The type of <c>JwtKeySet.Local</c>.</summary>
+/// <summary>Keys from the config entry or from a file. See <c>JwtKeySet.Local</c>.</summary>
 public sealed partial class LocalKeySet : ApiObject
 {
     /// <summary>The JSON Web Key Set, encoded in base64. Set either <c>JWKS</c> or <c>Filename</c>.</summary>
@@ -3649,7 +3671,7 @@ public sealed partial class LocalKeySet : ApiObject
     public string? Filename { get; set; }
 }
 
-/// <summary>The type of <c>ServiceInstance.Locality</c>.</summary>
+/// <summary>The region and zone in which the instance runs. See <c>ServiceInstance.Locality</c>.</summary>
 public sealed partial class Locality : ApiObject
 {
     /// <summary>The name of the region, for example <c>eu-west-1</c>.</summary>
@@ -3659,7 +3681,10 @@ public sealed partial class Locality : ApiObject
     public string? Zone { get; set; }
 }
 
-/// <summary>The type of <c>ProxyDefaultsEntry.PrioritizeByLocality</c>.</summary>
+/// <summary>
+/// Defines whether proxies prefer instances in their own zone and region. See
+/// <c>ProxyDefaultsEntry.PrioritizeByLocality</c>.
+/// </summary>
 public sealed partial class LocalityPriority : ApiObject
 {
     /// <summary>
@@ -3669,36 +3694,7 @@ public sealed partial class LocalityPriority : ApiObject
     public string? Mode { get; set; }
 }
 
-/// <summary>The type of an item of <c>MeshTopology.Edges</c>.</summary>
-public sealed partial class MeshEdge
-{
-    /// <summary>The name of the calling service.</summary>
-    public string Source { get => field ?? ""; init; }
-
-    /// <summary>The name of the called service.</summary>
-    public string Destination { get => field ?? ""; init; }
-
-    /// <summary>Whether an upstream or a gateway's configuration connects the two services.</summary>
-    public bool Declared { get; init; }
-
-    /// <summary>
-    /// The decision of the intentions, which is <c>allow</c>, <c>deny</c>, <c>unknown</c>, or <c>conditional</c> if the
-    /// decision depends on the request.
-    /// </summary>
-    public string Action { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The source and destination of the deciding intention. The value is null if the default policy decides or the
-    /// decision is unknown.
-    /// </summary>
-    public IReadOnlyList<string> Intention { get => field ?? []; init; }
-
-    /// <summary>The traffic that built-in proxies have observed, or null if no proxy has reported a call.</summary>
-    public EdgeTraffic? Traffic { get; init; }
-}
-
-/// <summary>A config entry of the kind <c>mesh</c>.</summary>
-public sealed partial class MeshEntry() : ConfigEntry("mesh")
+public sealed partial class MeshEntry
 {
     /// <summary>The settings of all transparent proxies.</summary>
     public MeshTransparentProxy? TransparentProxy { get; set; }
@@ -3728,7 +3724,9 @@ public sealed partial class MeshEntry() : ConfigEntry("mesh")
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>ProxyUpstream.MeshGateway</c>.</summary>
+/// <summary>
+/// Defines whether traffic to other datacenters goes through mesh gateways. See <c>ProxyUpstream.MeshGateway</c>.
+/// </summary>
 public sealed partial class MeshGatewayConfig : ApiObject
 {
     /// <summary>
@@ -3739,7 +3737,7 @@ public sealed partial class MeshGatewayConfig : ApiObject
     public string? Mode { get; set; }
 }
 
-/// <summary>The type of <c>MeshEntry.Http</c>.</summary>
+/// <summary>The settings of all HTTP listeners. See <c>MeshEntry.Http</c>.</summary>
 public sealed partial class MeshHttp : ApiObject
 {
     /// <summary>
@@ -3751,7 +3749,7 @@ public sealed partial class MeshHttp : ApiObject
     public MeshIncomingHttp? Incoming { get; set; }
 }
 
-/// <summary>The type of <c>MeshHttp.Incoming</c>.</summary>
+/// <summary>The settings for requests that a proxy receives for its service. See <c>MeshHttp.Incoming</c>.</summary>
 public sealed partial class MeshIncomingHttp : ApiObject
 {
     /// <summary>
@@ -3761,33 +3759,14 @@ public sealed partial class MeshIncomingHttp : ApiObject
     public RequestNormalization? RequestNormalization { get; set; }
 }
 
-/// <summary>The type of <c>MeshEntry.Peering</c>.</summary>
+/// <summary>The settings of all cluster peerings. See <c>MeshEntry.Peering</c>.</summary>
 public sealed partial class MeshPeering : ApiObject
 {
     /// <summary>Whether the servers of peered clusters connect to each other through mesh gateways.</summary>
     public bool? PeerThroughMeshGateways { get; set; }
 }
 
-/// <summary>The type of an item of <c>MeshTopology.Services</c>.</summary>
-public sealed partial class MeshService
-{
-    /// <summary>The name of the service.</summary>
-    public string Name { get => field ?? ""; init; }
-
-    /// <summary>The kind of a gateway, such as <c>api-gateway</c>. Other services have no kind.</summary>
-    public string Kind { get => field ?? ""; init; }
-
-    /// <summary>The terminating gateways through which the mesh reaches the service.</summary>
-    public IReadOnlyList<string> Gateways { get => field ?? []; init; }
-
-    /// <summary>The number of the service's sidecar proxies, or of the gateway's instances.</summary>
-    public int Sidecars { get; init; }
-
-    /// <summary>The number of sidecar proxies or gateway instances that have no critical check.</summary>
-    public int Healthy { get; init; }
-}
-
-/// <summary>The type of <c>MeshEntry.Tls</c>.</summary>
+/// <summary>The TLS versions and cipher suites for connections between proxies. See <c>MeshEntry.Tls</c>.</summary>
 public sealed partial class MeshTls : ApiObject
 {
     /// <summary>The settings for connections that a proxy accepts.</summary>
@@ -3797,7 +3776,7 @@ public sealed partial class MeshTls : ApiObject
     public MeshTlsParameters? Outgoing { get; set; }
 }
 
-/// <summary>The type of <c>MeshTls.Incoming</c>.</summary>
+/// <summary>The settings for connections that a proxy accepts. See <c>MeshTls.Incoming</c>.</summary>
 public sealed partial class MeshTlsParameters : ApiObject
 {
     /// <summary>
@@ -3820,81 +3799,68 @@ public sealed partial class MeshTlsParameters : ApiObject
     public IReadOnlyList<string>? CipherSuites { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/praetor/mesh/topology</c>.</summary>
-public sealed partial class MeshTopology
-{
-    /// <summary>The gateways and the services that have a proxy or belong to an edge, sorted by name.</summary>
-    public IReadOnlyList<MeshService> Services { get => field ?? []; init; }
-
-    /// <summary>
-    /// The pairs of services that have an upstream, a gateway link, an intention or observed traffic, sorted by source
-    /// and destination.
-    /// </summary>
-    public IReadOnlyList<MeshEdge> Edges { get => field ?? []; init; }
-
-    /// <summary>Whether edges were omitted because there are too many.</summary>
-    public bool Truncated { get; init; }
-}
-
-/// <summary>The type of <c>MeshEntry.TransparentProxy</c>.</summary>
+/// <summary>The settings of all transparent proxies. See <c>MeshEntry.TransparentProxy</c>.</summary>
 public sealed partial class MeshTransparentProxy : ApiObject
 {
     /// <summary>Whether transparent proxies reject connections to addresses outside the service mesh.</summary>
     public bool? MeshDestinationsOnly { get; set; }
 }
 
-/// <summary>The type of an item of <c>AgentMetrics.Gauges</c>.</summary>
+/// <summary>One item of a collection. The metrics that have a current value. See <c>AgentMetrics.Gauges</c>.</summary>
 public sealed partial class MetricGauge
 {
     /// <summary>The name of the metric.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The latest value.</summary>
-    public double Value { get; init; }
+    public double Value { get; set; }
 
     /// <summary>The labels of the metric.</summary>
-    public IReadOnlyDictionary<string, string> Labels { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Labels { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 }
 
-/// <summary>The type of an item of <c>AgentMetrics.Counters</c>.</summary>
+/// <summary>One item of a collection. The metrics that count events. See <c>AgentMetrics.Counters</c>.</summary>
 public sealed partial class MetricSummary
 {
     /// <summary>The name of the metric.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The number of values in the interval.</summary>
-    public long Count { get; init; }
+    public long Count { get; set; }
 
     /// <summary>The sum divided by the length of the interval in seconds.</summary>
-    public double Rate { get; init; }
+    public double Rate { get; set; }
 
     /// <summary>The sum of the values.</summary>
-    public double Sum { get; init; }
+    public double Sum { get; set; }
 
     /// <summary>The lowest value.</summary>
-    public double Min { get; init; }
+    public double Min { get; set; }
 
     /// <summary>The highest value.</summary>
-    public double Max { get; init; }
+    public double Max { get; set; }
 
     /// <summary>The mean of the values.</summary>
-    public double Mean { get; init; }
+    public double Mean { get; set; }
 
     /// <summary>The standard deviation of the values.</summary>
-    public double Stddev { get; init; }
+    public double Stddev { get; set; }
 
     /// <summary>The labels of the metric.</summary>
-    public IReadOnlyDictionary<string, string> Labels { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Labels { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 }
 
-/// <summary>The type of an item of <c>ServiceInstance.Ports</c>.</summary>
+/// <summary>
+/// One item of a collection. The named ports of an instance that has several. See <c>ServiceInstance.Ports</c>.
+/// </summary>
 public sealed partial class NamedPort : ApiObject
 {
     /// <summary>The name of the port, for example <c>http</c>. The name must be unique within the instance.</summary>
     public string Name { get => field ?? ""; set; }
 
     /// <summary>The port number, from 1 to 65535.</summary>
-    public int? Port { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Port { get; set; }
 
     /// <summary>
     /// Whether this port is the instance's <c>Port</c>, which DNS and the service mesh use. Exactly one port must be
@@ -3903,23 +3869,25 @@ public sealed partial class NamedPort : ApiObject
     public bool? Default { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpRouteMatch.Headers</c>.</summary>
+/// <summary>
+/// One item of a collection. Conditions on the request's HTTP headers. See <c>HttpRouteMatch.Headers</c>.
+/// </summary>
 public sealed partial class NamedValueMatch : ApiObject
 {
     /// <summary>
     /// The type of comparison, which is <c>present</c>, <c>exact</c> or <c>regex</c>. A header can also use
     /// <c>prefix</c> or <c>suffix</c>. This field is required.
     /// </summary>
-    public string? Match { get; set; }
+    public required string Match { get => field ?? ""; set; }
 
     /// <summary>The name of the HTTP header or query parameter. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>The text or regular expression to compare with.</summary>
     public string? Value { get; set; }
 }
 
-/// <summary>The type of <c>AgentSelf.Coord</c>.</summary>
+/// <summary>The agent's network coordinate. See <c>AgentSelf.Coord</c>.</summary>
 public sealed partial class NetworkCoordinate : ApiObject
 {
     /// <summary>
@@ -3937,65 +3905,43 @@ public sealed partial class NetworkCoordinate : ApiObject
     public double? Height { get; set; }
 }
 
-/// <summary>The type of an item of <c>DatacenterMap.Coordinates</c>.</summary>
+/// <summary>
+/// One item of a collection. The coordinates of the datacenter's servers in the WAN pool. See
+/// <c>DatacenterMap.Coordinates</c>.
+/// </summary>
 public sealed partial class NodeCoordinate
 {
     /// <summary>The name of the node.</summary>
-    public string Node { get => field ?? ""; init; }
+    public string Node { get => field ?? ""; set; }
 
     /// <summary>The node's network segment. The default segment has an empty name.</summary>
-    public string Segment { get => field ?? ""; init; }
+    public string Segment { get => field ?? ""; set; }
 
     /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
-    public string Partition { get => field ?? ""; init; }
+    public string Partition { get => field ?? ""; set; }
 
     /// <summary>The network coordinate of the node.</summary>
-    public NetworkCoordinate? Coord { get; init; }
+    public NetworkCoordinate? Coord { get; set; }
 }
 
-/// <summary>The type of an item of <c>CatalogSummary.Nodes</c>.</summary>
-public sealed partial class NodeRow
-{
-    /// <summary>The name of the node. Names that differ only in case mean the same node.</summary>
-    public string Name { get => field ?? ""; init; }
-
-    /// <summary>The IP address or DNS name of the node.</summary>
-    public string Address { get => field ?? ""; init; }
-
-    /// <summary>The node's metadata, as key/value pairs that queries can filter by.</summary>
-    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
-
-    /// <summary>Whether an agent manages the node. An external node has no agent.</summary>
-    public bool HasAgent { get; init; }
-
-    /// <summary>The RPC port if the node is a server, and otherwise 0.</summary>
-    public int ServerPort { get; init; }
-
-    /// <summary>The number of the node's service instances in each state.</summary>
-    public StateCounts? Instances { get; init; }
-
-    /// <summary>The node check that explains the node's state. There is no cause if all node checks pass.</summary>
-    public CheckResult? Cause { get; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/catalog/node-services/{node}</c>.</summary>
+/// <summary>The node and its instances. See <c>GET /v1/catalog/node-services/{node}</c>.</summary>
 public sealed partial class NodeServiceList
 {
     /// <summary>The node, or null if the node does not exist.</summary>
-    public CatalogNode? Node { get; init; }
+    public CatalogNode? Node { get; set; }
 
     /// <summary>The service instances on the node.</summary>
-    public IReadOnlyList<ServiceInstance> Services { get => field ?? []; init; }
+    public IReadOnlyList<ServiceInstance> Services { get => field ?? []; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/catalog/node/{node}</c>.</summary>
+/// <summary>The node, or null if the node does not exist. See <c>GET /v1/catalog/node/{node}</c>.</summary>
 public sealed partial class NodeServices
 {
     /// <summary>The registration of the node.</summary>
-    public CatalogNode? Node { get; init; }
+    public CatalogNode? Node { get; set; }
 
     /// <summary>The service instances on the node, by their IDs.</summary>
-    public IReadOnlyDictionary<string, ServiceInstance> Services { get => field ?? ReadOnlyDictionary<string, ServiceInstance>.Empty; init; }
+    public IReadOnlyDictionary<string, ServiceInstance> Services { get => field ?? ReadOnlyDictionary<string, ServiceInstance>.Empty; set; }
 }
 
 /// <summary>A response of which only <c>ID</c> is used.</summary>
@@ -4003,14 +3949,14 @@ internal sealed partial class ObjectId
 {
     /// <summary>The UUID of the object.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 }
 
-/// <summary>The type of the request body of <c>POST /v1/acl/oidc/auth-url</c>.</summary>
+/// <summary>The input of the operation "Start an OIDC login".</summary>
 public sealed partial class OidcAuthUrlParameters : ApiObject
 {
     /// <summary>The name of the auth method to log in with. This field is required.</summary>
-    public string? AuthMethod { get; set; }
+    public required string AuthMethod { get => field ?? ""; set; }
 
     /// <summary>
     /// The URL to which the provider sends the browser after the login. The URL must be in the auth method's
@@ -4026,7 +3972,7 @@ public sealed partial class OidcAuthUrlParameters : ApiObject
     public string? ClientNonce { get; set; }
 
     /// <summary>Key/value pairs that are added to the description of the new ACL token.</summary>
-    public IReadOnlyDictionary<string, string>? Meta { get; set; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 }
 
 /// <summary>A response of which only <c>AuthURL</c> is used.</summary>
@@ -4034,14 +3980,14 @@ internal sealed partial class OidcAuthUrlReply
 {
     /// <summary>The URL of the provider's login page.</summary>
     [JsonPropertyName("AuthURL")]
-    public string AuthUrl { get => field ?? ""; init; }
+    public string AuthUrl { get => field ?? ""; set; }
 }
 
-/// <summary>The type of the request body of <c>POST /v1/acl/oidc/callback</c>.</summary>
+/// <summary>The input of the operation "Finish an OIDC login".</summary>
 public sealed partial class OidcCallbackParameters : ApiObject
 {
     /// <summary>The name of the auth method to log in with. This field is required.</summary>
-    public string? AuthMethod { get; set; }
+    public required string AuthMethod { get => field ?? ""; set; }
 
     /// <summary>The <c>state</c> query parameter of the provider's redirect.</summary>
     public string? State { get; set; }
@@ -4053,20 +3999,10 @@ public sealed partial class OidcCallbackParameters : ApiObject
     public string? ClientNonce { get; set; }
 }
 
-/// <summary>The type of <c>AgentReport.Overload</c>.</summary>
-public sealed partial class OverloadReport
-{
-    /// <summary>The live heap as a percentage of the heap limit; 0 unless the agent is under memory pressure.</summary>
-    public int MemoryPercent { get; init; }
-
-    /// <summary>The requests that limits have rejected in about the last 20 seconds.</summary>
-    public IReadOnlyList<RejectedRequests> Rejected { get => field ?? []; init; }
-
-    /// <summary>Descriptions of the clients that use the most processor time or have the most open requests.</summary>
-    public IReadOnlyList<string> Clients { get => field ?? []; init; }
-}
-
-/// <summary>The type of <c>UpstreamConfig.PassiveHealthCheck</c>.</summary>
+/// <summary>
+/// Defines when a proxy temporarily ejects a failing instance from load balancing (outlier detection). See
+/// <c>UpstreamConfig.PassiveHealthCheck</c>.
+/// </summary>
 public sealed partial class PassiveHealthCheck : ApiObject
 {
     /// <summary>How often the proxy reviews which instances are ejected. The default is chosen by the proxy.</summary>
@@ -4092,7 +4028,7 @@ public sealed partial class PassiveHealthCheck : ApiObject
     public TimeSpan? BaseEjectionTime { get; set; }
 }
 
-/// <summary>The type of <c>HttpRouteMatch.Path</c>.</summary>
+/// <summary>A condition on the request's path. See <c>HttpRouteMatch.Path</c>.</summary>
 public sealed partial class PathMatch : ApiObject
 {
     /// <summary>
@@ -4105,63 +4041,63 @@ public sealed partial class PathMatch : ApiObject
     public string? Value { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/peering/{name}</c>.</summary>
+/// <summary>The peering. See <c>GET /v1/peering/{name}</c>.</summary>
 public sealed partial class PeeringDetails
 {
     /// <summary>The UUID of the peering. Each of the two clusters has its own ID for the peering.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>This cluster's name for the peer.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The time of the deletion. This field is set while the leader removes the imported data.</summary>
-    public DateTimeOffset? DeletedAt { get; init; }
+    public DateTimeOffset? DeletedAt { get; set; }
 
     /// <summary>Your own key/value pairs for the peering.</summary>
-    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>
     /// The state, which is <c>PENDING</c>, <c>ESTABLISHING</c>, <c>ACTIVE</c>, <c>FAILING</c>, <c>DELETING</c> or
     /// <c>TERMINATED</c>.
     /// </summary>
-    public string State { get => field ?? ""; init; }
+    public PeeringState State { get; set; }
 
     /// <summary>The ID of the peering in the other cluster. Only the dialing cluster has this field.</summary>
     [JsonPropertyName("PeerID")]
-    public string PeerId { get => field ?? ""; init; }
+    public string PeerId { get => field ?? ""; set; }
 
     /// <summary>The root certificates of the peer's service mesh, which also verify the peer's servers.</summary>
-    public IReadOnlyList<string> PeerCAPems { get => field ?? []; init; }
+    public IReadOnlyList<string> PeerCAPems { get => field ?? []; set; }
 
     /// <summary>
     /// The name that the certificates of the peer's servers must have. Only the dialing cluster has this field.
     /// </summary>
-    public string PeerServerName { get => field ?? ""; init; }
+    public string PeerServerName { get => field ?? ""; set; }
 
     /// <summary>
     /// The addresses of the peer's servers or mesh gateways. Only the dialing cluster has this field.
     /// </summary>
-    public IReadOnlyList<string> PeerServerAddresses { get => field ?? []; init; }
+    public IReadOnlyList<string> PeerServerAddresses { get => field ?? []; set; }
 
     /// <summary>The state of the replication stream between the clusters. Only the leader knows this state.</summary>
-    public PeeringStreamStatus? StreamStatus { get; init; }
+    public PeeringStreamStatus? StreamStatus { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
 
     /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public ulong ModifyIndex { get; set; }
 
     /// <summary>The location of the other cluster.</summary>
-    public PeeringRemote? Remote { get; init; }
+    public PeeringRemote? Remote { get; set; }
 }
 
-/// <summary>The type of the request body of <c>POST /v1/peering/token</c>.</summary>
+/// <summary>The input of the operation "Generate a peering token".</summary>
 public sealed partial class PeeringParameters : ApiObject
 {
     /// <summary>This cluster's name for the peer. This field is required.</summary>
-    public string? PeerName { get; set; }
+    public required string PeerName { get => field ?? ""; set; }
 
     /// <summary>The peering token from the other cluster. Set this field only when you establish a peering.</summary>
     public string? PeeringToken { get; set; }
@@ -4170,7 +4106,7 @@ public sealed partial class PeeringParameters : ApiObject
     public string? Partition { get; set; }
 
     /// <summary>Your own key/value pairs for the peering.</summary>
-    public IReadOnlyDictionary<string, string>? Meta { get; set; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>
     /// The addresses that the other cluster dials instead of the servers' own addresses, for example a load balancer.
@@ -4179,20 +4115,22 @@ public sealed partial class PeeringParameters : ApiObject
     public IReadOnlyList<string>? ServerExternalAddresses { get; set; }
 }
 
-/// <summary>The type of <c>PeeringDetails.Remote</c>.</summary>
+/// <summary>The location of the other cluster. See <c>PeeringDetails.Remote</c>.</summary>
 public sealed partial class PeeringRemote
 {
     /// <summary>The admin partition of a peer that runs Consul Enterprise.</summary>
-    public string Partition { get => field ?? ""; init; }
+    public string Partition { get => field ?? ""; set; }
 
     /// <summary>The datacenter name of the peer.</summary>
-    public string Datacenter { get => field ?? ""; init; }
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>The region and zone of the peer.</summary>
-    public Locality? Locality { get; init; }
+    public Locality? Locality { get; set; }
 }
 
-/// <summary>The type of <c>ServiceConnect.PeerMeta</c>.</summary>
+/// <summary>
+/// Describes how proxies reach an instance that was imported from a cluster peer. See <c>ServiceConnect.PeerMeta</c>.
+/// </summary>
 public sealed partial class PeeringServiceMeta : ApiObject
 {
     /// <summary>The TLS server names (SNI) that lead to the imported service.</summary>
@@ -4204,66 +4142,78 @@ public sealed partial class PeeringServiceMeta : ApiObject
     public IReadOnlyList<string>? SpiffeId { get; set; }
 
     /// <summary>The protocol of the imported service, for example <c>tcp</c> or <c>http</c>.</summary>
-    public string? Protocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceProtocol Protocol { get; set; }
 }
 
-/// <summary>The type of <c>PeeringDetails.StreamStatus</c>.</summary>
+/// <summary>The state of the replication stream between the clusters. See <c>PeeringDetails.StreamStatus</c>.</summary>
 public sealed partial class PeeringStreamStatus
 {
     /// <summary>The names of the services that this cluster imports from the peer.</summary>
-    public IReadOnlyList<string> ImportedServices { get => field ?? []; init; }
+    public IReadOnlyList<string> ImportedServices { get => field ?? []; set; }
 
     /// <summary>The names of the services that this cluster exports to the peer.</summary>
-    public IReadOnlyList<string> ExportedServices { get => field ?? []; init; }
+    public IReadOnlyList<string> ExportedServices { get => field ?? []; set; }
 
     /// <summary>The time of the last heartbeat from the peer.</summary>
-    public DateTimeOffset? LastHeartbeat { get; init; }
+    public DateTimeOffset? LastHeartbeat { get; set; }
 
     /// <summary>The time at which the last heartbeat, update or error arrived from the peer.</summary>
-    public DateTimeOffset? LastReceive { get; init; }
+    public DateTimeOffset? LastReceive { get; set; }
 
     /// <summary>The time at which the last update was sent to the peer.</summary>
-    public DateTimeOffset? LastSend { get; init; }
+    public DateTimeOffset? LastSend { get; set; }
 
     /// <summary>
     /// The time since which the stream has been down or an update has been rejected. Consul does not have this field.
     /// </summary>
-    public DateTimeOffset? FailingSince { get; init; }
+    public DateTimeOffset? FailingSince { get; set; }
 
     /// <summary>
     /// The reason why the stream closed, could not be opened, or rejected an update. Consul does not have this field.
     /// </summary>
-    public string Failure { get => field ?? ""; init; }
+    public string Failure { get => field ?? ""; set; }
 }
 
 /// <summary>A response of which only <c>PeeringToken</c> is used.</summary>
 internal sealed partial class PeeringTokenReply
 {
     /// <summary>The peering token to pass to the other cluster. The token contains a secret.</summary>
-    public string PeeringToken { get => field ?? ""; init; }
+    public string PeeringToken { get => field ?? ""; set; }
 }
 
-/// <summary>The type of an item of <c>IntentionSource.Permissions</c>.</summary>
+/// <summary>One item of a collection. Rules for individual HTTP requests. See <c>Intention.Permissions</c>.</summary>
 public sealed partial class PermissionRule : ApiObject
 {
     /// <summary>
     /// What happens to a matching request, which is <c>allow</c> or <c>deny</c>. This field is required.
     /// </summary>
-    public string? Action { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required IntentionAction Action { get; set; }
 
     /// <summary>
     /// The conditions that a request must meet. All conditions that you set must hold. This field is required.
     /// </summary>
     [JsonPropertyName("HTTP")]
-    public HttpPermissionMatch? Http { get; set; }
+    public required HttpPermissionMatch Http { get; set; }
 
     /// <summary>Requires a valid JSON Web Token (JWT) in the matching requests.</summary>
     [JsonPropertyName("JWT")]
     public JwtRequirement? Jwt { get; set; }
 }
 
+/// <summary>A stored search for instances.</summary>
 public sealed partial class PreparedQuery : ApiObject
 {
+    /// <summary>The UUID of the query. The servers set this field.</summary>
+    [JsonPropertyName("ID")]
+    public string Id { get => field ?? ""; set; }
+
+    /// <summary>
+    /// An optional, unique name. For a template, this is the prefix of the names that the template matches.
+    /// </summary>
+    public string Name { get => field ?? ""; set; }
+
     /// <summary>The ID of a session. If it is set, the query is deleted when the session is invalidated.</summary>
     public string? Session { get; set; }
 
@@ -4275,6 +4225,9 @@ public sealed partial class PreparedQuery : ApiObject
 
     /// <summary>Turns the query into a template that matches many names.</summary>
     public QueryTemplateOptions? Template { get; set; }
+
+    /// <summary>Defines which service instances the query returns.</summary>
+    public required ServiceQuery Service { get; set; }
 
     /// <summary>The settings for DNS responses to the query.</summary>
     [JsonPropertyName("DNS")]
@@ -4293,23 +4246,30 @@ public sealed partial class PreparedQuery : ApiObject
 internal sealed partial class PreparedQueryExplainResponse
 {
     /// <summary>The matching query. In a template, the variables have been replaced by their values.</summary>
-    public PreparedQuery? Query { get; init; }
+    public PreparedQuery? Query { get; set; }
 }
 
+/// <summary>The instances. See <c>GET /v1/query/{query}/execute</c>.</summary>
 public sealed partial class PreparedQueryResult
 {
     /// <summary>The service that was looked up.</summary>
-    public string Service { get => field ?? ""; init; }
+    public string Service { get => field ?? ""; set; }
+
+    /// <summary>The healthy instances that the query found.</summary>
+    public IReadOnlyList<ServiceEntry> Nodes { get => field ?? []; set; }
 
     /// <summary>The settings for DNS responses to the query.</summary>
     [JsonPropertyName("DNS")]
-    public QueryDnsOptions? Dns { get; init; }
+    public QueryDnsOptions? Dns { get; set; }
+
+    /// <summary>The datacenter of the instances. The name is empty if the instances come from a cluster peer.</summary>
+    public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>The name of the cluster peer, if the instances come from a peer.</summary>
-    public string PeerName { get => field ?? ""; init; }
+    public string PeerName { get => field ?? ""; set; }
 
     /// <summary>The number of other datacenters and peers that were queried.</summary>
-    public int Failovers { get; init; }
+    public int Failovers { get; set; }
 }
 
 /// <summary>A config entry of the kind <c>proxy-defaults</c>.</summary>
@@ -4362,51 +4322,10 @@ public sealed partial class ProxyDefaultsEntry() : ConfigEntry("proxy-defaults")
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/praetor/proxies</c>.</summary>
-public sealed partial class ProxyStatus
-{
-    /// <summary>The service ID of the proxy.</summary>
-    [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
-
-    /// <summary>The name of the node on which the proxy is registered.</summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The service behind a sidecar, or the service name of a gateway. The name is empty while the registration is
-    /// unknown.
-    /// </summary>
-    public string Service { get => field ?? ""; init; }
-
-    /// <summary>The kind of the proxy, for example <c>connect-proxy</c> or <c>mesh-gateway</c>.</summary>
-    public string Kind { get => field ?? ""; init; }
-
-    /// <summary>The program and its version, such as <c>envoy 1.26.6</c>.</summary>
-    public string Build { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The state of the proxy's configuration, which is <c>disconnected</c>, <c>waiting</c>, <c>updating</c>,
-    /// <c>rejecting</c> or <c>current</c>.
-    /// </summary>
-    public string State { get => field ?? ""; init; }
-
-    /// <summary>
-    /// Messages that say what the proxy is waiting for, what it has rejected, and what its configuration lacks.
-    /// </summary>
-    public IReadOnlyList<string> Notes { get => field ?? []; init; }
-
-    /// <summary>
-    /// The ID of the key that signed the last leaf certificate that a sidecar has acknowledged. The ID is empty for
-    /// gateways.
-    /// </summary>
-    [JsonPropertyName("SigningKeyID")]
-    public string SigningKeyId { get => field ?? ""; init; }
-
-    /// <summary>The expiry time of the last leaf certificate that a sidecar has acknowledged.</summary>
-    public DateTimeOffset? ValidBefore { get; init; }
-}
-
-/// <summary>The type of an item of <c>ConnectProxyConfig.Upstreams</c>.</summary>
+/// <summary>
+/// One item of a collection. The services that the application calls through the proxy. See
+/// <c>ConnectProxyConfig.Upstreams</c>.
+/// </summary>
 public sealed partial class ProxyUpstream : ApiObject
 {
     /// <summary>
@@ -4460,17 +4379,17 @@ public sealed partial class ProxyUpstream : ApiObject
     public bool? CentrallyConfigured { get; set; }
 }
 
-/// <summary>The type of the response of <c>PUT /v1/praetor/backup-plan/recovery-key</c>.</summary>
+/// <summary>The stored key. See <c>PUT /v1/praetor/backup-plan/recovery-key</c>.</summary>
 public sealed partial class PublicRecoveryKey
 {
     /// <summary>The X25519 public key, as 64 lowercase hexadecimal digits.</summary>
-    public string PublicKey { get => field ?? ""; init; }
+    public string PublicKey { get => field ?? ""; set; }
 
     /// <summary>Identifies the key of the servers' CA. The recovery key is valid only for that CA.</summary>
-    public string CAFingerprint { get => field ?? ""; init; }
+    public string CAFingerprint { get => field ?? ""; set; }
 }
 
-/// <summary>The type of <c>PreparedQuery.Dns</c>.</summary>
+/// <summary>The settings for DNS responses to the query. See <c>PreparedQuery.Dns</c>.</summary>
 public sealed partial class QueryDnsOptions : ApiObject
 {
     /// <summary>
@@ -4480,8 +4399,17 @@ public sealed partial class QueryDnsOptions : ApiObject
     public TimeSpan? Ttl { get; set; }
 }
 
+/// <summary>
+/// Defines where the query looks if the local datacenter has no healthy instance. See <c>ServiceQuery.Failover</c>.
+/// </summary>
 public sealed partial class QueryFailover : ApiObject
 {
+    /// <summary>The number of nearest datacenters that are queried before those in <c>Datacenters</c>.</summary>
+    public int? NearestN { get; set; }
+
+    /// <summary>The datacenters to query, in order of preference.</summary>
+    public IReadOnlyList<string>? Datacenters { get; set; }
+
     /// <summary>
     /// The datacenters and cluster peers to query, in order of preference. You cannot also set <c>NearestN</c> or
     /// <c>Datacenters</c>.
@@ -4489,7 +4417,10 @@ public sealed partial class QueryFailover : ApiObject
     public IReadOnlyList<QueryFailoverTarget>? Targets { get; set; }
 }
 
-/// <summary>The type of an item of <c>QueryFailover.Targets</c>.</summary>
+/// <summary>
+/// One item of a collection. The datacenters and cluster peers to query, in order of preference. See
+/// <c>QueryFailover.Targets</c>.
+/// </summary>
 public sealed partial class QueryFailoverTarget : ApiObject
 {
     /// <summary>The name of a cluster peer. Set either <c>Peer</c> or <c>Datacenter</c>.</summary>
@@ -4499,14 +4430,16 @@ public sealed partial class QueryFailoverTarget : ApiObject
     public string? Datacenter { get; set; }
 }
 
-/// <summary>The type of an item of <c>HttpRequestMatch.QueryParam</c>.</summary>
+/// <summary>
+/// One item of a collection. Conditions on the request's query parameters. See <c>HttpRequestMatch.QueryParam</c>.
+/// </summary>
 public sealed partial class QueryParameterMatch : ApiObject
 {
     /// <summary>
     /// The name of the query parameter. Also set exactly one of <c>Present</c>, <c>Exact</c> and <c>Regex</c>. This
     /// field is required.
     /// </summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>Matches if the request has the parameter, with any value.</summary>
     public bool? Present { get; set; }
@@ -4518,7 +4451,7 @@ public sealed partial class QueryParameterMatch : ApiObject
     public string? Regex { get; set; }
 }
 
-/// <summary>The type of <c>PreparedQuery.Template</c>.</summary>
+/// <summary>Turns the query into a template that matches many names. See <c>PreparedQuery.Template</c>.</summary>
 public sealed partial class QueryTemplateOptions : ApiObject
 {
     /// <summary>The type is <c>name_prefix_match</c> for a template, and empty for an ordinary query.</summary>
@@ -4534,43 +4467,45 @@ public sealed partial class QueryTemplateOptions : ApiObject
     public bool? RemoveEmptyTags { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/operator/raft/configuration</c>.</summary>
+/// <summary>The Raft peers. See <c>GET /v1/operator/raft/configuration</c>.</summary>
 public sealed partial class RaftConfiguration
 {
     /// <summary>The servers, in the order in which they were added.</summary>
-    public IReadOnlyList<RaftServerEntry> Servers { get => field ?? []; init; }
+    public IReadOnlyList<RaftServerEntry> Servers { get => field ?? []; set; }
 
     /// <summary>This field is always 0, as in Consul 1.16.</summary>
-    public ulong Index { get; init; }
+    public ulong Index { get; set; }
 }
 
-/// <summary>The type of an item of <c>RaftConfiguration.Servers</c>.</summary>
+/// <summary>
+/// One item of a collection. The servers, in the order in which they were added. See <c>RaftConfiguration.Servers</c>.
+/// </summary>
 public sealed partial class RaftServerEntry
 {
     /// <summary>The Raft ID of the server, which is its node ID.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The node name of the server, or <c>(unknown)</c>.</summary>
-    public string Node { get => field ?? ""; init; }
+    public string Node { get => field ?? ""; set; }
 
     /// <summary>The host and port of the server's RPC address.</summary>
-    public string Address { get => field ?? ""; init; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>Whether the server is the leader.</summary>
-    public bool Leader { get; init; }
+    public bool Leader { get; set; }
 
     /// <summary>The version of the Raft protocol that the server uses.</summary>
-    public string ProtocolVersion { get => field ?? ""; init; }
+    public string ProtocolVersion { get => field ?? ""; set; }
 
     /// <summary>Whether the server votes in Raft.</summary>
-    public bool Voter { get; init; }
+    public bool Voter { get; set; }
 
     /// <summary>The last known index of the server's Raft log.</summary>
-    public ulong LastIndex { get; init; }
+    public ulong LastIndex { get; set; }
 }
 
-/// <summary>The type of <c>ServiceDefaultsEntry.RateLimits</c>.</summary>
+/// <summary>Limits the rate of requests to the service. See <c>ServiceDefaultsEntry.RateLimits</c>.</summary>
 public sealed partial class RateLimits : ApiObject
 {
     /// <summary>
@@ -4579,70 +4514,12 @@ public sealed partial class RateLimits : ApiObject
     public InstanceRateLimits? InstanceLevel { get; set; }
 }
 
-/// <summary>The type of an item of <c>ReaderList.Readers</c>.</summary>
-public sealed partial class ReaderEntry
-{
-    /// <summary>
-    /// The node name of the agent that received the read. The name is empty if the address does not identify exactly
-    /// one member.
-    /// </summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>
-    /// How the read arrived, which is <c>http</c>, <c>dns</c>, or <c>agent</c> for all clients of another agent.
-    /// </summary>
-    public string Via { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The address of the HTTP client or of the other agent. The address is empty for a Unix socket and for DNS.
-    /// </summary>
-    public string Address { get => field ?? ""; init; }
-
-    /// <summary>The start of the header <c>User-Agent</c>.</summary>
-    public string Program { get => field ?? ""; init; }
-
-    /// <summary>Whether the client read all keys that start with <c>Name</c>.</summary>
-    public bool Recursive { get; init; }
-
-    /// <summary>The key, prefix or service that the client read.</summary>
-    public string Name { get => field ?? ""; init; }
-
-    /// <summary>The time of the client's last read.</summary>
-    public DateTimeOffset? Time { get; init; }
-
-    /// <summary>Whether the read was a blocking query or a subscription.</summary>
-    public bool Blocking { get; init; }
-}
-
-/// <summary>The type of the response of <c>GET /v1/praetor/readers</c>.</summary>
-public sealed partial class ReaderList
-{
-    /// <summary>The value is false if a read may be missing from the list.</summary>
-    public bool Complete { get; init; }
-
-    /// <summary>The last read of each client, starting with the most recent read.</summary>
-    public IReadOnlyList<ReaderEntry> Readers { get => field ?? []; init; }
-}
-
-/// <summary>The type of an item of <c>OverloadReport.Rejected</c>.</summary>
-public sealed partial class RejectedRequests
-{
-    /// <summary>
-    /// <c>size_limit</c>, <c>proxy_size</c>, <c>state_quota</c>, <c>queue_timeout</c>, <c>request_memory</c> or
-    /// <c>memory_pressure</c>.
-    /// </summary>
-    public string Reason { get => field ?? ""; init; }
-
-    /// <summary>The number of requests.</summary>
-    public long Count { get; init; }
-}
-
-/// <summary>The type of <c>JwtKeySet.Remote</c>.</summary>
+/// <summary>Keys that the proxy downloads from a URL. See <c>JwtKeySet.Remote</c>.</summary>
 public sealed partial class RemoteKeySet : ApiObject
 {
     /// <summary>The URL of the JSON Web Key Set. This field is required.</summary>
     [JsonPropertyName("URI")]
-    public string? Uri { get; set; }
+    public required string Uri { get => field ?? ""; set; }
 
     /// <summary>The timeout for downloading the keys, in milliseconds.</summary>
     public int? RequestTimeoutMs { get; set; }
@@ -4670,7 +4547,10 @@ public sealed partial class RemoteKeySet : ApiObject
     public KeySetCluster? JwksCluster { get; set; }
 }
 
-/// <summary>The type of <c>MeshIncomingHttp.RequestNormalization</c>.</summary>
+/// <summary>
+/// Defines how a proxy normalizes a request before it evaluates intentions. See
+/// <c>MeshIncomingHttp.RequestNormalization</c>.
+/// </summary>
 public sealed partial class RequestNormalization : ApiObject
 {
     /// <summary>
@@ -4696,7 +4576,9 @@ public sealed partial class RequestNormalization : ApiObject
     public string? HeadersWithUnderscoresAction { get; set; }
 }
 
-/// <summary>The type of an item of <c>RequiredJwtProvider.VerifyClaims</c>.</summary>
+/// <summary>
+/// One item of a collection. The claims that the token must have. See <c>RequiredJwtProvider.VerifyClaims</c>.
+/// </summary>
 public sealed partial class RequiredClaim : ApiObject
 {
     /// <summary>
@@ -4709,27 +4591,30 @@ public sealed partial class RequiredClaim : ApiObject
     public string? Value { get; set; }
 }
 
-/// <summary>The type of an item of <c>JwtRequirement.Providers</c>.</summary>
+/// <summary>One item of a collection. The accepted providers. See <c>JwtRequirement.Providers</c>.</summary>
 public sealed partial class RequiredJwtProvider : ApiObject
 {
     /// <summary>The name of a <c>jwt-provider</c> config entry. This field is required.</summary>
-    public string Name { get => field ?? ""; set; }
+    public required string Name { get => field ?? ""; set; }
 
     /// <summary>The claims that the token must have.</summary>
     public IReadOnlyList<RequiredClaim>? VerifyClaims { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/exported-services</c>.</summary>
+/// <summary>One item of a collection. The services and their consumers. See <c>GET /v1/exported-services</c>.</summary>
 public sealed partial class ResolvedExportedService
 {
     /// <summary>The name of the exported service.</summary>
-    public string Service { get => field ?? ""; init; }
+    public string Service { get => field ?? ""; set; }
 
     /// <summary>The clusters to which the service is exported.</summary>
-    public ServiceConsumers? Consumers { get; init; }
+    public ServiceConsumers? Consumers { get; set; }
 }
 
-/// <summary>The type of an item of <c>ServiceResolverEntry.Failover</c>.</summary>
+/// <summary>
+/// One item of a collection. Defines where traffic goes if no instance is healthy. See
+/// <c>ServiceResolverEntry.Failover</c>.
+/// </summary>
 public sealed partial class ResolverFailover : ApiObject
 {
     /// <summary>The service to fail over to. The default is the same service.</summary>
@@ -4760,7 +4645,10 @@ public sealed partial class ResolverFailover : ApiObject
     public string? SamenessGroup { get; set; }
 }
 
-/// <summary>The type of <c>ServiceResolverEntry.Redirect</c>.</summary>
+/// <summary>
+/// Sends all traffic for this service to another service, datacenter or cluster peer. See
+/// <c>ServiceResolverEntry.Redirect</c>.
+/// </summary>
 public sealed partial class ResolverRedirect : ApiObject
 {
     /// <summary>The service to redirect to. The default is the same service.</summary>
@@ -4791,7 +4679,7 @@ public sealed partial class ResolverRedirect : ApiObject
     public string? SamenessGroup { get; set; }
 }
 
-/// <summary>The type of <c>HttpFilters.RetryFilter</c>.</summary>
+/// <summary>Defines when the gateway retries a failed request. See <c>HttpFilters.RetryFilter</c>.</summary>
 public sealed partial class RetryFilter : ApiObject
 {
     /// <summary>How many times the proxy retries a request that meets a retry condition.</summary>
@@ -4811,7 +4699,7 @@ public sealed partial class RetryFilter : ApiObject
     public bool? RetryOnConnectFailure { get; set; }
 }
 
-/// <summary>The type of <c>LoadBalancer.RingHashConfig</c>.</summary>
+/// <summary>The settings of the <c>ring_hash</c> policy. See <c>LoadBalancer.RingHashConfig</c>.</summary>
 public sealed partial class RingHashConfig : ApiObject
 {
     /// <summary>The minimum number of entries in the hash ring. The default is chosen by the proxy.</summary>
@@ -4821,7 +4709,9 @@ public sealed partial class RingHashConfig : ApiObject
     public ulong? MaximumRingSize { get; set; }
 }
 
-/// <summary>The type of an item of <c>InstanceRateLimits.Routes</c>.</summary>
+/// <summary>
+/// One item of a collection. Separate limits for certain paths. See <c>InstanceRateLimits.Routes</c>.
+/// </summary>
 public sealed partial class RouteRateLimits : ApiObject
 {
     /// <summary>
@@ -4838,7 +4728,8 @@ public sealed partial class RouteRateLimits : ApiObject
     /// <summary>
     /// The average number of matching requests per second that one instance accepts. This field is required.
     /// </summary>
-    public int? RequestsPerSecond { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required int RequestsPerSecond { get; set; }
 
     /// <summary>
     /// The number of requests that may arrive at once. It must not be less than the rate. The default is
@@ -4860,13 +4751,15 @@ public sealed partial class SamenessGroupEntry() : ConfigEntry("sameness-group")
     public bool? IncludeLocal { get; set; }
 
     /// <summary>The clusters of the group, in order of preference. This field is required.</summary>
-    public IReadOnlyList<SamenessGroupMember>? Members { get; set; }
+    public required IReadOnlyList<SamenessGroupMember> Members { get => field ?? []; set; }
 
     /// <summary>A hash of the config entry's content. The servers set this field.</summary>
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>SamenessGroupEntry.Members</c>.</summary>
+/// <summary>
+/// One item of a collection. The clusters of the group, in order of preference. See <c>SamenessGroupEntry.Members</c>.
+/// </summary>
 public sealed partial class SamenessGroupMember : ApiObject
 {
     /// <summary>
@@ -4878,7 +4771,9 @@ public sealed partial class SamenessGroupMember : ApiObject
     public string? Peer { get; set; }
 }
 
-/// <summary>The type of <c>IngressTls.Sds</c>.</summary>
+/// <summary>
+/// A certificate that Envoy fetches from your own secret discovery service (SDS). See <c>IngressTls.Sds</c>.
+/// </summary>
 public sealed partial class SdsCertificate : ApiObject
 {
     /// <summary>
@@ -4891,85 +4786,67 @@ public sealed partial class SdsCertificate : ApiObject
     public string? CertResource { get; set; }
 }
 
-/// <summary>The type of an item of <c>AutopilotHealth.Servers</c>.</summary>
+/// <summary>One item of a collection. The health of each server. See <c>AutopilotHealth.Servers</c>.</summary>
 public sealed partial class ServerHealth
 {
     /// <summary>The Raft ID of the server.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The node name of the server.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The host and port of the server's RPC address.</summary>
-    public string Address { get => field ?? ""; init; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>
     /// The server's gossip state, which is <c>alive</c>, <c>leaving</c>, <c>left</c>, <c>failed</c> or <c>none</c>.
     /// </summary>
-    public string SerfStatus { get => field ?? ""; init; }
+    public string SerfStatus { get => field ?? ""; set; }
 
     /// <summary>The Consul version that the server reports.</summary>
-    public string Version { get => field ?? ""; init; }
+    public string Version { get => field ?? ""; set; }
 
     /// <summary>Whether the server is the leader.</summary>
-    public bool Leader { get; init; }
+    public bool Leader { get; set; }
 
     /// <summary>The time since the server's last contact with the leader.</summary>
-    public TimeSpan? LastContact { get; init; }
+    public TimeSpan? LastContact { get; set; }
 
     /// <summary>The last Raft term that the server has reported.</summary>
-    public ulong LastTerm { get; init; }
+    public ulong LastTerm { get; set; }
 
     /// <summary>The last known index of the server's Raft log.</summary>
-    public ulong LastIndex { get; init; }
+    public ulong LastIndex { get; set; }
 
     /// <summary>Whether autopilot considers the server healthy.</summary>
-    public bool Healthy { get; init; }
+    public bool Healthy { get; set; }
 
     /// <summary>Whether the server votes in Raft.</summary>
-    public bool Voter { get; init; }
+    public bool Voter { get; set; }
 
     /// <summary>The time at which <c>Healthy</c> last changed.</summary>
-    public DateTimeOffset? StableSince { get; init; }
+    public DateTimeOffset? StableSince { get; set; }
 }
 
-/// <summary>The type of an item of <c>StateComparison.Servers</c>.</summary>
-public sealed partial class ServerState
-{
-    /// <summary>The Raft ID of the server, which is its node ID.</summary>
-    [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
-
-    /// <summary>The node name of the server, or <c>(unknown)</c>.</summary>
-    public string Node { get => field ?? ""; init; }
-
-    /// <summary>The host and port of the server's RPC address.</summary>
-    public string Address { get => field ?? ""; init; }
-
-    /// <summary>
-    /// The SHA-256 hash of the server's whole state, in hexadecimal. The hash is empty if the server did not respond.
-    /// </summary>
-    public string Hash { get => field ?? ""; init; }
-
-    /// <summary>The hash of each table. The keys are the record types that <c>snapshot inspect</c> prints.</summary>
-    public IReadOnlyDictionary<string, string> Tables { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
-
-    /// <summary>The reason why the server returned no hash.</summary>
-    public string Error { get => field ?? ""; init; }
-}
-
-/// <summary>The type of an item of <c>ServiceInstance.TaggedAddresses</c>.</summary>
+/// <summary>
+/// One item of a collection. Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>. See
+/// <c>ServiceInstance.TaggedAddresses</c>.
+/// </summary>
 public sealed partial class ServiceAddress : ApiObject
 {
     /// <summary>An IP address or a DNS name.</summary>
-    public string? Address { get; set; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>The port that belongs to the address.</summary>
-    public int? Port { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Port { get; set; }
 }
 
-/// <summary>The type of an item of <c>SessionDefinition.ServiceChecks</c>.</summary>
+/// <summary>
+/// One item of a collection. The service checks that invalidate the session when they become critical. See
+/// <c>SessionDefinition.ServiceChecks</c>.
+/// </summary>
 public sealed partial class ServiceCheck : ApiObject
 {
     /// <summary>The ID of the health check.</summary>
@@ -4980,7 +4857,7 @@ public sealed partial class ServiceCheck : ApiObject
     public string? Namespace { get; set; }
 }
 
-/// <summary>The type of <c>ServiceInstance.Connect</c>.</summary>
+/// <summary>Defines how the instance takes part in the service mesh. See <c>ServiceInstance.Connect</c>.</summary>
 public sealed partial class ServiceConnect : ApiObject
 {
     /// <summary>
@@ -4998,7 +4875,9 @@ public sealed partial class ServiceConnect : ApiObject
     public PeeringServiceMeta? PeerMeta { get; set; }
 }
 
-/// <summary>The type of an item of <c>ExportedService.Consumers</c>.</summary>
+/// <summary>
+/// One item of a collection. The clusters to which the service is exported. See <c>ExportedService.Consumers</c>.
+/// </summary>
 public sealed partial class ServiceConsumer : ApiObject
 {
     /// <summary>
@@ -5015,11 +4894,11 @@ public sealed partial class ServiceConsumer : ApiObject
     public string? SamenessGroup { get; set; }
 }
 
-/// <summary>The type of <c>ResolvedExportedService.Consumers</c>.</summary>
+/// <summary>The clusters to which the service is exported. See <c>ResolvedExportedService.Consumers</c>.</summary>
 public sealed partial class ServiceConsumers
 {
     /// <summary>The names of the cluster peers.</summary>
-    public IReadOnlyList<string> Peers { get => field ?? []; init; }
+    public IReadOnlyList<string> Peers { get => field ?? []; set; }
 }
 
 /// <summary>A config entry of the kind <c>service-defaults</c>.</summary>
@@ -5029,7 +4908,8 @@ public sealed partial class ServiceDefaultsEntry() : ConfigEntry("service-defaul
     /// The protocol of the service, which is <c>tcp</c>, <c>http</c>, <c>http2</c> or <c>grpc</c>. Routers, splitters
     /// and HTTP rules in intentions do not work with <c>tcp</c>. The default is <c>tcp</c>.
     /// </summary>
-    public string? Protocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceProtocol Protocol { get; set; }
 
     /// <summary>
     /// With <c>direct</c>, the application connects to the local ports of its upstreams. With <c>transparent</c>,
@@ -5109,18 +4989,30 @@ public sealed partial class ServiceDefaultsEntry() : ConfigEntry("service-defaul
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>ServiceDefaultsEntry.Destination</c>.</summary>
+/// <summary>
+/// The addresses of an external service that transparent proxies reach through a terminating gateway. See
+/// <c>ServiceDefaultsEntry.Destination</c>.
+/// </summary>
 public sealed partial class ServiceDestination : ApiObject
 {
     /// <summary>The IP addresses and host names of the external service. This field is required.</summary>
-    public IReadOnlyList<string>? Addresses { get; set; }
+    public required IReadOnlyList<string> Addresses { get => field ?? []; set; }
 
     /// <summary>The port of the external service, from 1 to 65535. This field is required.</summary>
-    public int? Port { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public required int Port { get; set; }
 }
 
 public sealed partial class ServiceEntry
 {
+    /// <summary>The node on which the instance runs.</summary>
+    public required CatalogNode Node { get; set; }
+
+    /// <summary>The registration of the service instance.</summary>
+    public required ServiceInstance Service { get; set; }
+
+    /// <summary>The health checks of the node and of the instance.</summary>
+    public IReadOnlyList<CheckResult> Checks { get => field ?? []; set; }
 }
 
 public sealed partial class ServiceInstance : ApiObject
@@ -5129,53 +5021,79 @@ public sealed partial class ServiceInstance : ApiObject
     /// The kind is empty for an ordinary service. The other kinds are <c>connect-proxy</c>, <c>mesh-gateway</c>,
     /// <c>terminating-gateway</c>, <c>ingress-gateway</c> and <c>api-gateway</c>.
     /// </summary>
-    public string? Kind { get; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceKind Kind { get; set; }
+
+    /// <summary>The ID of the service instance, which is unique on its node.</summary>
+    [JsonPropertyName("ID")]
+    public string Id { get => field ?? ""; set; }
+
+    /// <summary>The name of the service, which all of its instances share.</summary>
+    [JsonPropertyName("Service")]
+    public required string Name { get => field ?? ""; set; }
+
+    /// <summary>The instance's tags, which queries can filter by.</summary>
+    public IReadOnlyList<string> Tags { get => field ?? []; set; }
+
+    /// <summary>The address of the instance. If the address is empty, use the node's address.</summary>
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
-    public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
+    public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; set; }
+
+    /// <summary>The instance's metadata, as key/value pairs that queries can filter by.</summary>
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
+
+    /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Port { get; set; }
 
     /// <summary>
     /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
     /// the default port.
     /// </summary>
-    public IReadOnlyList<NamedPort>? Ports { get; init; }
+    public IReadOnlyList<NamedPort>? Ports { get; set; }
 
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
-    public string? SocketPath { get; init; }
+    public string? SocketPath { get; set; }
 
     /// <summary>The weights of the instance for load balancing, for example in DNS SRV records.</summary>
-    public ServiceWeights? Weights { get; init; }
+    public ServiceWeights? Weights { get; set; }
 
     /// <summary>
     /// Whether the agent keeps changes that other clients make to the instance's tags in the catalog.
     /// </summary>
-    public bool? EnableTagOverride { get; init; }
+    public bool? EnableTagOverride { get; set; }
 
     /// <summary>The region and zone in which the instance runs.</summary>
-    public Locality? Locality { get; init; }
+    public Locality? Locality { get; set; }
 
     /// <summary>The proxy settings, if the instance is a sidecar proxy or a gateway.</summary>
-    public ConnectProxyConfig? Proxy { get; init; }
+    public ConnectProxyConfig? Proxy { get; set; }
 
     /// <summary>Defines how the instance takes part in the service mesh.</summary>
-    public ServiceConnect? Connect { get; init; }
+    public ServiceConnect? Connect { get; set; }
 
     /// <summary>
     /// The cluster peer from which the object was imported. The name is empty for an object of the local cluster.
     /// </summary>
-    public string? PeerName { get; init; }
+    public string? PeerName { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ulong CreateIndex { get; init; }
+    public ulong CreateIndex { get; set; }
+
+    /// <summary>The Raft index at which the object was last changed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ulong ModifyIndex { get; set; }
 
     /// <summary>
     /// A hash of the registration, for blocking queries. Only the response for a single instance has this field.
     /// </summary>
-    public string? ContentHash { get; init; }
+    public string? ContentHash { get; set; }
 
     /// <summary>The datacenter of the agent.</summary>
-    public string? Datacenter { get; init; }
+    public string? Datacenter { get; set; }
 }
 
 /// <summary>A config entry of the kind <c>service-intentions</c>.</summary>
@@ -5185,7 +5103,7 @@ public sealed partial class ServiceIntentionsEntry() : ConfigEntry("service-inte
     /// The intentions, with one item for each source service. The servers sort the list by precedence, and the first
     /// matching source decides. This field is required.
     /// </summary>
-    public IReadOnlyList<IntentionSource>? Sources { get; set; }
+    public required IReadOnlyList<IntentionSource> Sources { get => field ?? []; set; }
 
     /// <summary>Requires a valid JSON Web Token (JWT) in each request to the destination.</summary>
     [JsonPropertyName("JWT")]
@@ -5195,12 +5113,24 @@ public sealed partial class ServiceIntentionsEntry() : ConfigEntry("service-inte
     public ulong? Hash { get; set; }
 }
 
+/// <summary>Defines which service instances the query returns. See <c>PreparedQuery.Service</c>.</summary>
 public sealed partial class ServiceQuery : ApiObject
 {
+    /// <summary>The name of the service to look up. This field is required.</summary>
+    public required string Service { get => field ?? ""; set; }
+
     /// <summary>
     /// The name of a sameness group. The result comes from the first member that has a healthy instance.
     /// </summary>
     public string? SamenessGroup { get; set; }
+
+    /// <summary>Defines where the query looks if the local datacenter has no healthy instance.</summary>
+    public QueryFailover? Failover { get; set; }
+
+    /// <summary>
+    /// Whether instances in the <c>warning</c> state are omitted. Critical instances are always omitted.
+    /// </summary>
+    public bool? OnlyPassing { get; set; }
 
     /// <summary>The IDs of checks whose state the query ignores.</summary>
     [JsonPropertyName("IgnoreCheckIDs")]
@@ -5211,6 +5141,9 @@ public sealed partial class ServiceQuery : ApiObject
     /// means the node with the client's address. The default is a random order.
     /// </summary>
     public string? Near { get; set; }
+
+    /// <summary>The tags that an instance must have. A tag that starts with <c>!</c> must be absent.</summary>
+    public IReadOnlyList<string> Tags { get => field ?? []; set; }
 
     /// <summary>Metadata that the node must have.</summary>
     public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
@@ -5225,52 +5158,82 @@ public sealed partial class ServiceQuery : ApiObject
     public string? Peer { get; set; }
 }
 
-/// <summary>The type of an item of <c>TcpRouteEntry.Services</c>.</summary>
+/// <summary>
+/// One item of a collection. The service that receives the connections. See <c>TcpRouteEntry.Services</c>.
+/// </summary>
 public sealed partial class ServiceReference : ApiObject
 {
     /// <summary>The name of the service.</summary>
     public string Name { get => field ?? ""; set; }
 }
 
+/// <summary>An instance to register with an agent.</summary>
 public sealed partial class ServiceRegistration : ApiObject
 {
     /// <summary>
     /// The kind is empty for an ordinary service. The other kinds are <c>connect-proxy</c>, <c>mesh-gateway</c>,
     /// <c>terminating-gateway</c>, <c>ingress-gateway</c> and <c>api-gateway</c>.
     /// </summary>
-    public string? Kind { get; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceKind Kind { get; set; }
+
+    /// <summary>The ID of the instance, which must be unique on the node. The default is the service's name.</summary>
+    [JsonPropertyName("ID")]
+    public string Id { get => field ?? ""; set; }
+
+    /// <summary>The name of the service. The name is required, except in <c>SidecarService</c>.</summary>
+    public required string Name { get => field ?? ""; set; }
+
+    /// <summary>The instance's tags, which queries can filter by.</summary>
+    public IReadOnlyList<string> Tags { get => field ?? []; set; }
+
+    /// <summary>The address of the instance. If the address is empty, use the node's address.</summary>
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
-    public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
+    public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; set; }
+
+    /// <summary>The instance's metadata, as key/value pairs that queries can filter by.</summary>
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
+
+    /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Port { get; set; }
 
     /// <summary>
     /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
     /// the default port.
     /// </summary>
-    public IReadOnlyList<NamedPort>? Ports { get; init; }
+    public IReadOnlyList<NamedPort>? Ports { get; set; }
 
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
-    public string? SocketPath { get; init; }
+    public string? SocketPath { get; set; }
+
+    /// <summary>Several health checks for the instance.</summary>
+    public IReadOnlyList<CheckDefinition>? Checks { get; set; }
 
     /// <summary>The weights of the instance for load balancing, for example in DNS SRV records.</summary>
-    public ServiceWeights? Weights { get; init; }
+    public ServiceWeights? Weights { get; set; }
 
     /// <summary>
     /// The ACL token with which the agent writes the registration to the catalog. The default is the token of the
     /// request.
     /// </summary>
-    public string? Token { get; init; }
+    public string? Token { get; set; }
 
     /// <summary>
     /// Whether the agent keeps changes that other clients make to the instance's tags in the catalog.
     /// </summary>
-    public bool? EnableTagOverride { get; init; }
+    public bool? EnableTagOverride { get; set; }
 
     /// <summary>The region and zone in which the instance runs.</summary>
-    public Locality? Locality { get; init; }
+    public Locality? Locality { get; set; }
 
     /// <summary>The proxy settings, if the instance is a sidecar proxy or a gateway.</summary>
-    public ConnectProxyConfig? Proxy { get; init; }
+    public ConnectProxyConfig? Proxy { get; set; }
+
+    /// <summary>Defines how the instance takes part in the service mesh.</summary>
+    public ServiceConnect? Connect { get; set; }
 }
 
 /// <summary>A config entry of the kind <c>service-resolver</c>.</summary>
@@ -5316,7 +5279,9 @@ public sealed partial class ServiceResolverEntry() : ConfigEntry("service-resolv
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>ServiceRouterEntry.Routes</c>.</summary>
+/// <summary>
+/// One item of a collection. The routes in the order of evaluation. See <c>ServiceRouterEntry.Routes</c>.
+/// </summary>
 public sealed partial class ServiceRoute : ApiObject
 {
     /// <summary>Selects the requests to which the route applies. The default is every request.</summary>
@@ -5328,7 +5293,9 @@ public sealed partial class ServiceRoute : ApiObject
     public ServiceRouteDestination? Destination { get; set; }
 }
 
-/// <summary>The type of <c>ServiceRoute.Destination</c>.</summary>
+/// <summary>
+/// Defines where the requests go, and their timeouts and retries. See <c>ServiceRoute.Destination</c>.
+/// </summary>
 public sealed partial class ServiceRouteDestination : ApiObject
 {
     /// <summary>
@@ -5385,7 +5352,7 @@ public sealed partial class ServiceRouteDestination : ApiObject
     public HeaderChanges? ResponseHeaders { get; set; }
 }
 
-/// <summary>The type of <c>ServiceRoute.Match</c>.</summary>
+/// <summary>Selects the requests to which the route applies. See <c>ServiceRoute.Match</c>.</summary>
 public sealed partial class ServiceRouteMatch : ApiObject
 {
     /// <summary>The conditions that a request must meet. All conditions that you set must hold.</summary>
@@ -5406,38 +5373,10 @@ public sealed partial class ServiceRouterEntry() : ConfigEntry("service-router")
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>CatalogSummary.Services</c>.</summary>
-public sealed partial class ServiceRow
-{
-    /// <summary>The name of the service.</summary>
-    public string Name { get => field ?? ""; init; }
-
-    /// <summary>The name of the service behind these instances if they are sidecar proxies; otherwise empty.</summary>
-    public string SidecarOf { get => field ?? ""; init; }
-
-    /// <summary>The number of the service's instances in each state.</summary>
-    public StateCounts? Instances { get; init; }
-
-    /// <summary>
-    /// The check that explains the state of the least healthy instance, with up to 512 characters of output. There is
-    /// no cause if all checks pass.
-    /// </summary>
-    public CheckResult? Cause { get; init; }
-
-    /// <summary>Up to 32 tags of the instances.</summary>
-    public IReadOnlyList<string> Tags { get => field ?? []; init; }
-
-    /// <summary>The service kinds of the instances, for example <c>connect-proxy</c>.</summary>
-    public IReadOnlyList<string> Kinds { get => field ?? []; init; }
-
-    /// <summary>Up to 32 values of the instances' <c>external-source</c> metadata.</summary>
-    public IReadOnlyList<string> Sources { get => field ?? []; init; }
-
-    /// <summary>Up to 32 metadata pairs that all instances share, as <c>key=value</c>.</summary>
-    public IReadOnlyList<string> Meta { get => field ?? []; init; }
-}
-
-/// <summary>The type of an item of <c>ServiceSplitterEntry.Splits</c>.</summary>
+/// <summary>
+/// One item of a collection. The destinations, each with its percentage of the requests. See
+/// <c>ServiceSplitterEntry.Splits</c>.
+/// </summary>
 public sealed partial class ServiceSplit : ApiObject
 {
     /// <summary>
@@ -5472,13 +5411,15 @@ public sealed partial class ServiceSplit : ApiObject
 public sealed partial class ServiceSplitterEntry() : ConfigEntry("service-splitter")
 {
     /// <summary>The destinations, each with its percentage of the requests. This field is required.</summary>
-    public IReadOnlyList<ServiceSplit>? Splits { get; set; }
+    public required IReadOnlyList<ServiceSplit> Splits { get => field ?? []; set; }
 
     /// <summary>A hash of the config entry's content. The servers set this field.</summary>
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of an item of <c>ServiceResolverEntry.Subsets</c>.</summary>
+/// <summary>
+/// One item of a collection. Named groups of the service's instances. See <c>ServiceResolverEntry.Subsets</c>.
+/// </summary>
 public sealed partial class ServiceSubset : ApiObject
 {
     /// <summary>
@@ -5491,28 +5432,30 @@ public sealed partial class ServiceSubset : ApiObject
     public bool? OnlyPassing { get; set; }
 }
 
-/// <summary>The type of an item of the response of <c>GET /v1/operator/usage</c>.</summary>
+/// <summary>One item of a collection. The counts. See <c>GET /v1/operator/usage</c>.</summary>
 public sealed partial class ServiceUsage
 {
     /// <summary>The number of distinct service names.</summary>
-    public int Services { get; init; }
+    public int Services { get; set; }
 
     /// <summary>The number of service instances.</summary>
-    public int ServiceInstances { get; init; }
+    public int ServiceInstances { get; set; }
 
     /// <summary>
     /// The number of instances in the service mesh, for each kind of proxy or gateway and for <c>connect-native</c>.
     /// </summary>
-    public IReadOnlyDictionary<string, int> ConnectServiceInstances { get => field ?? ReadOnlyDictionary<string, int>.Empty; init; }
+    public IReadOnlyDictionary<string, int> ConnectServiceInstances { get => field ?? ReadOnlyDictionary<string, int>.Empty; set; }
 
     /// <summary>The number of instances without proxies, gateways and the <c>consul</c> service.</summary>
-    public int BillableServiceInstances { get; init; }
+    public int BillableServiceInstances { get; set; }
 
     /// <summary>The number of nodes in the catalog.</summary>
-    public int Nodes { get; init; }
+    public int Nodes { get; set; }
 }
 
-/// <summary>The type of <c>ServiceInstance.Weights</c>.</summary>
+/// <summary>
+/// The weights of the instance for load balancing, for example in DNS SRV records. See <c>ServiceInstance.Weights</c>.
+/// </summary>
 public sealed partial class ServiceWeights : ApiObject
 {
     /// <summary>The weight while all checks pass, from 1 to 65535.</summary>
@@ -5522,57 +5465,108 @@ public sealed partial class ServiceWeights : ApiObject
     public int? Warning { get; set; }
 }
 
+/// <summary>A session to create.</summary>
 public sealed partial class SessionDefinition : ApiObject
 {
+    /// <summary>Your own name for the session.</summary>
+    public string Name { get => field ?? ""; set; }
+
     /// <summary>The node that the session belongs to. The default is the agent's node.</summary>
-    public string? Node { get; init; }
+    public string Node { get => field ?? ""; set; }
 
-    /// <summary>The service checks that invalidate the session when they become critical.</summary>
-    public IReadOnlyList<ServiceCheck>? ServiceChecks { get; init; }
-}
-
-public sealed partial class SessionEntry
-{
     /// <summary>
     /// How long the session's locks cannot be acquired after the session is invalidated, up to <c>60s</c>. In a
     /// request, a number below 1000 means seconds. The default is <c>15s</c>.
     /// </summary>
-    public TimeSpan? LockDelay { get; init; }
+    public TimeSpan? LockDelay { get; set; }
 
     /// <summary>
     /// What happens to the locked keys when the session is invalidated, which is <c>release</c> or <c>delete</c>. The
     /// default is <c>release</c>.
     /// </summary>
-    public string Behavior { get => field ?? ""; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public SessionBehavior Behavior { get; set; }
 
     /// <summary>
     /// The time to live, from <c>10s</c> to <c>24h</c>. A session that is not renewed expires after twice this time.
     /// Without a TTL, the session does not expire.
     /// </summary>
     [JsonPropertyName("TTL")]
-    public TimeSpan? Ttl { get; init; }
+    public TimeSpan? Ttl { get; set; }
+
+    /// <summary>
+    /// The IDs of node checks that invalidate the session when they become critical. The default is
+    /// <c>["serfHealth"]</c>.
+    /// </summary>
+    public IReadOnlyList<string>? NodeChecks { get; set; }
 
     /// <summary>The service checks that invalidate the session when they become critical.</summary>
-    public IReadOnlyList<ServiceCheck> ServiceChecks { get => field ?? []; init; }
-
-    /// <summary>The old name of <c>NodeChecks</c>. An empty list also clears <c>NodeChecks</c>.</summary>
-    public IReadOnlyList<string> Checks { get => field ?? []; init; }
-
-    /// <summary>The Raft index at which the object was created.</summary>
-    public ulong CreateIndex { get; init; }
-
-    /// <summary>The Raft index at which the object was last changed.</summary>
-    public ulong ModifyIndex { get; init; }
+    public IReadOnlyList<ServiceCheck>? ServiceChecks { get; set; }
 }
 
-/// <summary>The type of <c>ServiceConnect.SidecarService</c>.</summary>
+/// <summary>
+/// One item of a collection. A list with one session. The list is empty if the session does not exist or the token may
+/// not read it. See <c>GET /v1/session/info/{id}</c>.
+/// </summary>
+public sealed partial class SessionEntry
+{
+    /// <summary>A UUID that the leader chooses when it creates the session.</summary>
+    [JsonPropertyName("ID")]
+    public string Id { get => field ?? ""; set; }
+
+    /// <summary>Your own name for the session.</summary>
+    public string Name { get => field ?? ""; set; }
+
+    /// <summary>The node that the session belongs to. The default is the agent's node.</summary>
+    public string Node { get => field ?? ""; set; }
+
+    /// <summary>
+    /// How long the session's locks cannot be acquired after the session is invalidated, up to <c>60s</c>. In a
+    /// request, a number below 1000 means seconds. The default is <c>15s</c>.
+    /// </summary>
+    public TimeSpan? LockDelay { get; set; }
+
+    /// <summary>
+    /// What happens to the locked keys when the session is invalidated, which is <c>release</c> or <c>delete</c>. The
+    /// default is <c>release</c>.
+    /// </summary>
+    public SessionBehavior Behavior { get; set; }
+
+    /// <summary>
+    /// The time to live, from <c>10s</c> to <c>24h</c>. A session that is not renewed expires after twice this time.
+    /// Without a TTL, the session does not expire.
+    /// </summary>
+    [JsonPropertyName("TTL")]
+    public TimeSpan? Ttl { get; set; }
+
+    /// <summary>
+    /// The IDs of node checks that invalidate the session when they become critical. The default is
+    /// <c>["serfHealth"]</c>.
+    /// </summary>
+    public IReadOnlyList<string> NodeChecks { get => field ?? []; set; }
+
+    /// <summary>The service checks that invalidate the session when they become critical.</summary>
+    public IReadOnlyList<ServiceCheck> ServiceChecks { get => field ?? []; set; }
+
+    /// <summary>The old name of <c>NodeChecks</c>. An empty list also clears <c>NodeChecks</c>.</summary>
+    public IReadOnlyList<string> Checks { get => field ?? []; set; }
+
+    /// <summary>The Raft index at which the object was created.</summary>
+    public ulong CreateIndex { get; set; }
+
+    /// <summary>The Raft index at which the object was last changed.</summary>
+    public ulong ModifyIndex { get; set; }
+}
+
+/// <summary>A sidecar proxy to register together with the service. See <c>ServiceConnect.SidecarService</c>.</summary>
 public sealed partial class SidecarRegistration : ApiObject
 {
     /// <summary>
     /// The kind is empty for an ordinary service. The other kinds are <c>connect-proxy</c>, <c>mesh-gateway</c>,
     /// <c>terminating-gateway</c>, <c>ingress-gateway</c> and <c>api-gateway</c>.
     /// </summary>
-    public string? Kind { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceKind Kind { get; set; }
 
     /// <summary>The ID of the instance, which must be unique on the node. The default is the service's name.</summary>
     [JsonPropertyName("ID")]
@@ -5582,19 +5576,20 @@ public sealed partial class SidecarRegistration : ApiObject
     public string Name { get => field ?? ""; set; }
 
     /// <summary>The instance's tags, which queries can filter by.</summary>
-    public IReadOnlyList<string>? Tags { get; set; }
+    public IReadOnlyList<string> Tags { get => field ?? []; set; }
 
     /// <summary>The address of the instance. If the address is empty, use the node's address.</summary>
-    public string? Address { get; set; }
+    public string Address { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
     public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; set; }
 
     /// <summary>The instance's metadata, as key/value pairs that queries can filter by.</summary>
-    public IReadOnlyDictionary<string, string>? Meta { get; set; }
+    public IReadOnlyDictionary<string, string> Meta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
-    public int? Port { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Port { get; set; }
 
     /// <summary>
     /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
@@ -5632,75 +5627,6 @@ public sealed partial class SidecarRegistration : ApiObject
     public ServiceConnect? Connect { get; set; }
 }
 
-/// <summary>The type of the response of <c>PUT /v1/praetor/state-hash</c>.</summary>
-public sealed partial class StateComparison
-{
-    /// <summary>The index of the log entry after which the states were hashed.</summary>
-    public ulong Index { get; init; }
-
-    /// <summary>The servers, in the order of the Raft configuration.</summary>
-    public IReadOnlyList<ServerState> Servers { get => field ?? []; init; }
-}
-
-/// <summary>The type of <c>CatalogSummary.ServiceCounts</c>.</summary>
-public sealed partial class StateCounts
-{
-    /// <summary>How many are in the critical state.</summary>
-    public int Critical { get; init; }
-
-    /// <summary>How many are in the warning state.</summary>
-    public int Warning { get; init; }
-
-    /// <summary>How many are in maintenance mode.</summary>
-    public int Maintenance { get; init; }
-
-    /// <summary>How many are in the passing state.</summary>
-    public int Passing { get; init; }
-}
-
-/// <summary>The type of <c>BackupSettings.Plan</c>.</summary>
-public sealed partial class StoredBackupPlan : ApiObject
-{
-    /// <summary>
-    /// An absolute path on the servers, or <c>s3://BUCKET/PREFIX</c>. An empty location turns the backups off.
-    /// </summary>
-    public string? Location { get; set; }
-
-    /// <summary>The time between backups, such as <c>1h</c>.</summary>
-    public TimeSpan? Interval { get; set; }
-
-    /// <summary>The number of backups to keep. 0 keeps all backups.</summary>
-    public int? Retain { get; set; }
-
-    /// <summary>The region of the S3 bucket.</summary>
-    public string? Region { get; set; }
-
-    /// <summary>The URL of an S3-compatible object store to use instead of AWS.</summary>
-    public string? Endpoint { get; set; }
-
-    /// <summary>Whether the bucket name is in the URL path instead of the host name.</summary>
-    public bool? ForcePathStyle { get; set; }
-
-    /// <summary>Whether the object store encrypts the backups with a key that it manages.</summary>
-    public bool? ServerSideEncryption { get; set; }
-
-    /// <summary>The AWS KMS key with which the object store encrypts the backups.</summary>
-    public string? KmsKey { get; set; }
-}
-
-/// <summary>The type of an item of <c>EdgeTraffic.Subsets</c>.</summary>
-public sealed partial class SubsetRate
-{
-    /// <summary>The name of the subset. An empty name means the whole service.</summary>
-    public string Name { get => field ?? ""; init; }
-
-    /// <summary>The number of calls per second.</summary>
-    public double Rate { get; init; }
-
-    /// <summary>The number of calls per second that had a status of 500 or higher, or a proxy error.</summary>
-    public double FailedRate { get; init; }
-}
-
 /// <summary>A config entry of the kind <c>tcp-route</c>.</summary>
 public sealed partial class TcpRouteEntry() : ConfigEntry("tcp-route")
 {
@@ -5729,7 +5655,7 @@ public sealed partial class TerminatingGatewayEntry() : ConfigEntry("terminating
     public ulong? Hash { get; set; }
 }
 
-/// <summary>The type of <c>HttpFilters.TimeoutFilter</c>.</summary>
+/// <summary>Defines how long the gateway waits for the service. See <c>HttpFilters.TimeoutFilter</c>.</summary>
 public sealed partial class TimeoutFilter : ApiObject
 {
     /// <summary>
@@ -5743,7 +5669,7 @@ public sealed partial class TimeoutFilter : ApiObject
     public TimeSpan? IdleTimeout { get; set; }
 }
 
-/// <summary>The type of <c>ConnectProxyConfig.TransparentProxy</c>.</summary>
+/// <summary>The settings for the <c>transparent</c> mode. See <c>ConnectProxyConfig.TransparentProxy</c>.</summary>
 public sealed partial class TransparentProxyConfig : ApiObject
 {
     /// <summary>
@@ -5769,7 +5695,9 @@ public sealed partial class TrustedCA : ApiObject
     public string? InlineString { get; set; }
 }
 
-/// <summary>The type of an item of <c>UpstreamConfiguration.Overrides</c>.</summary>
+/// <summary>
+/// One item of a collection. The settings for individual upstream services. See <c>UpstreamConfiguration.Overrides</c>.
+/// </summary>
 public sealed partial class UpstreamConfig : ApiObject
 {
     /// <summary>
@@ -5798,7 +5726,8 @@ public sealed partial class UpstreamConfig : ApiObject
     /// The protocol for this upstream, which is <c>tcp</c>, <c>http</c>, <c>http2</c> or <c>grpc</c>. The default is
     /// the upstream service's protocol.
     /// </summary>
-    public string? Protocol { get; set; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ServiceProtocol Protocol { get; set; }
 
     /// <summary>
     /// The timeout for connecting to the upstream, in milliseconds. The default is the resolver's
@@ -5823,7 +5752,9 @@ public sealed partial class UpstreamConfig : ApiObject
     public string? BalanceOutboundConnections { get; set; }
 }
 
-/// <summary>The type of <c>ServiceDefaultsEntry.UpstreamConfig</c>.</summary>
+/// <summary>
+/// Defines how this service's proxies connect to other services. See <c>ServiceDefaultsEntry.UpstreamConfig</c>.
+/// </summary>
 public sealed partial class UpstreamConfiguration : ApiObject
 {
     /// <summary>
@@ -5835,7 +5766,10 @@ public sealed partial class UpstreamConfiguration : ApiObject
     public UpstreamConfig? Defaults { get; set; }
 }
 
-/// <summary>The type of <c>UpstreamConfig.Limits</c>.</summary>
+/// <summary>
+/// Limits the connections and requests from one proxy to the upstream (circuit breaking). See
+/// <c>UpstreamConfig.Limits</c>.
+/// </summary>
 public sealed partial class UpstreamLimits : ApiObject
 {
     /// <summary>
@@ -5857,7 +5791,9 @@ public sealed partial class UpstreamLimits : ApiObject
     public int? MaxConcurrentRequests { get; set; }
 }
 
-/// <summary>The type of <c>HttpFilters.UrlRewrite</c>.</summary>
+/// <summary>
+/// Changes the request's path before the gateway forwards the request. See <c>HttpFilters.UrlRewrite</c>.
+/// </summary>
 public sealed partial class UrlRewrite : ApiObject
 {
     /// <summary>The text that replaces the matched part of the path.</summary>
@@ -5868,38 +5804,444 @@ public sealed partial class UrlRewrite : ApiObject
 internal sealed partial class UsageReply
 {
     /// <summary>The counts of each datacenter, by datacenter name.</summary>
-    public IReadOnlyDictionary<string, ServiceUsage> Usage { get => field ?? ReadOnlyDictionary<string, ServiceUsage>.Empty; init; }
+    public IReadOnlyDictionary<string, ServiceUsage> Usage { get => field ?? ReadOnlyDictionary<string, ServiceUsage>.Empty; set; }
 }
 
-/// <summary>The type of the response of <c>PUT /v1/event/fire/{name}</c>.</summary>
+/// <summary>The event that was fired. See <c>PUT /v1/event/fire/{name}</c>.</summary>
 public sealed partial class UserEvent
 {
     /// <summary>A UUID that identifies this firing of the event.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; init; }
+    public string Id { get => field ?? ""; set; }
 
     /// <summary>The name of the event.</summary>
-    public string Name { get => field ?? ""; init; }
+    public string Name { get => field ?? ""; set; }
 
     /// <summary>The data of the event, or null if the event has no data.</summary>
-    public ReadOnlyMemory<byte> Payload { get; init; }
+    public ReadOnlyMemory<byte> Payload { get; set; }
 
     /// <summary>A regular expression. If it is set, only nodes with a matching name accept the event.</summary>
-    public string NodeFilter { get => field ?? ""; init; }
+    public string NodeFilter { get => field ?? ""; set; }
 
     /// <summary>A regular expression. If it is set, only nodes with a matching service accept the event.</summary>
-    public string ServiceFilter { get => field ?? ""; init; }
+    public string ServiceFilter { get => field ?? ""; set; }
 
     /// <summary>
     /// A regular expression. If it is set, the service in <c>ServiceFilter</c> must have a matching tag.
     /// </summary>
-    public string TagFilter { get => field ?? ""; init; }
+    public string TagFilter { get => field ?? ""; set; }
 
     /// <summary>The version of the event's format.</summary>
-    public int Version { get; init; }
+    public int Version { get; set; }
 
     /// <summary>
     /// The event's Lamport time in the gossip pool. The value is 0 in the response to the client that fired the event.
     /// </summary>
-    public ulong LTime { get; init; }
+    public ulong LTime { get; set; }
+}
+
+/// <summary>What a binding rule links a token to.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<AclBindType>))]
+public readonly record struct AclBindType : IWord<AclBindType>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public AclBindType(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>service</c>.</summary>
+    public static AclBindType Service => new("service");
+
+    /// <summary>The value <c>node</c>.</summary>
+    public static AclBindType Node => new("node");
+
+    /// <summary>The value <c>role</c>.</summary>
+    public static AclBindType Role => new("role");
+
+    /// <summary>The value <c>policy</c>.</summary>
+    public static AclBindType Policy => new("policy");
+
+    /// <summary>The value <c>templated-policy</c>.</summary>
+    public static AclBindType TemplatedPolicy => new("templated-policy");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator AclBindType(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static AclBindType IWord<AclBindType>.Create(string? value) => new(value);
+}
+
+/// <summary>How an auth method verifies a login.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<AuthMethodType>))]
+public readonly record struct AuthMethodType : IWord<AuthMethodType>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public AuthMethodType(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>jwt</c>.</summary>
+    public static AuthMethodType Jwt => new("jwt");
+
+    /// <summary>The value <c>oidc</c>.</summary>
+    public static AuthMethodType Oidc => new("oidc");
+
+    /// <summary>The value <c>kubernetes</c>.</summary>
+    public static AuthMethodType Kubernetes => new("kubernetes");
+
+    /// <summary>The value <c>aws-iam</c>.</summary>
+    public static AuthMethodType AwsIam => new("aws-iam");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator AuthMethodType(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static AuthMethodType IWord<AuthMethodType>.Create(string? value) => new(value);
+}
+
+/// <summary>The health that a check reports.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<CheckStatus>))]
+public readonly record struct CheckStatus : IWord<CheckStatus>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public CheckStatus(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>passing</c>.</summary>
+    public static CheckStatus Passing => new("passing");
+
+    /// <summary>The value <c>warning</c>.</summary>
+    public static CheckStatus Warning => new("warning");
+
+    /// <summary>The value <c>critical</c>.</summary>
+    public static CheckStatus Critical => new("critical");
+
+    /// <summary>The value <c>maintenance</c>.</summary>
+    public static CheckStatus Maintenance => new("maintenance");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator CheckStatus(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static CheckStatus IWord<CheckStatus>.Create(string? value) => new(value);
+}
+
+/// <summary>Whether an intention allows traffic.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<IntentionAction>))]
+public readonly record struct IntentionAction : IWord<IntentionAction>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public IntentionAction(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>allow</c>.</summary>
+    public static IntentionAction Allow => new("allow");
+
+    /// <summary>The value <c>deny</c>.</summary>
+    public static IntentionAction Deny => new("deny");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator IntentionAction(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static IntentionAction IWord<IntentionAction>.Create(string? value) => new(value);
+}
+
+/// <summary>The state of a cluster peering.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<PeeringState>))]
+public readonly record struct PeeringState : IWord<PeeringState>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public PeeringState(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>PENDING</c>.</summary>
+    public static PeeringState Pending => new("PENDING");
+
+    /// <summary>The value <c>ESTABLISHING</c>.</summary>
+    public static PeeringState Establishing => new("ESTABLISHING");
+
+    /// <summary>The value <c>ACTIVE</c>.</summary>
+    public static PeeringState Active => new("ACTIVE");
+
+    /// <summary>The value <c>FAILING</c>.</summary>
+    public static PeeringState Failing => new("FAILING");
+
+    /// <summary>The value <c>DELETING</c>.</summary>
+    public static PeeringState Deleting => new("DELETING");
+
+    /// <summary>The value <c>TERMINATED</c>.</summary>
+    public static PeeringState Terminated => new("TERMINATED");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator PeeringState(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static PeeringState IWord<PeeringState>.Create(string? value) => new(value);
+}
+
+/// <summary>The cause of an error, as in the header <c>X-Praetor-Error</c>.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<PraetorErrorCode>))]
+public readonly record struct PraetorErrorCode : IWord<PraetorErrorCode>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public PraetorErrorCode(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>unknown</c>.</summary>
+    public static PraetorErrorCode Unknown => new("unknown");
+
+    /// <summary>The value <c>internal</c>.</summary>
+    public static PraetorErrorCode Internal => new("internal");
+
+    /// <summary>The value <c>invalid</c>.</summary>
+    public static PraetorErrorCode Invalid => new("invalid");
+
+    /// <summary>The value <c>read-only-field</c>.</summary>
+    public static PraetorErrorCode ReadOnlyField => new("read-only-field");
+
+    /// <summary>The value <c>too-large</c>.</summary>
+    public static PraetorErrorCode TooLarge => new("too-large");
+
+    /// <summary>The value <c>quota-exceeded</c>.</summary>
+    public static PraetorErrorCode QuotaExceeded => new("quota-exceeded");
+
+    /// <summary>The value <c>unknown-method</c>.</summary>
+    public static PraetorErrorCode UnknownMethod => new("unknown-method");
+
+    /// <summary>The value <c>feature-disabled</c>.</summary>
+    public static PraetorErrorCode FeatureDisabled => new("feature-disabled");
+
+    /// <summary>The value <c>acl-disabled</c>.</summary>
+    public static PraetorErrorCode AclDisabled => new("acl-disabled");
+
+    /// <summary>The value <c>acl-bootstrap-done</c>.</summary>
+    public static PraetorErrorCode AclBootstrapDone => new("acl-bootstrap-done");
+
+    /// <summary>The value <c>not-registered</c>.</summary>
+    public static PraetorErrorCode NotRegistered => new("not-registered");
+
+    /// <summary>The value <c>not-found</c>.</summary>
+    public static PraetorErrorCode NotFound => new("not-found");
+
+    /// <summary>The value <c>permission-denied</c>.</summary>
+    public static PraetorErrorCode PermissionDenied => new("permission-denied");
+
+    /// <summary>The value <c>token-not-found</c>.</summary>
+    public static PraetorErrorCode TokenNotFound => new("token-not-found");
+
+    /// <summary>The value <c>acl-object-not-found</c>.</summary>
+    public static PraetorErrorCode AclObjectNotFound => new("acl-object-not-found");
+
+    /// <summary>The value <c>peering-token-rejected</c>.</summary>
+    public static PraetorErrorCode PeeringTokenRejected => new("peering-token-rejected");
+
+    /// <summary>The value <c>unknown-datacenter</c>.</summary>
+    public static PraetorErrorCode UnknownDatacenter => new("unknown-datacenter");
+
+    /// <summary>The value <c>conflict</c>.</summary>
+    public static PraetorErrorCode Conflict => new("conflict");
+
+    /// <summary>The value <c>not-ready</c>.</summary>
+    public static PraetorErrorCode NotReady => new("not-ready");
+
+    /// <summary>The value <c>no-leader</c>.</summary>
+    public static PraetorErrorCode NoLeader => new("no-leader");
+
+    /// <summary>The value <c>server-unreachable</c>.</summary>
+    public static PraetorErrorCode ServerUnreachable => new("server-unreachable");
+
+    /// <summary>The value <c>unavailable</c>.</summary>
+    public static PraetorErrorCode Unavailable => new("unavailable");
+
+    /// <summary>The value <c>interrupted</c>.</summary>
+    public static PraetorErrorCode Interrupted => new("interrupted");
+
+    /// <summary>The value <c>no-response</c>.</summary>
+    public static PraetorErrorCode NoResponse => new("no-response");
+
+    /// <summary>The value <c>overloaded</c>.</summary>
+    public static PraetorErrorCode Overloaded => new("overloaded");
+
+    /// <summary>The value <c>server-rate-limited</c>.</summary>
+    public static PraetorErrorCode ServerRateLimited => new("server-rate-limited");
+
+    /// <summary>The value <c>leader-rate-limited</c>.</summary>
+    public static PraetorErrorCode LeaderRateLimited => new("leader-rate-limited");
+
+    /// <summary>The value <c>rate-limited</c>.</summary>
+    public static PraetorErrorCode RateLimited => new("rate-limited");
+
+    internal bool IsTemporary => _value
+        is "conflict"
+        or "not-ready"
+        or "no-leader"
+        or "server-unreachable"
+        or "unavailable"
+        or "interrupted"
+        or "no-response"
+        or "overloaded"
+        or "server-rate-limited"
+        or "leader-rate-limited"
+        or "rate-limited";
+
+    internal bool IsPermanent => _value
+        is "invalid"
+        or "read-only-field"
+        or "too-large"
+        or "quota-exceeded"
+        or "unknown-method"
+        or "feature-disabled"
+        or "acl-disabled"
+        or "acl-bootstrap-done"
+        or "not-registered"
+        or "not-found"
+        or "permission-denied"
+        or "token-not-found"
+        or "acl-object-not-found"
+        or "peering-token-rejected"
+        or "unknown-datacenter";
+
+    internal bool IsNotApplied => _value
+        is "invalid"
+        or "read-only-field"
+        or "too-large"
+        or "quota-exceeded"
+        or "unknown-method"
+        or "feature-disabled"
+        or "acl-disabled"
+        or "acl-bootstrap-done"
+        or "not-registered"
+        or "not-found"
+        or "permission-denied"
+        or "token-not-found"
+        or "acl-object-not-found"
+        or "unknown-datacenter"
+        or "conflict"
+        or "not-ready"
+        or "no-leader"
+        or "server-unreachable"
+        or "unavailable"
+        or "overloaded"
+        or "server-rate-limited"
+        or "leader-rate-limited"
+        or "rate-limited";
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator PraetorErrorCode(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static PraetorErrorCode IWord<PraetorErrorCode>.Create(string? value) => new(value);
+}
+
+/// <summary>The role of an instance in the service mesh. An ordinary service has the default value.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<ServiceKind>))]
+public readonly record struct ServiceKind : IWord<ServiceKind>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public ServiceKind(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>connect-proxy</c>.</summary>
+    public static ServiceKind ConnectProxy => new("connect-proxy");
+
+    /// <summary>The value <c>mesh-gateway</c>.</summary>
+    public static ServiceKind MeshGateway => new("mesh-gateway");
+
+    /// <summary>The value <c>terminating-gateway</c>.</summary>
+    public static ServiceKind TerminatingGateway => new("terminating-gateway");
+
+    /// <summary>The value <c>ingress-gateway</c>.</summary>
+    public static ServiceKind IngressGateway => new("ingress-gateway");
+
+    /// <summary>The value <c>api-gateway</c>.</summary>
+    public static ServiceKind ApiGateway => new("api-gateway");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator ServiceKind(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static ServiceKind IWord<ServiceKind>.Create(string? value) => new(value);
+}
+
+/// <summary>The protocol of a service or a listener in the service mesh.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<ServiceProtocol>))]
+public readonly record struct ServiceProtocol : IWord<ServiceProtocol>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public ServiceProtocol(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>tcp</c>.</summary>
+    public static ServiceProtocol Tcp => new("tcp");
+
+    /// <summary>The value <c>http</c>.</summary>
+    public static ServiceProtocol Http => new("http");
+
+    /// <summary>The value <c>http2</c>.</summary>
+    public static ServiceProtocol Http2 => new("http2");
+
+    /// <summary>The value <c>grpc</c>.</summary>
+    public static ServiceProtocol Grpc => new("grpc");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator ServiceProtocol(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static ServiceProtocol IWord<ServiceProtocol>.Create(string? value) => new(value);
+}
+
+/// <summary>What happens to the keys of a session when the session is invalidated.</summary>
+/// <remarks>A newer agent can send other values. The default value is an empty text.</remarks>
+[JsonConverter(typeof(WordConverter<SessionBehavior>))]
+public readonly record struct SessionBehavior : IWord<SessionBehavior>
+{
+    private readonly string? _value;
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public SessionBehavior(string? value) => _value = value is "" ? null : value;
+
+    /// <summary>The value <c>release</c>.</summary>
+    public static SessionBehavior Release => new("release");
+
+    /// <summary>The value <c>delete</c>.</summary>
+    public static SessionBehavior Delete => new("delete");
+
+    /// <summary>Creates a value from its text in the HTTP API.</summary>
+    public static implicit operator SessionBehavior(string value) => new(value);
+
+    /// <summary>Returns the text in the HTTP API.</summary>
+    public override string ToString() => _value ?? "";
+
+    static SessionBehavior IWord<SessionBehavior>.Create(string? value) => new(value);
 }

@@ -1,26 +1,40 @@
 namespace Praetor.Client;
 
-internal sealed partial class HealthClient(ApiTransport transport) : IHealthClient
+public partial class HealthClient
 {
-    public Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListInstancesAsync(
-        string service,
-        string? tag,
-        QueryOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>Lists the checks of the datacenter. <c>GET /v1/health/state/{state}</c>.</summary>
+    public virtual Task<QueryResult<IReadOnlyList<CheckResult>>> ListChecksAsync(
+        ListChecksOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/service/", options).For(service).With("tag", tag),
-            ApiJson.Default.ServiceEntryArray,
+        Transport.ListAsync<CheckResult>(
+            new ApiRequest(HttpMethod.Get, "health/state/", options).For(options?.Status?.ToString() ?? "any"),
             cancellationToken
         );
 
-    public Task<QueryResult<IReadOnlyList<CheckResult>>> ListChecksAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "health/state/any", options),
-            ApiJson.Default.CheckResultArray,
+    /// <summary>
+    /// Yields the instances of a service, and then each change. The key of an instance is <c>NODE/ID</c> in lower case.
+    /// <c>GET /v1/praetor/watch</c>.
+    /// </summary>
+    /// <inheritdoc cref="KeyValueClient.StreamChangesAsync" path="/remarks"/>
+    public virtual IAsyncEnumerable<ChangeSet<ServiceEntry>> StreamChangesAsync(
+        string service,
+        StreamChangesOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        ArgumentException.ThrowIfNullOrEmpty(service);
+        return ChangeStream<ServiceEntry>.FollowAsync(
+            Transport,
+            new ApiRequest(HttpMethod.Get, "praetor/watch", options).With("service", service),
+            static it => it.ToInstanceChanges(),
             cancellationToken
         );
+    }
+}
+
+public sealed partial class ListChecksOptions
+{
+    /// <summary>Selects the checks with this status. Null selects all checks.</summary>
+    public CheckStatus? Status { get; set; }
 }

@@ -1,97 +1,98 @@
+using System.Text;
+
 namespace Praetor.Client;
 
-internal sealed partial class KeyValueClient(ApiTransport transport) : IKeyValueClient
+public partial class KeyValueClient
 {
-    public async Task<QueryResult<KeyValueEntry?>> GetAsync(
+    /// <summary>
+    /// Reads a key. The value of the result is null if the key does not exist. <c>GET /v1/kv/{key}</c>.
+    /// </summary>
+    public virtual Task<QueryResult<KeyValueEntry?>> GetAsync(
         string key,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    )
-    {
-        var found = await transport
-            .ListAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport
+            .ListAsync<KeyValueEntry>(
                 new ApiRequest(HttpMethod.Get, "kv/", options).For(key).OrAbsent(),
-                ApiJson.Default.KeyValueEntryArray,
                 cancellationToken
             )
-            .ConfigureAwait(false);
-        return found.With(found.Value is [var entry, ..] ? entry : null);
-    }
+            .SelectAsync(static it => it is [var entry, ..] ? entry : null);
 
-    public Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ListAsync(
+    /// <summary>
+    /// Reads all entries whose keys begin with the prefix and that the token may read. <c>GET /v1/kv/{key}?recurse</c>.
+    /// </summary>
+    public virtual Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ListAsync(
         string prefix,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            Below(prefix, options).With("recurse", ""),
-            ApiJson.Default.KeyValueEntryArray,
-            cancellationToken
-        );
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => Transport.ListAsync<KeyValueEntry>(Below(prefix, options).With("recurse", ""), cancellationToken);
 
-    public Task<QueryResult<IReadOnlyList<string>>> ListKeysAsync(
+    /// <summary>Lists the keys that begin with the prefix. <c>GET /v1/kv/{key}?keys</c>.</summary>
+    public virtual Task<QueryResult<IReadOnlyList<string>>> ListKeysAsync(
         string prefix,
-        string? separator,
-        QueryOptions? options,
-        CancellationToken cancellationToken
+        ListKeysOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => Transport.ListAsync<string>(Below(prefix, options).With("keys", ""), cancellationToken);
+
+    /// <summary>Yields the entries under a prefix, and then each change. <c>GET /v1/praetor/watch</c>.</summary>
+    /// <remarks>
+    /// The stream resumes after an outage, at the next agent if there is one. If the cluster has no change stream, as
+    /// with Consul, it throws a <see cref="PraetorException"/> with <see cref="PraetorErrorCode.UnknownMethod"/>.
+    /// </remarks>
+    public virtual IAsyncEnumerable<ChangeSet<KeyValueEntry>> StreamChangesAsync(
+        string prefix,
+        StreamChangesOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.ListAsync(
-            Below(prefix, options).With("keys", "").With("separator", separator),
-            ApiJson.Default.StringArray,
+        ChangeStream<KeyValueEntry>.FollowAsync(
+            Transport,
+            new ApiRequest(HttpMethod.Get, "praetor/watch", options).With("prefix", ApiRequest.Require(prefix)),
+            static it => it.ToKeyChanges(),
             cancellationToken
         );
 
-    public Task PutAsync(
-        string key,
-        ReadOnlyMemory<byte> value,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "kv/", options).For(key) with
-            {
-                Body = value,
-            },
-            cancellationToken
-        );
-
-    public Task PutStringAsync(
+    /// <summary>Calls <see cref="PutAsync"/> with a text in UTF-8.</summary>
+    public virtual Task PutStringAsync(
         string key,
         string value,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) => PutAsync(key, System.Text.Encoding.UTF8.GetBytes(value), options, cancellationToken);
+        PutKeyOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => PutAsync(key, Encoding.UTF8.GetBytes(ApiRequest.Require(value)), options, cancellationToken);
 
-    public Task<bool> TryPutAsync(
-        string key,
-        ReadOnlyMemory<byte> value,
-        ulong modifyIndex,
-        RequestOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>
+    /// Writes the entry if the key still has the entry's <see cref="KeyValueEntry.ModifyIndex"/>, and otherwise returns
+    /// false. With the index 0, the key must not exist. The entry's flags and expiry are kept unless the options
+    /// replace them. <c>PUT /v1/kv/{key}?cas</c>.
+    /// </summary>
+    public virtual Task<bool> TryPutAsync(
+        KeyValueEntry entry,
+        PutKeyOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        ArgumentNullException.ThrowIfNull(entry);
+        var request = new ApiRequest(HttpMethod.Put, "kv/", options)
+            .For(entry.Key)
+            .WithNumber("cas", entry.ModifyIndex)
+            .WithNumber("flags", options?.Flags is null ? entry.Flags : null)
+            .WithTime("expires-at", options is null or { Ttl: null, ExpiresAt: null } ? entry.ExpiresAt : null)
+            .WithBytes(entry.Value);
+        return Transport.QueryAsync<bool>(request, cancellationToken).ValueAsync();
+    }
+
+    /// <summary>
+    /// Deletes all keys that begin with the prefix, which must not be empty. <c>DELETE /v1/kv/{key}?recurse</c>.
+    /// </summary>
+    public virtual Task DeleteTreeAsync(
+        string prefix,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.ReadAsync(
-            new ApiRequest(HttpMethod.Put, "kv/", options).For(key).With("cas", $"{modifyIndex}") with
-            {
-                Body = value,
-            },
-            ApiJson.Default.Boolean,
-            cancellationToken
-        );
-
-    public Task DeleteAsync(string key, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(new ApiRequest(HttpMethod.Delete, "kv/", options).For(key), cancellationToken);
-
-    public Task DeleteTreeAsync(string prefix, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(
+        Transport.SendAsync(
             new ApiRequest(HttpMethod.Delete, "kv/", options).For(prefix).With("recurse", ""),
             cancellationToken
         );
-
-    public async Task<IReadOnlyList<KeyValueEntry>> TransactAsync(
-        IEnumerable<KeyValueOperation> operations,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) => (await Transaction.ApplyAsync(transport, operations, options, cancellationToken).ConfigureAwait(false)).Keys;
 
     private static ApiRequest Below(string prefix, QueryOptions? options)
     {

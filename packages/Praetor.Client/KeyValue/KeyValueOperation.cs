@@ -1,4 +1,6 @@
-namespace Praetor.Client;
+using System.Text.Json.Serialization;
+
+namespace Praetor.Client.Models;
 
 /// <summary>A step of a transaction that concerns a key or a tree.</summary>
 public sealed class KeyValueOperation(KeyValueVerb verb, string key) : TransactionOperation
@@ -10,16 +12,23 @@ public sealed class KeyValueOperation(KeyValueVerb verb, string key) : Transacti
     public string Key => key;
 
     /// <summary>What a writing verb stores.</summary>
-    public ReadOnlyMemory<byte> Value { get; init; }
+    public ReadOnlyMemory<byte> Value { get; set; }
 
     /// <summary>Stored beside the value.</summary>
-    public ulong Flags { get; init; }
+    public ulong Flags { get; set; }
 
     /// <summary>The <see cref="KeyValueEntry.ModifyIndex"/> that the verb expects.</summary>
-    public ulong Index { get; init; }
+    public ulong Index { get; set; }
 
     /// <summary>The session of the verbs for locks.</summary>
-    public string? Session { get; init; }
+    public string? Session { get; set; }
+
+    /// <summary>The time after which the servers delete the written key. Null means that it does not expire.</summary>
+    [JsonPropertyName("TTL")]
+    public TimeSpan? Ttl { get; set; }
+
+    /// <summary>An alternative to <see cref="Ttl"/>. To keep the expiry of a key, copy it from the entry.</summary>
+    public DateTimeOffset? ExpiresAt { get; set; }
 }
 
 /// <summary>The operations of a transaction. If the condition of one does not hold, the transaction fails.</summary>
@@ -60,4 +69,7 @@ public enum KeyValueVerb
 
     /// <summary>Deletes the key, which must have the index.</summary>
     DeleteCas,
+
+    /// <summary>Reads the key, or returns an empty entry if the key does not exist.</summary>
+    GetOrEmpty,
 }

@@ -12,7 +12,7 @@ internal interface IClaim
     bool IsDelayed { get; }
 
     Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
+        PraetorClient client,
         QueryOptions query,
         CancellationToken cancellationToken
     );

@@ -1,271 +1,35 @@
 namespace Praetor.Client;
 
-/// <summary>
-/// One attempt to hold a claim, with a session of its own that is renewed from its creation to the disposal.
-/// </summary>
-internal sealed class Lease(IPraetorClient client, ApiTransport transport, IClaim claim, LockOptions options) : ILease
+/// <summary>A held lock, or a held slot of a semaphore.</summary>
+public abstract class Lease : IAsyncDisposable
 {
-    // A release must not hold up a shutdown. If it fails, the session expires.
-    private static readonly RequestOptions Brief = new() { Timeout = TimeSpan.FromSeconds(5) };
-
-    // The holder has a source of its own: an exception of its callbacks would end the process on the timer's thread.
-    // Neither is disposed, so that Lost stays usable; cancelling frees the timer.
-    private readonly CancellationTokenSource _ended = new(Timeout.InfiniteTimeSpan, transport.Time);
-    private readonly CancellationTokenSource _lost = new();
-    private readonly ConnectionReservation _connection = new();
-    private Task _renewing = Task.CompletedTask;
-    private Task _watching = Task.CompletedTask;
-    private volatile string _lossReason =
-        "Its session could not be renewed in time. Check the agent and the ACL token.";
-    private bool _mayHaveWritten;
-    private int _disposals;
-
-    public CancellationToken Lost => _lost.Token;
-
-    public ulong FencingIndex { get; private set; }
-
-    public string SessionId { get; private set; } = "";
-
-    private QueryOptions Watch =>
-        new()
-        {
-            Consistency = Consistency.Consistent,
-            WaitTime = TimeSpan.FromSeconds(15),
-            Reservation = _connection,
-        };
+    /// <summary>Creates a lease for mocking.</summary>
+    protected Lease() { }
 
     /// <summary>
-    /// Returns this lease if it holds the claim. If it waits, null means that the session has expired in the meantime.
-    /// Otherwise, null means that others hold the claim.
+    /// Whether the lease is still held. This property reads the clock, so it is also right in a process that was
+    /// paused. Check it immediately before each action.
     /// </summary>
-    public async Task<ILease?> TryAcquireAsync(bool waits, CancellationToken cancellationToken)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(options.SessionTtl, TimeSpan.Zero);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(_ended.Token, cancellationToken);
-        try
-        {
-            return await ContendAsync(waits, ended.Token).ConfigureAwait(false) ? this : null;
-        }
-        catch (OperationCanceledException)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            return waits
-                ? null
-                : throw new PraetorUnreachableException(
-                    $"The session expired before the lock {claim.Key} was acquired. Check the agent, and try again."
-                );
-        }
-        finally
-        {
-            if (FencingIndex == 0)
-            {
-                await DisposeAsync().ConfigureAwait(false);
-            }
-        }
-    }
+    public abstract bool IsHeld { get; }
 
-    public async ValueTask DisposeAsync()
-    {
-        if (Interlocked.Increment(ref _disposals) > 1)
-        {
-            return;
-        }
-
-        _ended.Cancel();
-        await Task.WhenAll(_renewing, _watching).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _connection.Dispose();
-
-        // The release comes first, because destroying the session of a holder would start the lock delay.
-        if (_mayHaveWritten)
-        {
-            Task release = client.KeyValue.TransactAsync([claim.Release(SessionId)], Brief);
-            await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        if (SessionId is not "")
-        {
-            await client.Sessions.DestroyAsync(SessionId, Brief).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private async Task<bool> ContendAsync(bool waits, CancellationToken cancellationToken)
-    {
-        var (index, conflicts) = (0UL, 0);
-        while (true)
-        {
-            var found = await claim.ReadAsync(client, Watch.After(index), cancellationToken).ConfigureAwait(false);
-            var isFree = claim.IsFree(found.Value);
-            // An attempt that does not wait needs no session if it cannot win, and so it writes nothing.
-            if (SessionId is "" && (isFree || waits))
-            {
-                await CreateSessionAsync(cancellationToken).ConfigureAwait(false);
-            }
-
-            if (isFree && await TryApplyAsync(found.Value, cancellationToken).ConfigureAwait(false))
-            {
-                return true;
-            }
-
-            if (!waits)
-            {
-                return false;
-            }
-
-            index = Math.Max(found.Index, 1);
-            conflicts = isFree || claim.IsDelayed ? conflicts + 1 : 0;
-            if (conflicts > 0)
-            {
-                // Another contender was faster, or the lock delay is running. The end of that delay wakes no query.
-                index = 0;
-                await Backoff.WaitAsync(conflicts, transport.Time, cancellationToken).ConfigureAwait(false);
-            }
-        }
-    }
-
-    private async Task CreateSessionAsync(CancellationToken cancellationToken)
-    {
-        var session = new SessionDefinition
-        {
-            Name = $"{AppDomain.CurrentDomain.FriendlyName} on {Environment.MachineName}",
-            Ttl = options.SessionTtl,
-            LockDelay = options.LockDelay,
-            Behavior = claim.Behavior,
-            // A check could end the session before its TTL, while this process is cut off and cannot learn of it.
-            NodeChecks = [],
-        };
-        var sent = transport.Time.GetTimestamp();
-        // This request also opens the connection that the renewals will use.
-        SessionId = await client
-            .Sessions.CreateAsync(session, new() { IsRenewal = true }, cancellationToken)
-            .ConfigureAwait(false);
-        Extend(sent);
-        _renewing = RenewAsync();
-    }
+    /// <summary>Cancelled when the lease is taken away, cannot be renewed within its TTL, or is disposed.</summary>
+    /// <remarks>
+    /// It is late in a process that is paused or whose thread pool is starved. See <see cref="IsHeld"/>.
+    /// </remarks>
+    public abstract CancellationToken Lost { get; }
 
     /// <summary>
-    /// Counts from when the request was sent, so that the lease ends here before it can on the servers.
+    /// Higher for each later holder. A process can be paused after it has checked <see cref="IsHeld"/>, so a protected
+    /// resource should reject an index below the highest that it has seen. After a snapshot is restored into new
+    /// servers, the index continues from the snapshot's.
     /// </summary>
-    private void Extend(long sent)
-    {
-        var left = options.SessionTtl - transport.Time.GetElapsedTime(sent);
-        _ended.CancelAfter(left > TimeSpan.Zero ? left : TimeSpan.Zero);
-    }
+    public abstract ulong FencingIndex { get; }
 
-    private async Task RenewAsync()
-    {
-        var pause = options.SessionTtl / 3;
-        while (true)
-        {
-            await Task.Delay(pause, transport.Time, _ended.Token).ConfigureAwait(false);
-            var sent = transport.Time.GetTimestamp();
-            try
-            {
-                if (!await TryConfirmAsync().ConfigureAwait(false))
-                {
-                    EndAsTakenAway();
-                    return;
-                }
-
-                Extend(sent);
-                pause = options.SessionTtl / 3;
-            }
-            catch (PraetorException)
-            {
-                // The TTL decides when to give up.
-                pause = options.SessionTtl / 15;
-            }
-        }
-    }
+    /// <summary>The holding session, for <see cref="KeyValueVerb.CheckSession"/>.</summary>
+    public abstract string SessionId { get; }
 
     /// <summary>
-    /// Also reads the claim, so that safety does not rest on the watch, which may wait at an agent that hangs.
+    /// Releases the lease. If the agent is unreachable, this does not throw, and the session expires.
     /// </summary>
-    private async Task<bool> TryConfirmAsync()
-    {
-        // The timeout leaves time to try another agent.
-        var query = new QueryOptions
-        {
-            Consistency = Consistency.Consistent,
-            Timeout = options.SessionTtl / 3,
-            IsRenewal = true,
-        };
-        var renewal = new RequestOptions { Timeout = query.Timeout, IsRenewal = true };
-        var isAlive = await client.Sessions.TryRenewAsync(SessionId, renewal, _ended.Token).ConfigureAwait(false);
-        if (!isAlive || FencingIndex == 0)
-        {
-            return isAlive;
-        }
-
-        var found = await claim.ReadAsync(client, query, _ended.Token).ConfigureAwait(false);
-        return claim.IsHeld(found.Value, SessionId);
-    }
-
-    private async Task<bool> TryApplyAsync(IReadOnlyList<KeyValueEntry> entries, CancellationToken cancellationToken)
-    {
-        // If the response is lost, the transaction may have been applied.
-        _mayHaveWritten = true;
-        try
-        {
-            var written = await client
-                .KeyValue.TransactAsync(claim.Acquire(entries, SessionId), null, cancellationToken)
-                .ConfigureAwait(false);
-            FencingIndex = written is [.., { ModifyIndex: > 0 } last]
-                ? last.ModifyIndex
-                : throw new PraetorUnreachableException("The agent's response has no index.");
-        }
-        catch (PraetorConflictException)
-        {
-            _mayHaveWritten = false;
-            return false;
-        }
-
-        transport.Metrics.CountAcquired();
-        _ended.Token.Register(OnEnded);
-        _watching = WatchAsync();
-        return true;
-    }
-
-    // This does not wait for the end of the watch, whose request may be slow to unwind.
-    private void OnEnded()
-    {
-        var wasLost = Volatile.Read(ref _disposals) == 0;
-        _ = _lost.CancelAsync();
-        transport.Metrics.CountEnded(wasLost);
-        if (wasLost)
-        {
-            transport.Logger.LogLost(claim.Key, _lossReason);
-        }
-    }
-
-    private async Task WatchAsync()
-    {
-        try
-        {
-            var watch = client.WatchAsync(
-                claim.ReadAsync,
-                new() { Query = Watch, ShouldRetry = _ => true },
-                _ended.Token
-            );
-            await foreach (var found in watch.ConfigureAwait(false))
-            {
-                if (!claim.IsHeld(found.Value, SessionId))
-                {
-                    EndAsTakenAway();
-                    return;
-                }
-            }
-        }
-        finally
-        {
-            _ended.Cancel();
-            _lost.Cancel();
-            _connection.Dispose();
-        }
-    }
-
-    private void EndAsTakenAway()
-    {
-        _lossReason = "Its session was invalidated, or its key was changed or deleted.";
-        _ended.Cancel();
-    }
+    public abstract ValueTask DisposeAsync();
 }

@@ -17,7 +17,7 @@ internal sealed class LockClaim(string key, LockOptions options, TimeProvider ti
     public bool IsDelayed { get; private set; }
 
     public async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
+        PraetorClient client,
         QueryOptions query,
         CancellationToken cancellationToken
     )

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Praetor.Client;
 
 /// <summary>
@@ -20,7 +18,7 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
     private string StateKey => prefix + ".lock";
 
     public Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
+        PraetorClient client,
         QueryOptions query,
         CancellationToken cancellationToken
     ) => client.KeyValue.ListAsync(prefix, query, cancellationToken);
@@ -48,7 +46,7 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
             {
                 Index = entries.FirstOrDefault(it => it.Key == StateKey)?.ModifyIndex ?? 0,
                 Flags = Mark,
-                Value = JsonSerializer.SerializeToUtf8Bytes(state, ApiJson.Default.SemaphoreState),
+                Value = ApiJson.Encode(state),
             },
         ];
     }
@@ -68,16 +66,13 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
 
         try
         {
-            var state =
-                entry.Flags == Mark
-                    ? JsonSerializer.Deserialize(entry.Value.Span, ApiJson.Default.SemaphoreState)
-                    : null;
+            var state = entry.Flags == Mark ? ApiJson.Decode<SemaphoreState>(entry.Value.Span) : null;
             var holders = (state?.Holders ?? [])
                 .Keys.Intersect(entries.Select(it => it.Session).OfType<string>())
                 .ToList();
             return state is not null && (state.Limit == limit || holders.Count == 0) ? holders : null;
         }
-        catch (JsonException)
+        catch (PraetorException)
         {
             return null;
         }

@@ -3,111 +3,98 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.Client;
 
-internal sealed class ConfigEntryClient(ApiTransport transport) : IConfigEntryClient
+public partial class ConfigEntryClient
 {
-    public Task<QueryResult<T?>> GetEntryAsync<T>(
+    /// <summary>
+    /// Reads a config entry. The value of the result is null if the config entry does not exist.
+    /// <c>GET /v1/config/{kind}/{name}</c>.
+    /// </summary>
+    public virtual Task<QueryResult<T?>> GetAsync<T>(
         string name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
     )
-        where T : ConfigEntry, new() =>
-        GetAsync(new T().Kind, name, options, cancellationToken)
+        where T : ConfigEntry =>
+        Transport
+            .FindAsync<JsonObject>(
+                new ApiRequest(HttpMethod.Get, "config/", options).For(GetKind<T>()).For(name).OrAbsent(),
+                cancellationToken
+            )
             .SelectAsync(static it => it is null ? null : Decode<T>(it));
 
-    public Task<QueryResult<IReadOnlyList<T>>> ListEntriesAsync<T>(
-        QueryOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>Lists the config entries of one kind. <c>GET /v1/config/{kind}</c>.</summary>
+    public virtual Task<QueryResult<IReadOnlyList<T>>> ListAsync<T>(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
     )
-        where T : ConfigEntry, new() => ListAsync(new T().Kind, options, cancellationToken).SelectAsync(DecodeAll<T>);
-
-    public Task<QueryResult<IReadOnlyList<ConfigEntry>>> ListAllEntriesAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport
-            .ListAsync(
-                new ApiRequest(HttpMethod.Get, "config/", options),
-                ApiJson.Default.JsonObjectArray,
+        where T : ConfigEntry =>
+        Transport
+            .ListAsync<JsonObject>(
+                new ApiRequest(HttpMethod.Get, "config/", options).For(GetKind<T>()),
                 cancellationToken
             )
+            .SelectAsync(DecodeAll<T>);
+
+    /// <summary>
+    /// Lists the config entries of all kinds. A kind without a class is an <see cref="UnknownConfigEntry"/>.
+    /// <c>GET /v1/config/</c>.
+    /// </summary>
+    public virtual Task<QueryResult<IReadOnlyList<ConfigEntry>>> ListAllAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport
+            .ListAsync<JsonObject>(new ApiRequest(HttpMethod.Get, "config/", options), cancellationToken)
             .SelectAsync(DecodeAll<ConfigEntry>);
 
-    public Task PutEntryAsync(ConfigEntry entry, RequestOptions? options, CancellationToken cancellationToken) =>
-        PutAsync(entry.ToJson(), options, cancellationToken);
-
-    public Task<bool> TryPutEntryAsync(
+    /// <summary>Creates or replaces the config entry with this kind and name. <c>PUT /v1/config</c>.</summary>
+    public virtual Task PutAsync(
         ConfigEntry entry,
-        ulong modifyIndex,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) => TryPutAsync(entry.ToJson(), modifyIndex, options, cancellationToken);
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => Transport.SendAsync(CreateWrite(entry, options), cancellationToken);
 
-    public async Task<QueryResult<JsonObject?>> GetAsync(
+    /// <summary>
+    /// Writes a config entry if the stored one still has its <see cref="ConfigEntry.ModifyIndex"/>, and otherwise
+    /// returns false. With the index 0, the config entry must not exist. <c>PUT /v1/config?cas</c>.
+    /// </summary>
+    public virtual Task<bool> TryPutAsync(
+        ConfigEntry entry,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport
+            .QueryAsync<bool>(CreateWrite(entry, options).WithNumber("cas", entry.ModifyIndex), cancellationToken)
+            .ValueAsync();
+
+    /// <summary>
+    /// Deletes a config entry if it still has this index, and otherwise returns false.
+    /// <c>DELETE /v1/config/{kind}/{name}?cas</c>.
+    /// </summary>
+    public virtual Task<bool> TryDeleteAsync(
         string kind,
         string name,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    )
-    {
-        var response = await transport
-            .SendAsync(
-                new ApiRequest(HttpMethod.Get, "config/", options).For(kind).For(name).OrAbsent(),
+        ulong modifyIndex,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport
+            .QueryAsync<bool>(
+                new ApiRequest(HttpMethod.Delete, "config/", options)
+                    .For(kind)
+                    .For(name)
+                    .WithNumber("cas", modifyIndex),
                 cancellationToken
             )
-            .ConfigureAwait(false);
-        return response.With(
-            response.Value is null ? null : ApiJson.Decode(response.Value, ApiJson.Default.JsonObject)
-        );
-    }
+            .ValueAsync();
 
-    public Task<QueryResult<IReadOnlyList<JsonObject>>> ListAsync(
-        string kind,
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "config/", options).For(kind),
-            ApiJson.Default.JsonObjectArray,
-            cancellationToken
-        );
+    private static ApiRequest CreateWrite(ConfigEntry entry, RequestOptions? options) =>
+        new ApiRequest(HttpMethod.Put, "config", options).WithJson(ApiRequest.Require(entry).ToJson());
 
-    public Task PutAsync(JsonObject entry, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "config", options).WithJson(entry, ApiJson.Default.JsonObject),
-            cancellationToken
-        );
-
-    public Task<bool> TryPutAsync(
-        JsonObject entry,
-        ulong modifyIndex,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ReadAsync(
-            new ApiRequest(HttpMethod.Put, "config", options)
-                .With("cas", $"{modifyIndex}")
-                .WithJson(entry, ApiJson.Default.JsonObject),
-            ApiJson.Default.Boolean,
-            cancellationToken
-        );
-
-    public Task DeleteAsync(string kind, string name, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "config/", options).For(kind).For(name),
-            cancellationToken
-        );
-
-    public Task<bool> TryDeleteAsync(
-        string kind,
-        string name,
-        ulong modifyIndex,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ReadAsync(
-            new ApiRequest(HttpMethod.Delete, "config/", options).For(kind).For(name).WithNumber("cas", modifyIndex),
-            ApiJson.Default.Boolean,
-            cancellationToken
+    private static string GetKind<T>() =>
+        ModelJson.Kinds.FirstOrDefault(it => it.Value == typeof(T)).Key
+        ?? throw new NotSupportedException(
+            $"{typeof(T).Name} is not the class of one kind. Call ListAllAsync instead."
         );
 
     private static IReadOnlyList<T> DecodeAll<T>(IReadOnlyList<JsonObject> entries)
@@ -122,10 +109,7 @@ internal sealed class ConfigEntryClient(ApiTransport transport) : IConfigEntryCl
         }
         catch (JsonException failure)
         {
-            throw new PraetorUnreachableException(
-                $"The agent's config entry cannot be read: {failure.Message}",
-                failure
-            );
+            throw ApiJson.CreateUnreadableError(failure.Message, failure);
         }
     }
 }

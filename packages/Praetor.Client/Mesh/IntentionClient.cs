@@ -1,62 +1,20 @@
 namespace Praetor.Client;
 
-internal sealed partial class IntentionClient(ApiTransport transport) : IIntentionClient
+public partial class IntentionClient
 {
-    public Task<QueryResult<IReadOnlyList<Intention>>> ListAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
+    /// <summary>
+    /// Creates or replaces the intention with this source and destination. <c>PUT /v1/connect/intentions/exact</c>.
+    /// </summary>
+    public virtual Task PutAsync(
+        Intention intention,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
     ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "connect/intentions", options),
-            ApiJson.Default.IntentionArray,
-            cancellationToken
-        );
-
-    public Task PutAsync(
-        string source,
-        string destination,
-        bool allow,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
+        Transport.SendAsync(
             new ApiRequest(HttpMethod.Put, "connect/intentions/exact", options)
-                .With("source", source)
-                .With("destination", destination)
-                .WithJson(
-                    new() { ["SourceType"] = "consul", ["Action"] = allow ? "allow" : "deny" },
-                    ApiJson.Default.JsonObject
-                ),
+                .WithJson(intention)
+                .With("source", intention.SourceName)
+                .With("destination", intention.DestinationName),
             cancellationToken
         );
-
-    public Task DeleteAsync(
-        string source,
-        string destination,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Delete, "connect/intentions/exact", options)
-                .With("source", source)
-                .With("destination", destination),
-            cancellationToken
-        );
-
-    public async Task<bool> IsAllowedAsync(
-        string source,
-        string destination,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    )
-    {
-        var request = new ApiRequest(HttpMethod.Get, "connect/intentions/check", options)
-            .With("source", source)
-            .With("destination", destination);
-        return (
-            await transport
-                .ReadAsync(request, ApiJson.Default.IntentionVerdict, cancellationToken)
-                .ConfigureAwait(false)
-        ).Allowed;
-    }
 }

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Praetor.Client;
+namespace Praetor.Client.Models;
 
 /// <summary>The certificates that verify the key server of a JWT provider. Set exactly one property.</summary>
 public sealed partial class TrustedCA

@@ -1,66 +1,73 @@
+using System.Collections;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Praetor.Client;
 
-/// <summary>The JSON of the API. Both sides match names without case, so <c>Id</c> matches <c>ID</c>.</summary>
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNameCaseInsensitive = true,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    Converters = [
-        typeof(DurationConverter),
-        typeof(TimeConverter),
-        typeof(CheckStatusConverter),
-        typeof(WordConverter<CatalogVerb>),
-        typeof(WordConverter<KeyValueVerb>),
-        typeof(WordConverter<SessionBehavior>),
-    ]
-)]
-[JsonSerializable(typeof(bool))]
-[JsonSerializable(typeof(string[]))]
-[JsonSerializable(typeof(CatalogNode[]))]
-[JsonSerializable(typeof(CatalogRemoval))]
-[JsonSerializable(typeof(CheckResult[]))]
-[JsonSerializable(typeof(CheckUpdate))]
-[JsonSerializable(typeof(Created))]
-[JsonSerializable(typeof(Intention[]))]
-[JsonSerializable(typeof(IntentionVerdict))]
-[JsonSerializable(typeof(IReadOnlyDictionary<string, ServiceInstance>))]
-[JsonSerializable(typeof(IReadOnlyDictionary<string, string[]>))]
-[JsonSerializable(typeof(JsonObject[]))]
-[JsonSerializable(typeof(KeyValueEntry[]))]
-[JsonSerializable(typeof(PreparedQuery[]))]
-[JsonSerializable(typeof(PreparedQueryResult))]
-[JsonSerializable(typeof(SemaphoreState))]
-[JsonSerializable(typeof(ServiceEntry[]))]
-[JsonSerializable(typeof(ServiceRegistration))]
-[JsonSerializable(typeof(SessionDefinition))]
-[JsonSerializable(typeof(SessionEntry[]))]
-[JsonSerializable(typeof(TransactionResponse))]
-[JsonSerializable(typeof(TransactionStep[]))]
-internal sealed partial class ApiJson : JsonSerializerContext
+/// <summary>Reads and writes the types that the generated <see cref="ModelJson"/> lists.</summary>
+internal static class ApiJson
 {
-    public static T Decode<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        TypeInfoResolver = ModelJson.Default.WithAddedModifier(Adjust),
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        Converters =
+        {
+            new DurationConverter(),
+            new TimeConverter(),
+            new JsonStringEnumConverter<CatalogVerb>(JsonNamingPolicy.KebabCaseLower),
+            new JsonStringEnumConverter<KeyValueVerb>(JsonNamingPolicy.KebabCaseLower),
+        },
+    };
+
+    // Only read-only options cache the metadata.
+    static ApiJson() => Options.MakeReadOnly();
+
+    public static JsonTypeInfo GetTypeInfo(Type type) => Options.GetTypeInfo(type);
+
+    public static byte[] Encode<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, GetTypeInfo(typeof(T)));
+
+    public static T Decode<T>(ReadOnlySpan<byte> json)
     {
         try
         {
-            return JsonSerializer.Deserialize(json, type) ?? throw new JsonException("It is null.");
+            return (T)(
+                JsonSerializer.Deserialize(json, GetTypeInfo(typeof(T))) ?? throw new JsonException("It is null.")
+            );
         }
         catch (JsonException failure)
         {
-            throw new PraetorUnreachableException($"The agent's response cannot be read: {failure.Message}", failure);
+            throw CreateUnreadableError(failure.Message, failure);
         }
     }
 
     public static T Required<T>(T? field)
-        where T : class =>
-        field ?? throw new PraetorUnreachableException($"The agent's response has no {typeof(T).Name}.");
+        where T : class => field ?? throw CreateUnreadableError($"It has no {typeof(T).Name}.");
+
+    public static PraetorException CreateUnreadableError(string reason, Exception? cause = null) =>
+        new($"The agent's response cannot be read: {reason}", cause) { ErrorCode = PraetorErrorCode.Unknown };
+
+    private static void Adjust(JsonTypeInfo type)
+    {
+        if (!type.Type.IsAssignableTo(typeof(ApiObject)))
+        {
+            return;
+        }
+
+        foreach (var property in type.Properties)
+        {
+            // A field that a request needs can be missing in a response, for example from an older agent.
+            property.IsRequired = false;
+
+            // These properties are empty instead of null. An older agent would reject a field that it does not know.
+            if (
+                !property.PropertyType.IsValueType
+                && ModelJson.NeverNull.Contains(property.Name, StringComparer.OrdinalIgnoreCase)
+            )
+            {
+                property.ShouldSerialize = static (_, value) => value is not (null or "" or ICollection { Count: 0 });
+            }
+        }
+    }
 }
-
-internal sealed record Created(string Id);
-
-internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.KebabCaseLower)
-    where T : struct, Enum;

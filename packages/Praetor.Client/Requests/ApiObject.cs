@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Praetor.Client;
+namespace Praetor.Client.Models;
 
 /// <summary>An object that can be sent to the agent. Reading it and writing it back loses no field.</summary>
 public abstract class ApiObject

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Net.Http.Headers;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
+using System.Text.Json.Nodes;
 
 namespace Praetor.Client;
 
@@ -40,7 +39,9 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
         Route.StartsWith("agent/", StringComparison.Ordinal)
         || Route + Name is "praetor/gossip" or "praetor/load/agent" or "praetor/proxies";
 
-    /// <summary>Whether an agent responds to an unknown name with a 404 that nothing tells apart from a proxy's.</summary>
+    /// <summary>
+    /// Whether an agent responds to an unknown name with a 404 that nothing tells apart from a proxy's.
+    /// </summary>
     public bool HasPlainNotFound =>
         Route.Split('/')[0]
             is "acl"
@@ -52,6 +53,14 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
                 or "praetor"
                 or "query"
         || IsRaw;
+
+    /// <summary>Whether every version of Consul has the endpoint, so that a bare 404 must come from a proxy.</summary>
+    public bool IsInEveryVersion => Route.Split('/')[0] is "kv" or "session" or "txn" || Route is "health/service/";
+
+    /// <summary>Whether the request is for one agent, and must not fail over.</summary>
+    public bool IsPinned => IsLocal || Options?.AgentAddress is not null;
+
+    public bool IsChangeStream => Route is "praetor/watch";
 
     private TimeSpan Wait => Options is QueryOptions { WaitIndex: > 0 } query ? query.WaitTime : TimeSpan.Zero;
 
@@ -94,19 +103,22 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
     public ApiRequest WithDuration(string parameter, TimeSpan? value) =>
         With(parameter, value is { } time ? DurationConverter.Format(time) : null);
 
+    public ApiRequest WithTime(string parameter, DateTimeOffset? value) =>
+        With(parameter, value?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture));
+
     public ApiRequest WithEach(string parameter, IEnumerable<string>? values) =>
         (values ?? []).Aggregate(this, (request, value) => request.With(parameter, value));
 
     public ApiRequest WithBytes(ReadOnlyMemory<byte> body) => this with { Body = body };
 
     public ApiRequest WithField(string name, string? value) =>
-        WithJson(value is null ? [] : new() { [name] = value }, ApiJson.Default.JsonObject);
+        WithJson<JsonObject>(value is null ? [] : new() { [name] = value });
 
-    public ApiRequest WithJson<T>(T body, JsonTypeInfo<T> type) =>
-        this with
-        {
-            Body = JsonSerializer.SerializeToUtf8Bytes(body, type),
-        };
+    public ApiRequest WithJson<T>(T body, [CallerArgumentExpression(nameof(body))] string? parameter = null)
+        where T : class => WithBytes(ApiJson.Encode(Require(body, parameter)));
+
+    public static T Require<T>(T value, [CallerArgumentExpression(nameof(value))] string? parameter = null)
+        where T : class => value ?? throw new ArgumentNullException(parameter);
 
     public ApiRequest OrAbsent() => this with { MayBeAbsent = true };
 
@@ -126,7 +138,8 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
     public HttpRequestMessage ToMessage(Uri agent, string? datacenter, string? token)
     {
         var query = Options as QueryOptions;
-        var all = With("dc", IsLocal ? null : Options?.Datacenter ?? datacenter)
+        var all = (Options?.AddTo(this) ?? this)
+            .With("dc", IsLocal ? null : Options?.Datacenter ?? datacenter)
             .With("filter", query?.Filter)
             .With("stale", query?.Consistency == Consistency.Stale ? "" : null)
             .With("consistent", query?.Consistency == Consistency.Consistent ? "" : null)
@@ -144,7 +157,7 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
         return new(Method, $"{agent.AbsoluteUri.TrimEnd('/')}/v1/{Route}{Name}{all.Query}")
         {
-            Content = Body is { } body ? new ReadOnlyMemoryContent(body) : Upload?.Invoke(),
+            Content = all.CreateContent(),
             Headers =
             {
                 // Unlike X-Consul-Token, this header is dropped by a handler that follows a redirect.
@@ -155,6 +168,11 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
             },
         };
     }
+
+    // If the connection closes, .NET silently repeats a request that has no content. So a write always has content.
+    private HttpContent? CreateContent() =>
+        Upload?.Invoke()
+        ?? (Method == HttpMethod.Get && Body is null ? null : new ReadOnlyMemoryContent(Body.GetValueOrDefault()));
 
     private static CacheControlHeaderValue? CacheControlOf(QueryOptions? query)
     {

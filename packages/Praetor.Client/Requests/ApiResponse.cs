@@ -13,6 +13,9 @@ internal static class ApiResponse
     // An agent's errors are a line; a proxy's page is cut.
     private const int ErrorBytesMax = 4096;
 
+    // A transaction can report an error for each of its 128 operations.
+    private const int RollbackBytesMax = 64 * 1024;
+
     public static async Task<QueryResult<byte[]?>> ReadAsync(
         ApiRequest request,
         HttpResponseMessage response,
@@ -22,6 +25,15 @@ internal static class ApiResponse
         var isResult = response.IsSuccessStatusCode || ReportsBadHealth(request, response);
         var isDownload = isResult && request.Download is not null;
         var body = isDownload ? [] : await ReadBodyAsync(response, isResult, cancellationToken).ConfigureAwait(false);
+        if (LacksEndpoint(request, response, body))
+        {
+            throw new PraetorException($"The agent does not have the endpoint /v1/{request.Route}. Check its version.")
+            {
+                StatusCode = response.StatusCode,
+                ErrorCode = PraetorErrorCode.UnknownMethod,
+            };
+        }
+
         if (IsForeign(request, response, body))
         {
             throw new HttpRequestException($"Something else responded, with status {(int)response.StatusCode}.");
@@ -30,7 +42,11 @@ internal static class ApiResponse
         var isAbsent = (request.MayBeAbsent || request.MayBeNotFound) && response.StatusCode == HttpStatusCode.NotFound;
         if (!isResult && !isAbsent)
         {
-            throw PraetorException.Of(response.StatusCode, Encoding.UTF8.GetString(body).Trim());
+            throw ApiErrors.Create(
+                response.StatusCode,
+                Header("X-Praetor-Error"),
+                Encoding.UTF8.GetString(body).Trim()
+            );
         }
 
         if (isDownload)
@@ -43,10 +59,18 @@ internal static class ApiResponse
         var fingerprint = new HashCode();
         fingerprint.AddBytes(body);
         fingerprint.Add(Header("X-Consul-Results-Filtered-By-ACLs"));
+        var lastContact = TimeSpan.FromMilliseconds(Math.Min(Number("X-Consul-LastContact"), uint.MaxValue));
+
+        // A cached response repeats old headers. In a blocking query, the streaming backend never reports a leader.
+        var describesServer =
+            Header("X-Cache") is null
+            && !(Header("X-Consul-Query-Backend") == "streaming" && request.Options is QueryOptions { WaitIndex: > 0 });
         return new(isAbsent ? null : body, Number("X-Consul-Index"))
         {
             KnownLeader = Header("X-Consul-KnownLeader") == "true",
-            LastContact = TimeSpan.FromMilliseconds(Math.Min(Number("X-Consul-LastContact"), uint.MaxValue)),
+            LastContact = lastContact,
+
+            IsOutdated = describesServer && IsOutdated(Header("X-Consul-KnownLeader") != "false", lastContact),
             IsFilteredByAcls = Header("X-Consul-Results-Filtered-By-ACLs") == "true",
             CacheAge = Header("X-Cache") == "HIT" ? response.Headers.Age ?? TimeSpan.Zero : null,
             Fingerprint = fingerprint.ToHashCode(),
@@ -56,6 +80,21 @@ internal static class ApiResponse
         ulong Number(string name) =>
             ulong.TryParse(Header(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
     }
+
+    /// <summary>A follower normally hears from the leader several times a second.</summary>
+    public static bool IsOutdated(bool knowsLeader, TimeSpan lastContact) =>
+        !knowsLeader || lastContact > TimeSpan.FromSeconds(10);
+
+    private static bool LacksEndpoint(ApiRequest request, HttpResponseMessage response, ReadOnlySpan<byte> body) =>
+        (int)response.StatusCode switch
+        {
+            200 or 404 when request.IsChangeStream => response.Content.Headers.ContentType?.MediaType
+                != "text/event-stream",
+            404 when request is { IsInEveryVersion: false, IsRaw: false, MayBeAbsent: false } => (
+                body.IsEmpty && !request.MayBeNotFound
+            ) || body.StartsWith("Invalid URL path"u8),
+            _ => false,
+        };
 
     private static bool ReportsBadHealth(ApiRequest request, HttpResponseMessage response) =>
         request.HasHealthAsStatus
@@ -97,7 +136,7 @@ internal static class ApiResponse
             return await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
         }
 
-        var text = new byte[ErrorBytesMax];
+        var text = new byte[response.StatusCode == HttpStatusCode.Conflict ? RollbackBytesMax : ErrorBytesMax];
         var stream = await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
         var length = await stream
             .ReadAtLeastAsync(text, text.Length, throwOnEndOfStream: false, cancellationToken)

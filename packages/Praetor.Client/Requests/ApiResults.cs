@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization.Metadata;
-
 namespace Praetor.Client;
 
 /// <summary>Decodes responses, and keeps what their headers say.</summary>
@@ -8,23 +6,42 @@ internal static class ApiResults
     public static Task<QueryResult<T>> QueryAsync<T>(
         this ApiTransport transport,
         ApiRequest request,
-        JsonTypeInfo<T> type,
         CancellationToken cancellationToken
-    ) => transport.SendAsync(request, cancellationToken).SelectAsync(body => ApiJson.Decode(body, type));
+    ) => transport.SendAsync(request, cancellationToken).SelectAsync(body => ApiJson.Decode<T>(body));
 
-    /// <summary>Some endpoints report a missing object with status 404, and others with the body <c>null</c>.</summary>
-    public static Task<QueryResult<T?>> FindAsync<T>(
+    /// <summary>An endpoint reports a missing object with status 404, the body <c>null</c>, or an error code.</summary>
+    public static async Task<QueryResult<T?>> FindAsync<T>(
         this ApiTransport transport,
         ApiRequest request,
-        JsonTypeInfo<T> type,
         CancellationToken cancellationToken
     )
-        where T : class =>
-        transport
-            .SendAsync(request, cancellationToken)
-            .SelectAsync(body =>
-                body is null || body.AsSpan().StartsWith("null"u8) ? null : ApiJson.Decode(body, type)
-            );
+        where T : class
+    {
+        try
+        {
+            var response = await transport.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            return response.With(IsNull(response.Value) ? null : ApiJson.Decode<T>(response.Value));
+        }
+        catch (PraetorException failure) when (failure.IsMissingObject)
+        {
+            return new(null, 0);
+        }
+    }
+
+    public static async Task<QueryResult<IReadOnlyList<T>>> ListAsync<T>(
+        this ApiTransport transport,
+        ApiRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await transport.SendAsync(request, cancellationToken).ConfigureAwait(false);
+
+        // Go writes some empty lists as null.
+        var items = IsNull(response.Value) ? [] : ApiJson.Decode<T[]>(response.Value);
+        return Array.Exists(items, it => it is null)
+            ? throw ApiJson.CreateUnreadableError("An item is null.")
+            : response.With<IReadOnlyList<T>>(items);
+    }
 
     public static async Task<QueryResult<TOther>> SelectAsync<T, TOther>(
         this Task<QueryResult<T>> call,
@@ -37,4 +54,6 @@ internal static class ApiResults
 
     public static async Task<T> ValueAsync<T>(this Task<QueryResult<T>> call) =>
         (await call.ConfigureAwait(false)).Value;
+
+    private static bool IsNull(byte[]? body) => body is null || body.AsSpan().StartsWith("null"u8);
 }

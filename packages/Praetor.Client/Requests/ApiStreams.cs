@@ -45,11 +45,27 @@ internal static class ApiStreams
     )
     {
         using var body = (await OpenAsync(transport, request, cancellationToken).ConfigureAwait(false)).Value;
+        await foreach (
+            var item in SplitAsync(body, lengthOfFirst, Timeout.InfiniteTimeSpan, cancellationToken)
+                .ConfigureAwait(false)
+        )
+        {
+            yield return decode(item);
+        }
+    }
+
+    /// <summary>Each item is valid until the next one is requested. The timeout applies to each read.</summary>
+    public static async IAsyncEnumerable<ReadOnlyMemory<byte>> SplitAsync(
+        Stream body,
+        Func<ReadOnlyMemory<byte>, int> lengthOfFirst,
+        TimeSpan timeout,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
         var buffer = new byte[ChunkBytes];
         var filled = 0;
         while (
-            await ReadAsync(body, buffer.AsMemory(filled), Timeout.InfiniteTimeSpan, cancellationToken)
-                .ConfigureAwait(false)
+            await ReadAsync(body, buffer.AsMemory(filled), timeout, cancellationToken).ConfigureAwait(false)
                 is > 0
                     and var read
         )
@@ -57,7 +73,7 @@ internal static class ApiStreams
             var rest = buffer.AsMemory(0, filled + read);
             while (lengthOfFirst(rest) is > 0 and var length)
             {
-                yield return decode(rest[..length]);
+                yield return rest[..length];
                 rest = rest[length..];
             }
 
@@ -65,7 +81,7 @@ internal static class ApiStreams
             filled = rest.Length;
             if (filled == ItemBytesMax)
             {
-                throw new PraetorUnreachableException($"An item of the agent's stream exceeds {ItemBytesMax} bytes.");
+                throw ApiJson.CreateUnreadableError($"An item of the stream exceeds {ItemBytesMax} bytes.");
             }
 
             if (filled == buffer.Length)
@@ -84,11 +100,11 @@ internal static class ApiStreams
         }
         catch (JsonException failure)
         {
-            throw new PraetorUnreachableException($"The agent's stream cannot be read: {failure.Message}", failure);
+            throw ApiJson.CreateUnreadableError(failure.Message, failure);
         }
     }
 
-    private static async Task<QueryResult<Stream>> OpenAsync(
+    public static async Task<QueryResult<Stream>> OpenAsync(
         ApiTransport transport,
         ApiRequest request,
         CancellationToken cancellationToken

@@ -12,6 +12,10 @@ internal sealed partial class ApiTransport
     /// <summary>Clients with equal identities may share queries. By default, a client shares only its own.</summary>
     public object Identity { get; init; } = new();
 
+    /// <summary>Takes a place for a change stream, which shares its connection with nothing.</summary>
+    public void Reserve(ConnectionReservation reservation) =>
+        reservation.Take(_budgetName, new(reservation, null, "", default), _connectionLimit);
+
     private async Task<QueryResult<byte[]?>> RequestBlockingAsync(
         Uri agent,
         ApiRequest request,

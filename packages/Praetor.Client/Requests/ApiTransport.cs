@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using System.Text.Json.Serialization.Metadata;
 using Microsoft.Extensions.Logging;
 
 namespace Praetor.Client;
@@ -10,11 +9,12 @@ namespace Praetor.Client;
 /// Sends calls: chooses the agent and the token, bounds the time, and turns every failure into a
 /// <see cref="PraetorException"/>.
 /// </summary>
-internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientOptions options, ILogger logger)
+internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientOptions options)
 {
     private static readonly ActivitySource Activities = new(PraetorClient.Name);
 
     private readonly Uri[] _agents = options.ResolveAddresses();
+    private readonly Uri[] _addresses = [.. options.GetAddresses()];
     private readonly TokenSource _token = options.ResolveToken();
     private readonly string? _datacenter = options.Datacenter;
     private readonly TimeSpan _timeout =
@@ -25,7 +25,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     private int _current;
     private long _quietUntil;
 
-    public ILogger Logger => logger;
+    public ILogger Logger { get; } = options.CreateLogger();
 
     public TimeProvider Time { get; } = options.TimeProvider ?? TimeProvider.System;
 
@@ -38,69 +38,94 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         client.DefaultRequestHeaders.Clear();
     }
 
-    public async Task<T> ReadAsync<T>(ApiRequest request, JsonTypeInfo<T> type, CancellationToken cancellationToken) =>
-        ApiJson.Decode((await SendAsync(request, cancellationToken).ConfigureAwait(false)).Value, type);
+    public static NotSupportedException CreateMockError() =>
+        new("This client was created for mocking. Override the method that is called.");
 
-    public async Task<string> CreateAsync(ApiRequest request, CancellationToken cancellationToken) =>
-        (await ReadAsync(request, ApiJson.Default.Created, cancellationToken).ConfigureAwait(false)).Id;
+    public Task<string?> GetTokenAsync(CancellationToken cancellationToken) => _token.GetAsync(this, cancellationToken);
 
-    public async Task<QueryResult<IReadOnlyList<T>>> ListAsync<T>(
-        ApiRequest request,
-        JsonTypeInfo<T[]> type,
-        CancellationToken cancellationToken
-    )
-    {
-        var reply = await SendAsync(request, cancellationToken).ConfigureAwait(false);
-        // Go writes some empty lists as null.
-        var isEmpty = reply.Value is null || reply.Value.AsSpan().StartsWith("null"u8);
-        var items = isEmpty ? [] : ApiJson.Decode(reply.Value, type);
-        return Array.Exists(items, it => it is null)
-            ? throw new PraetorUnreachableException("The agent's response cannot be read: an item is null.")
-            : reply.With<IReadOnlyList<T>>(items);
-    }
+    /// <summary>Sends later requests to the next agent, unless they have already moved.</summary>
+    public void Leave(int agent) => Interlocked.CompareExchange(ref _current, (agent + 1) % _agents.Length, agent);
 
     /// <summary>Returns the response body. It is null if the request allows a missing object, and gets a 404.</summary>
     public async Task<QueryResult<byte[]?>> SendAsync(ApiRequest request, CancellationToken cancellationToken)
     {
         using var activity = Activities.StartActivity($"{request.Method} /v1/{request.Route}", ActivityKind.Client);
-        var first = request.IsLocal ? 0 : Volatile.Read(ref _current);
-        for (var attempt = 0; ; attempt++)
+        var first = ChooseAgent(request);
+        var attempts = request.IsPinned ? 1 : _agents.Length;
+        QueryResult<byte[]?>? outdated = null;
+        for (var attempt = 0; attempt < attempts; attempt++)
         {
             var agent = (first + attempt) % _agents.Length;
             activity?.SetTag("server.address", _agents[agent].Host).SetTag("server.port", _agents[agent].Port);
-            var started = Time.GetTimestamp();
             try
             {
-                var response = await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
-                Metrics.RecordRequest(request, Time.GetElapsedTime(started), null);
-                if (attempt > 0)
+                var response = await AttemptAsync(agent, request, cancellationToken).ConfigureAwait(false);
+                if (!response.IsOutdated || !IsStaleRead(request))
                 {
                     Interlocked.CompareExchange(ref _current, agent, first);
+                    return response;
                 }
 
-                return response;
+                outdated ??= response;
             }
             catch (PraetorException failure)
             {
-                Metrics.RecordRequest(request, Time.GetElapsedTime(started), failure);
-                Log(request, _agents[agent], failure);
-                if (IsFaultOfAgent(request, failure))
-                {
-                    Interlocked.CompareExchange(ref _current, (agent + 1) % _agents.Length, agent);
-                }
-
-                if (attempt + 1 == _agents.Length || !MayRepeat(request, failure))
+                if (outdated is null && (attempt + 1 == attempts || !MayRepeat(request, failure)))
                 {
                     activity?.SetStatus(ActivityStatusCode.Error).SetTag("error.type", failure.GetType().Name);
                     throw;
                 }
-
-                // Another agent may have a lower index, and would wait although its data differs.
-                request = request with
-                {
-                    Options = (request.Options as QueryOptions)?.After(0) ?? request.Options,
-                };
             }
+
+            // Another agent may have a lower index, and would wait although its data differs.
+            request = request with
+            {
+                Options = (request.Options as QueryOptions)?.After(0) ?? request.Options,
+            };
+        }
+
+        return outdated!; // Without an outdated response, the last attempt has returned or thrown.
+    }
+
+    private int ChooseAgent(ApiRequest request)
+    {
+        if (request.Options?.AgentAddress is not { } address)
+        {
+            return request.IsLocal ? 0 : Volatile.Read(ref _current);
+        }
+
+        return Array.IndexOf(_addresses, address) is >= 0 and var index
+            ? index
+            : throw new ArgumentException($"AgentAddress must be one of the client's addresses, but is {address}.");
+    }
+
+    private static bool IsStaleRead(ApiRequest request) =>
+        request.Method == HttpMethod.Get
+        && request is { Download: null, Options: QueryOptions { Consistency: Consistency.Stale } };
+
+    private async Task<QueryResult<byte[]?>> AttemptAsync(
+        int agent,
+        ApiRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = Time.GetTimestamp();
+        try
+        {
+            var response = await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
+            Metrics.RecordRequest(request, Time.GetElapsedTime(started), null);
+            return response with { Agent = agent };
+        }
+        catch (PraetorException failure)
+        {
+            Metrics.RecordRequest(request, Time.GetElapsedTime(started), failure);
+            Log(request, _agents[agent], failure);
+            if (IsFaultOfAgent(request, failure))
+            {
+                Leave(agent);
+            }
+
+            throw;
         }
     }
 
@@ -109,7 +134,10 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     {
         var (level, now) = (LogLevel.Debug, Time.GetTimestamp());
         if (
-            (failure.IsOutage || failure is PraetorDeniedException or PraetorConnectionLimitException)
+            (
+                failure.IsOutage
+                || failure is PraetorDeniedException { IsMissingObject: false } or PraetorConnectionLimitException
+            )
             && now >= Volatile.Read(ref _quietUntil)
         )
         {
@@ -117,7 +145,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
             level = LogLevel.Warning;
         }
 
-        LogFailed(logger, level, request.Route, agent.Authority, failure.Message);
+        LogFailed(Logger, level, request.Route, agent.Authority, failure.Message);
     }
 
     /// <summary>
@@ -138,7 +166,8 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
                     or HttpRequestError.NameResolutionError
                     or HttpRequestError.SecureConnectionError
             };
-        return !request.IsLocal && failure.IsOutage && (request.Method == HttpMethod.Get || wasNotSent);
+        var isUnchanged = wasNotSent || (failure.IsNotApplied && request.Upload is null);
+        return failure.IsOutage && (request.Method == HttpMethod.Get || isUnchanged);
     }
 
     private async Task<QueryResult<byte[]?>> RequestAsync(
@@ -147,15 +176,20 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         CancellationToken cancellationToken
     )
     {
-        var token = request.Options?.Token ?? await _token.ReadAsync(cancellationToken).ConfigureAwait(false);
+        var token = request.Options?.Token ?? await GetTokenAsync(cancellationToken).ConfigureAwait(false);
         try
         {
             return await RequestAsync(agent, request, token, cancellationToken).ConfigureAwait(false);
         }
-        catch (PraetorDeniedException) when (request is { Upload: null, Options: null or { Token: null } })
+        catch (PraetorDeniedException denied) when (request is { Upload: null, Options: null or { Token: null } })
         {
+            if (denied.ErrorCode == PraetorErrorCode.TokenNotFound || request.Route is "acl/token/self")
+            {
+                _token.Reject(token);
+            }
+
             // A blocking query can outlive its token. A denied request has changed nothing, so it can be repeated.
-            var rotated = await _token.ReadAsync(cancellationToken).ConfigureAwait(false);
+            var rotated = await GetTokenAsync(cancellationToken).ConfigureAwait(false);
             if (rotated == token)
             {
                 throw;

@@ -14,6 +14,16 @@ public sealed record QueryResult<T>(T Value, ulong Index)
     public TimeSpan LastContact { get; init; }
 
     /// <summary>
+    /// Whether the server knew no leader, or had not heard from the leader for 10 seconds. A stale read returns such
+    /// a result only if no other address of the client has a better one. It is always false for a result from the
+    /// agent's cache, and for a blocking health query that the agent's streaming backend has served.
+    /// </summary>
+    public bool IsOutdated { get; init; }
+
+    /// <summary>The position of the responding agent among the client's addresses.</summary>
+    internal int Agent { get; init; }
+
+    /// <summary>
     /// Whether items were left out because the token may not read them (<c>X-Consul-Results-Filtered-By-ACLs</c>).
     /// </summary>
     public bool IsFilteredByAcls { get; init; }
@@ -31,6 +41,8 @@ public sealed record QueryResult<T>(T Value, ulong Index)
             LastContact = LastContact,
             IsFilteredByAcls = IsFilteredByAcls,
             CacheAge = CacheAge,
+            IsOutdated = IsOutdated,
+            Agent = Agent,
             Fingerprint = Fingerprint,
         };
 }

@@ -1,24 +1,24 @@
 namespace Praetor.Client;
 
-/// <summary>A request for <see cref="IPraetorClient.SendAsync"/>.</summary>
+/// <summary>A request for <see cref="PraetorClient.SendAsync"/>.</summary>
 /// <param name="method">The HTTP method. Only <c>GET</c> is repeated at another agent after it was sent.</param>
 /// <param name="path">The path without escaping and without a query, for example <c>/v1/agent/metrics</c>.</param>
 public sealed class RawRequest(HttpMethod method, string path)
 {
     /// <summary>The HTTP method.</summary>
-    public HttpMethod Method => method;
+    public HttpMethod Method { get; } = ApiRequest.Require(method);
 
     /// <summary>The path, which begins with <c>/v1/</c>.</summary>
-    public string Path => path;
+    public string Path { get; } = ApiRequest.Require(path);
 
     /// <summary>The query parameters, without escaping. A name can appear several times.</summary>
-    public IReadOnlyList<KeyValuePair<string, string>>? Query { get; init; }
+    public IReadOnlyList<KeyValuePair<string, string>>? Query { get; set; }
 
     /// <summary>The request body. Null means that the request has no body.</summary>
-    public ReadOnlyMemory<byte>? Body { get; init; }
+    public ReadOnlyMemory<byte>? Body { get; set; }
 }
 
-public partial interface IPraetorClient
+public partial class PraetorClient
 {
     /// <summary>
     /// Sends any request of the HTTP API, and returns the response body. The request uses the client's token,
@@ -26,22 +26,13 @@ public partial interface IPraetorClient
     /// </summary>
     /// <exception cref="ArgumentException">The path is not below <c>/v1/</c>, or it contains a query.</exception>
     /// <exception cref="PraetorException">The call failed, or the status is not 2xx. That includes 404.</exception>
-    Task<QueryResult<byte[]>> SendAsync(
-        RawRequest request,
-        RequestOptions? options = null,
-        CancellationToken cancellationToken = default
-    );
-}
-
-public sealed partial class PraetorClient
-{
-    /// <inheritdoc/>
-    public Task<QueryResult<byte[]>> SendAsync(
+    public virtual Task<QueryResult<byte[]>> SendAsync(
         RawRequest request,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     )
     {
+        ArgumentNullException.ThrowIfNull(request);
         if (
             request.Path.Split('/', 4) is not ["", "v1", [_, ..] area, .. var rest]
             || !area.All(it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_')

@@ -3,106 +3,135 @@ namespace Praetor.Client;
 /// <summary>What one call does differently from its client.</summary>
 public class RequestOptions
 {
+    /// <summary>Creates the default options.</summary>
+    public RequestOptions() { }
+
+    private protected RequestOptions(RequestOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        Token = options.Token;
+        Datacenter = options.Datacenter;
+        Timeout = options.Timeout;
+        AgentAddress = options.AgentAddress;
+        IsRenewal = options.IsRenewal;
+    }
+
     /// <summary>The ACL token; null means the client's.</summary>
-    public string? Token { get; init; }
+    public string? Token { get; set; }
 
     /// <summary>The datacenter (<c>?dc</c>); null means the client's.</summary>
-    public string? Datacenter { get; init; }
+    public string? Datacenter { get; set; }
 
     /// <summary>Replaces <see cref="PraetorClientOptions.Timeout"/>.</summary>
-    public TimeSpan? Timeout { get; init; }
+    public TimeSpan? Timeout { get; set; }
+
+    /// <summary>
+    /// Sends the call only to this agent, which must be one of the client's addresses. If null, the calls of
+    /// <see cref="AgentClient"/> go to the first address, and other calls go to any address that works.
+    /// </summary>
+    public Uri? AgentAddress { get; set; }
 
     /// <summary>Whether a lock depends on this request, so that it must not wait behind others.</summary>
-    internal bool IsRenewal { get; init; }
+    internal bool IsRenewal { get; set; }
+
+    /// <summary>Adds the parameters that only one operation has.</summary>
+    internal virtual ApiRequest AddTo(ApiRequest request) => request;
 }
 
 /// <summary>The options of a read.</summary>
-public sealed class QueryOptions : RequestOptions
+public class QueryOptions : RequestOptions
 {
+    /// <summary>Creates the default options.</summary>
+    public QueryOptions() { }
+
+    private protected QueryOptions(QueryOptions options)
+        : base(options)
+    {
+        Consistency = options.Consistency;
+        Filter = options.Filter;
+        WaitIndex = options.WaitIndex;
+        WaitTime = options.WaitTime;
+        MaxStale = options.MaxStale;
+        UseCache = options.UseCache;
+        CacheMaxAge = options.CacheMaxAge;
+        CacheStaleIfError = options.CacheStaleIfError;
+        Near = options.Near;
+        NodeMeta = options.NodeMeta;
+        MergeCentralConfig = options.MergeCentralConfig;
+        Reservation = options.Reservation;
+    }
+
     /// <summary>Which server may respond.</summary>
-    public Consistency Consistency { get; init; }
+    public Consistency Consistency { get; set; }
 
     /// <summary>
     /// An expression that selects among nodes, instances or checks (<c>?filter</c>), such as
     /// <c>Service.Meta.zone == "a"</c>.
     /// </summary>
-    public string? Filter { get; init; }
+    public string? Filter { get; set; }
 
     /// <summary>
     /// Unless 0, the agent responds when the result's index is above this one, or after <see cref="WaitTime"/>
     /// (<c>?index</c>).
     /// </summary>
-    public ulong WaitIndex { get; init; }
+    public ulong WaitIndex { get; set; }
 
     /// <summary>
     /// The longest wait (<c>?wait</c>), up to 10 minutes. One minute by default; an agent that hangs is noticed only
     /// after it.
     /// </summary>
-    public TimeSpan WaitTime { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan WaitTime { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Allows a stale read, but repeats the read at the leader if the responding server has not heard from the leader
     /// for longer than this time (<c>?max_stale</c>).
     /// </summary>
-    public TimeSpan? MaxStale { get; init; }
+    public TimeSpan? MaxStale { get; set; }
 
     /// <summary>
     /// Lets the agent respond from its cache, if the endpoint has a cache (<c>?cached</c>). See
     /// <see cref="QueryResult{T}.CacheAge"/>.
     /// </summary>
-    public bool UseCache { get; init; }
+    public bool UseCache { get; set; }
 
     /// <summary>
     /// With <see cref="UseCache"/>, the agent fetches a result again if it is older than this time (<c>max-age</c>).
     /// </summary>
-    public TimeSpan? CacheMaxAge { get; init; }
+    public TimeSpan? CacheMaxAge { get; set; }
 
     /// <summary>
     /// With <see cref="UseCache"/>, the agent returns a result up to this age if it cannot reach the servers
     /// (<c>stale-if-error</c>).
     /// </summary>
-    public TimeSpan? CacheStaleIfError { get; init; }
+    public TimeSpan? CacheStaleIfError { get; set; }
 
     /// <summary>
     /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node
     /// (<c>?near</c>).
     /// </summary>
-    public string? Near { get; init; }
+    public string? Near { get; set; }
 
     /// <summary>Selects the nodes that have all of this metadata (<c>?node-meta</c>).</summary>
-    public IReadOnlyDictionary<string, string>? NodeMeta { get; init; }
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
 
     /// <summary>
     /// Merges <c>proxy-defaults</c> and <c>service-defaults</c> into the returned proxies and gateways
     /// (<c>?merge-central-config</c>).
     /// </summary>
-    public bool MergeCentralConfig { get; init; }
+    public bool MergeCentralConfig { get; set; }
 
     /// <summary>The place that the watch or lock keeps between its queries.</summary>
-    internal ConnectionReservation? Reservation { get; init; }
+    internal ConnectionReservation? Reservation { get; set; }
 
     internal bool IsWaiting => WaitIndex > 0 || Reservation is not null;
 
-    internal QueryOptions After(ulong index, ConnectionReservation? reservation = null) =>
-        new()
-        {
-            Reservation = Reservation ?? reservation,
-            IsRenewal = IsRenewal,
-            Token = Token,
-            Datacenter = Datacenter,
-            Timeout = Timeout,
-            Consistency = Consistency,
-            Filter = Filter,
-            WaitIndex = index,
-            WaitTime = WaitTime,
-            MaxStale = MaxStale,
-            UseCache = UseCache,
-            CacheMaxAge = CacheMaxAge,
-            CacheStaleIfError = CacheStaleIfError,
-            Near = Near,
-            NodeMeta = NodeMeta,
-            MergeCentralConfig = MergeCentralConfig,
-        };
+    internal QueryOptions After(ulong index, ConnectionReservation? reservation = null)
+    {
+        var copy = (QueryOptions)MemberwiseClone();
+        copy.WaitIndex = index;
+        copy.Reservation ??= reservation;
+        return copy;
+    }
 }
 
 /// <summary>How current the response to a read must be.</summary>

@@ -1,25 +1,19 @@
 namespace Praetor.Client;
 
-internal sealed partial class SessionClient(ApiTransport transport) : ISessionClient
+public partial class SessionClient
 {
-    public Task<string> CreateAsync(
-        SessionDefinition session,
-        RequestOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.CreateAsync(
-            new ApiRequest(HttpMethod.Put, "session/create", options).WithJson(
-                session,
-                ApiJson.Default.SessionDefinition
-            ),
-            cancellationToken
-        );
-
-    public async Task<bool> TryRenewAsync(string id, RequestOptions? options, CancellationToken cancellationToken)
+    /// <summary>
+    /// Starts the TTL again, or returns false if the session no longer exists. <c>PUT /v1/session/renew/{id}</c>.
+    /// </summary>
+    public virtual async Task<bool> TryRenewAsync(
+        string id,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
     {
         try
         {
-            await transport
+            await Transport
                 .SendAsync(new ApiRequest(HttpMethod.Put, "session/renew/", options).For(id), cancellationToken)
                 .ConfigureAwait(false);
             return true;
@@ -29,17 +23,4 @@ internal sealed partial class SessionClient(ApiTransport transport) : ISessionCl
             return false;
         }
     }
-
-    public Task DestroyAsync(string id, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(new ApiRequest(HttpMethod.Put, "session/destroy/", options).For(id), cancellationToken);
-
-    public Task<QueryResult<IReadOnlyList<SessionEntry>>> ListAsync(
-        QueryOptions? options,
-        CancellationToken cancellationToken
-    ) =>
-        transport.ListAsync(
-            new ApiRequest(HttpMethod.Get, "session/list", options),
-            ApiJson.Default.SessionEntryArray,
-            cancellationToken
-        );
 }

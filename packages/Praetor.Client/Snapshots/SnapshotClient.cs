@@ -2,20 +2,42 @@ using System.Net;
 
 namespace Praetor.Client;
 
-internal sealed partial class SnapshotClient
+public partial class SnapshotClient
 {
     // A server needs minutes to write or to load a state of several gigabytes.
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(15);
 
-    public Task<ulong> SaveAsync(Stream destination, QueryOptions? options, CancellationToken cancellationToken) =>
-        transport.DownloadAsync(
+    /// <summary>
+    /// Writes the whole state of the datacenter to a stream, and returns the Raft index of that state. The snapshot
+    /// contains secrets such as ACL tokens. <c>GET /v1/snapshot</c>.
+    /// </summary>
+    /// <param name="destination">The stream, which stays open. If the call fails, discard what was written.</param>
+    /// <param name="options">The timeout limits each wait for data. Its default is 15 minutes for this call.</param>
+    public virtual Task<ulong> SaveAsync(
+        Stream destination,
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.DownloadAsync(
             new ApiRequest(HttpMethod.Get, "snapshot", options) { DefaultTimeout = DefaultTimeout },
-            destination,
+            ApiRequest.Require(destination),
             cancellationToken
         );
 
-    public Task RestoreAsync(Stream source, RequestOptions? options, CancellationToken cancellationToken) =>
-        transport.SendAsync(
+    /// <summary>
+    /// Replaces the whole state of the datacenter, including its ACL tokens, with a snapshot. All changes since the
+    /// snapshot was taken are lost. <c>PUT /v1/snapshot</c>.
+    /// </summary>
+    /// <param name="source">The stream, which is read once from its current position and stays open.</param>
+    /// <param name="options">The timeout limits the whole call. Its default is 15 minutes for this call.</param>
+    public virtual Task RestoreAsync(
+        Stream source,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        ArgumentNullException.ThrowIfNull(source);
+        return Transport.SendAsync(
             new ApiRequest(HttpMethod.Put, "snapshot", options)
             {
                 DefaultTimeout = DefaultTimeout,
@@ -23,6 +45,7 @@ internal sealed partial class SnapshotClient
             },
             cancellationToken
         );
+    }
 
     /// <summary>
     /// Unlike <see cref="StreamContent"/>, it leaves the stream open for the next agent and for the caller.

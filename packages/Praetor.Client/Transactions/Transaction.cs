@@ -9,18 +9,18 @@ internal static class Transaction
         CancellationToken cancellationToken
     )
     {
-        var steps = operations.Select(it => new TransactionStep(
-            it as KeyValueOperation,
-            it as NodeOperation,
-            it as ServiceOperation,
-            it as CheckOperation
-        ));
-        var request = new ApiRequest(HttpMethod.Put, "txn", options).WithJson(
-            [.. steps],
-            ApiJson.Default.TransactionStepArray
-        );
+        var steps = ApiRequest
+            .Require(operations)
+            .Select(it => new TransactionStep(
+                it as KeyValueOperation,
+                it as NodeOperation,
+                it as ServiceOperation,
+                it as CheckOperation
+            ));
+        var request = new ApiRequest(HttpMethod.Put, "txn", options).WithJson(steps.ToArray());
         var response = await transport
-            .ReadAsync(request, ApiJson.Default.TransactionResponse, cancellationToken)
+            .QueryAsync<TransactionResponse>(request, cancellationToken)
+            .ValueAsync()
             .ConfigureAwait(false);
         var results = response.Results ?? [];
         return new()

@@ -1,6 +1,6 @@
-namespace Praetor.Client;
+namespace Praetor.Client.Models;
 
-/// <summary>One step of <see cref="IPraetorClient.TransactAsync"/>.</summary>
+/// <summary>One step of <see cref="PraetorClient.TransactAsync"/>.</summary>
 public abstract class TransactionOperation
 {
     private protected TransactionOperation() { }

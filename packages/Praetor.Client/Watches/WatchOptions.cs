@@ -4,11 +4,11 @@ namespace Praetor.Client;
 public sealed class WatchOptions
 {
     /// <summary>The options of each read. With an index, the first result is the one after it.</summary>
-    public QueryOptions Query { get; init; } = new();
+    public QueryOptions Query { get; set; } = new();
 
     /// <summary>
-    /// Called for each failure: true retries after up to 5 seconds, false throws it. By default true for an unreachable
-    /// agent, 429, 5xx and a token file that is missing or empty.
+    /// Called for each failure: true retries after up to 5 seconds, false throws it. Null retries transient failures.
+    /// It also retries failures with an unknown cause, but only three times if the watch has never had a result.
     /// </summary>
-    public Func<PraetorException, bool> ShouldRetry { get; init; } = failure => failure.IsTransient;
+    public Func<PraetorException, bool>? ShouldRetry { get; set; }
 }

@@ -62,20 +62,22 @@ internal sealed partial class CatalogEndpointProvider(
     {
         // The watch outlives the request that started it, and is no part of its trace.
         Activity.Current = null;
-        await foreach (var found in reader.WatchAsync(service, OnFailure, _stopping.Token).ConfigureAwait(false))
-        {
-            _isFailing = false;
-            var destinations = selection.Select(found.Value);
-            var problem = destinations.Length > 0 ? "" : Describe(service, selection.ExplainEmpty(found));
-            if (problem is not "" && problem != _current.Problem)
-            {
-                // A name that the catalog does not have may be a plain host. DiscoveryHandler warns if it is not.
-                var isUnknown = found is { Value.Count: 0, IsFilteredByAcls: false };
-                LogNoInstance(logger, isUnknown ? LogLevel.Information : LogLevel.Warning, problem);
-            }
+        await reader.WatchAsync(service, OnFoundAsync, OnFailure, _stopping.Token).ConfigureAwait(false);
+    }
 
-            await PublishAsync(destinations, problem).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    private async Task OnFoundAsync(QueryResult<IReadOnlyList<ServiceEntry>> found)
+    {
+        _isFailing = false;
+        var destinations = selection.Select(found.Value);
+        var problem = destinations.Length > 0 ? "" : Describe(service, selection.ExplainEmpty(found));
+        if (problem is not "" && problem != _current.Problem)
+        {
+            // A name that the catalog does not have may be a plain host. DiscoveryHandler warns if it is not.
+            var isUnknown = found is { Value.Count: 0, IsFilteredByAcls: false };
+            LogNoInstance(logger, isUnknown ? LogLevel.Information : LogLevel.Warning, problem);
         }
+
+        await PublishAsync(destinations, problem).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task PublishAsync(Destination[] destinations, string problem)

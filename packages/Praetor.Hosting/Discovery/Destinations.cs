@@ -5,6 +5,9 @@ namespace Praetor.Hosting;
 /// <summary>An address of a healthy instance, with its weight for the instance's current status.</summary>
 internal sealed record Destination(Uri Address, int Weight);
 
+/// <summary>A destination with the record of its recent requests.</summary>
+internal sealed record Candidate(Uri Address, int Weight, InstanceRecord Record);
+
 /// <summary>
 /// The instances that a provider has found for a URL, and the choice among them. The provider passes this object to
 /// <see cref="DiscoveryHandler"/> as a feature of its result. All members are thread-safe.
@@ -15,13 +18,22 @@ internal sealed record Destination(Uri Address, int Weight);
 internal sealed class Destinations(Destination[] all, string problem, RecentFailures failures)
 {
     private readonly bool _hasWeights = all.Any(it => it.Weight != all[0].Weight);
+    private readonly Candidate[] _candidates =
+    [
+        .. all.Zip(
+            failures.GetRecords(all.Select(it => it.Address)),
+            (it, record) => new Candidate(it.Address, it.Weight, record)
+        ),
+    ];
+    private int _isReported;
     private uint _requests = (uint)Random.Shared.Next();
 
     public Destination[] All => all;
 
     public string Problem => problem;
 
-    public RecentFailures Failures => failures;
+    /// <summary>Returns true only once, so that many failing requests log one warning.</summary>
+    public bool TryMarkReported() => Interlocked.Exchange(ref _isReported, 1) == 0;
 
     /// <summary>Adds the addresses as endpoints too, for users of the resolver such as YARP.</summary>
     public void AddTo(IServiceEndpointBuilder endpoints)
@@ -37,36 +49,36 @@ internal sealed class Destinations(Destination[] all, string problem, RecentFail
     /// Prefers an instance that this request has not tried and that has not failed recently. If the request has tried
     /// all instances, it avoids only the last of them.
     /// </summary>
-    public Uri Choose(Uri[] tried)
+    public Candidate Choose(Uri[] tried)
     {
-        var candidates = all;
+        var candidates = _candidates;
         if (tried.Length > 0)
         {
             candidates = Prefer(candidates, it => it.Address != tried[^1]);
             candidates = Prefer(candidates, it => !tried.Contains(it.Address));
         }
 
-        if (!failures.IsEmpty)
-        {
-            candidates = Prefer(candidates, it => !failures.Contains(it.Address));
-        }
+        candidates = Prefer(candidates, static it => !it.Record.IsFailing);
+        candidates = Prefer(candidates, static it => !it.Record.IsSilent);
 
         return _hasWeights ? ChooseByWeight(candidates) : ChooseInTurn(candidates, isRetry: tried.Length > 0);
     }
 
-    private static Destination[] Prefer(Destination[] candidates, Predicate<Destination> isPreferred) =>
-        Array.FindAll(candidates, isPreferred) is [_, ..] preferred ? preferred : candidates;
+    private static Candidate[] Prefer(Candidate[] candidates, Predicate<Candidate> isPreferred) =>
+        !Array.TrueForAll(candidates, isPreferred) && Array.FindAll(candidates, isPreferred) is [_, ..] preferred
+            ? preferred
+            : candidates;
 
     // A retry does not advance the counter. Otherwise, the next request would start at the failing instance again.
-    private Uri ChooseInTurn(Destination[] candidates, bool isRetry)
+    private Candidate ChooseInTurn(Candidate[] candidates, bool isRetry)
     {
         var number = isRetry ? (uint)Random.Shared.Next() : Interlocked.Increment(ref _requests);
-        return candidates[number % candidates.Length].Address;
+        return candidates[number % candidates.Length];
     }
 
-    private static Uri ChooseByWeight(Destination[] candidates)
+    private static Candidate ChooseByWeight(Candidate[] candidates)
     {
         var point = Random.Shared.NextInt64(candidates.Sum(it => (long)it.Weight));
-        return (Array.Find(candidates, it => (point -= it.Weight) < 0) ?? candidates[0]).Address;
+        return Array.Find(candidates, it => (point -= it.Weight) < 0) ?? candidates[0];
     }
 }

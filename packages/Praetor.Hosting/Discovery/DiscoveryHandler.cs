@@ -20,8 +20,6 @@ internal sealed partial class DiscoveryHandler(
     // A retrying handler sends the same request again, so the request can carry the addresses that it has tried.
     private static readonly HttpRequestOptionsKey<Uri[]> Tried = new("Praetor.TriedAddresses");
 
-    private Destinations? _lastReported;
-
     // An instance's address must not be resolved again. The factory links the handlers before the first request.
     private HttpMessageInvoker Direct => field ??= new(microsoftHandler.InnerHandler!, disposeHandler: false);
 
@@ -64,6 +62,7 @@ internal sealed partial class DiscoveryHandler(
         var destinations = found.Features.Get<Destinations>();
         if (destinations is { All.Length: > 0 })
         {
+            PreventSilentRetry(request);
             return await SendToInstancesAsync(request, destinations, isSynchronous, cancellationToken)
                 .ConfigureAwait(false);
         }
@@ -79,13 +78,26 @@ internal sealed partial class DiscoveryHandler(
         }
         catch (HttpRequestException failure) when (destinations is not null && WasNotSent(failure))
         {
-            var isNew = Interlocked.Exchange(ref _lastReported, destinations) != destinations;
+            var isNew = destinations.TryMarkReported();
             LogRequestFailed(logger, isNew ? LogLevel.Warning : LogLevel.Debug, destinations.Problem);
             throw new HttpRequestException(
                 failure.HttpRequestError,
                 $"{destinations.Problem} The name cannot be reached through DNS either.",
                 failure
             );
+        }
+    }
+
+    /// <summary>
+    /// If a connection closes without a response, .NET sends a request without content again. A refusal of that second
+    /// connection would look as if nothing had been sent. Empty content prevents this, and is the same on the wire.
+    /// </summary>
+    private static void PreventSilentRetry(HttpRequestMessage request)
+    {
+        // These are the idempotent methods of RFC 9110, section 9.2.2, and CONNECT, which must not have content.
+        if (request.Method.Method is not ("GET" or "HEAD" or "OPTIONS" or "TRACE" or "PUT" or "DELETE" or "CONNECT"))
+        {
+            request.Content ??= new ByteArrayContent([]);
         }
     }
 
@@ -100,22 +112,26 @@ internal sealed partial class DiscoveryHandler(
         for (var attempt = 1; ; attempt++)
         {
             var tried = request.Options.TryGetValue(Tried, out var earlier) ? earlier : [];
-            var address = destinations.Choose(tried);
+            var (address, _, record) = destinations.Choose(tried);
             request.Options.Set(Tried, [.. tried.TakeLast(destinations.All.Length), address]);
             var sent = request.RequestUri = new(address.GetLeftPart(UriPartial.Authority) + url.PathAndQuery);
             request.Headers.Host = host ?? (UsesServiceName(address) ? WithoutTag(url.IdnHost) : null);
+            var outcome = RequestOutcome.Abandoned;
+            record.Begin();
             try
             {
 #pragma warning disable VSTHRD103
-                return isSynchronous
+                var response = isSynchronous
                     ? Direct.Send(request, cancellationToken)
                     : await Direct.SendAsync(request, cancellationToken).ConfigureAwait(false);
 #pragma warning restore VSTHRD103
+                outcome = (int)response.StatusCode >= 500 ? RequestOutcome.ServerError : RequestOutcome.Success;
+                return response;
             }
             // After a redirect, the instance has processed the request, and the failure belongs to another URL.
             catch (Exception failure) when (IsSameRequest() && (failure is HttpRequestException || WasNotSent(failure)))
             {
-                destinations.Failures.Add(address);
+                outcome = RequestOutcome.ConnectionFailure;
                 if (!WasNotSent(failure) || attempt >= Math.Min(destinations.All.Length, ConnectionAttemptsMax))
                 {
                     throw;
@@ -123,6 +139,8 @@ internal sealed partial class DiscoveryHandler(
             }
             finally
             {
+                record.End(outcome);
+
                 // A redirect may also have changed the method, so its URL stays, as it does without discovery.
                 request.RequestUri = IsSameRequest() ? url : request.RequestUri;
                 request.Headers.Host = host;
@@ -134,7 +152,7 @@ internal sealed partial class DiscoveryHandler(
 
     private bool UsesServiceName(Uri address) =>
         options.UseServiceNameAsHost
-        ?? address is { Scheme: "https", HostNameType: UriHostNameType.IPv4 or UriHostNameType.IPv6 };
+        ?? address is { Scheme: "https" or "wss", HostNameType: UriHostNameType.IPv4 or UriHostNameType.IPv6 };
 
     // No certificate has the name _v2.orders.
     private static string WithoutTag(string host) => host.StartsWith('_') ? host[(host.IndexOf('.') + 1)..] : host;

@@ -24,7 +24,7 @@ internal sealed partial class EndpointProviderFactory : IServiceEndpointProvider
     private readonly Dictionary<string, int> _upstreams = new(StringComparer.OrdinalIgnoreCase);
 
     public EndpointProviderFactory(
-        IPraetorClient client,
+        PraetorClient client,
         IConfiguration configuration,
         IOptions<PraetorClientOptions> clientOptions,
         IOptions<PraetorDiscoveryOptions> options,
@@ -63,7 +63,7 @@ internal sealed partial class EndpointProviderFactory : IServiceEndpointProvider
         }
 
         if (
-            service is { Datacenter: null, IsPreparedQuery: false }
+            service is { Datacenter: null, Peer: null, IsPreparedQuery: false }
             && _upstreams.TryGetValue(service.Name, out var port)
         )
         {

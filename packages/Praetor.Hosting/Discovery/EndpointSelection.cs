@@ -22,6 +22,7 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
                 usable
                     .Select(it => DestinationOf(it, scheme))
                     .OfType<Destination>()
+                    .DistinctBy(it => it.Address)
                     .OrderBy(it => it.Address.AbsoluteUri, StringComparer.Ordinal)
                     .ToArray()
             )
@@ -66,7 +67,7 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
 
     private Destination? DestinationOf(ServiceEntry instance, string scheme)
     {
-        var port = PortOf(instance.Service, scheme);
+        var port = PortOf(instance.Service, ToHttp(scheme));
         var weights = instance.Service.Weights;
         var weight = instance.Status == CheckStatus.Warning ? weights?.Warning : weights?.Passing;
         return
@@ -96,8 +97,16 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
         }
 
         var isSecure = bool.TryParse(service.Meta.GetValueOrDefault(OwnInstance.SecureKey), out var secure) && secure;
-        return isSecure ? "https" : _schemes[^1];
+        return isSecure ? "https" : ToHttp(_schemes[^1]);
     }
+
+    private static string ToHttp(string scheme) =>
+        scheme switch
+        {
+            "ws" => "http",
+            "wss" => "https",
+            _ => scheme,
+        };
 
     // The loopback address of another host would lead to whatever has that port on this host.
     private static bool IsReachable(ServiceEntry instance) =>

@@ -8,10 +8,16 @@ namespace Praetor.Hosting;
 /// Reads instances for all providers. It also remembers them, because Microsoft's resolver drops a provider after some
 /// idle seconds.
 /// </summary>
-internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
+internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
 {
     // The pause before a retry, and two heartbeats.
     private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(15);
+
+    // An instance leaves an agent that hangs after a heartbeat interval and a few request timeouts.
+    private static readonly TimeSpan MoveMax = TimeSpan.FromSeconds(30);
+
+    // A cluster gets the change stream only through an upgrade.
+    private static readonly TimeSpan UnsupportedStreamPause = TimeSpan.FromMinutes(5);
 
     // This time is short, so that the client soon leaves an agent that hangs.
     private static readonly TimeSpan RequestMax = TimeSpan.FromSeconds(5);
@@ -29,9 +35,13 @@ internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
     public IReadOnlyList<ServiceEntry> LastKnown(ServiceName service) =>
         _known.GetValueOrDefault(service)?.Instances ?? [];
 
-    /// <summary>Yields the instances until it is cancelled. It retries every failure.</summary>
-    public IAsyncEnumerable<QueryResult<IReadOnlyList<ServiceEntry>>> WatchAsync(
+    /// <summary>
+    /// Publishes the instances until it is cancelled, and retries every failure. It uses the change stream while the
+    /// service has a healthy instance. Queries handle all other cases, because only they say what ACLs have hidden.
+    /// </summary>
+    public async Task WatchAsync(
         ServiceName service,
+        Func<QueryResult<IReadOnlyList<ServiceEntry>>, Task> publish,
         Action<PraetorException> onFailure,
         CancellationToken cancellationToken
     )
@@ -45,12 +55,86 @@ internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
                 return true;
             },
         };
-        return client.WatchAsync(
-            (_, query, token) => ReadAsync(service, query.WaitIndex, token),
-            options,
-            cancellationToken
-        );
+        var streamEnded = time.GetTimestamp();
+        var pause = service is { IsPreparedQuery: false, Peer: null } ? TimeSpan.Zero : TimeSpan.MaxValue;
+        while (true)
+        {
+            var watch = client.WatchAsync(
+                (_, query, token) => ReadAsync(service, query.WaitIndex, token),
+                options,
+                cancellationToken
+            );
+            await foreach (var found in watch.ConfigureAwait(false))
+            {
+                await publish(found).ConfigureAwait(false);
+                if (
+                    HasHealthy(found.Value)
+                    && time.GetElapsedTime(streamEnded) >= pause
+                    && _forKnown.Waits.CurrentCount > 0
+                )
+                {
+                    break;
+                }
+            }
+
+            pause = await StreamAsync(service, publish, cancellationToken).ConfigureAwait(false);
+            streamEnded = time.GetTimestamp();
+        }
     }
+
+    /// <summary>Returns how long to use queries before the next stream.</summary>
+    private async Task<TimeSpan> StreamAsync(
+        ServiceName service,
+        Func<QueryResult<IReadOnlyList<ServiceEntry>>, Task> publish,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await _forKnown.Waits.WaitAsync(0, cancellationToken).ConfigureAwait(false))
+        {
+            return RequestMax;
+        }
+
+        var options = new StreamChangesOptions
+        {
+            Datacenter = service.Datacenter,
+            Timeout = RequestMax,
+            ShouldRetry = _ => false,
+        };
+        Dictionary<string, ServiceEntry> copy = [];
+        try
+        {
+            await foreach (
+                var changes in client
+                    .Health.StreamChangesAsync(service.Name, options, cancellationToken)
+                    .ConfigureAwait(false)
+            )
+            {
+                changes.ApplyTo(copy);
+                var instances = MovedInstances.KeepNewest(copy.Values);
+                if (!HasHealthy(instances))
+                {
+                    break;
+                }
+
+                _known[service] = new(instances);
+                await publish(new(instances, changes.Index)).ConfigureAwait(false);
+            }
+
+            return RequestMax;
+        }
+        catch (PraetorException failure)
+        {
+            // The next query reports the failure if it lasts.
+            return failure.ErrorCode == PraetorErrorCode.UnknownMethod ? UnsupportedStreamPause : RequestMax;
+        }
+        finally
+        {
+            _forKnown.Waits.Release();
+        }
+    }
+
+    private static bool HasHealthy(IReadOnlyList<ServiceEntry> instances) =>
+        instances.Any(it => it.Status != CheckStatus.Critical);
 
     private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> ReadAsync(
         ServiceName service,
@@ -58,16 +142,12 @@ internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var found = await WaitOrPollAsync(service, index, cancellationToken).ConfigureAwait(false);
-        // An agent that returns has lost its instances or let their checks expire, so they get time to report.
-        while (
-            found.Value.All(it => it.Status == CheckStatus.Critical)
-            && _known.GetValueOrDefault(service)?.FailedAt is { } failed
-            && time.GetElapsedTime(failed) < RecoveryMax
-        )
+        var found = await ReadCurrentAsync(service, index, cancellationToken).ConfigureAwait(false);
+        var since = time.GetTimestamp();
+        while (!HasHealthy(found.Value) && MayRecover(service, found.Value, since))
         {
             await Task.Delay(_forKnown.Pause, time, cancellationToken).ConfigureAwait(false);
-            found = await WaitOrPollAsync(service, 0, cancellationToken).ConfigureAwait(false);
+            found = await ReadCurrentAsync(service, 0, cancellationToken).ConfigureAwait(false);
         }
 
         if (found.Value.Count > 0)
@@ -80,6 +160,41 @@ internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
         }
 
         return found;
+    }
+
+    private bool MayRecover(ServiceName service, IReadOnlyList<ServiceEntry> found, long since)
+    {
+        if (_known.GetValueOrDefault(service) is not { } known)
+        {
+            return false;
+        }
+
+        // An agent that returns has lost its instances or let their checks expire, so they get time to report.
+        var hasAgentReturned = known.FailedAt is { } failed && time.GetElapsedTime(failed) < RecoveryMax;
+        return hasAgentReturned
+            || (MovedInstances.MayBeMoving(known.Instances, found) && time.GetElapsedTime(since) < MoveMax);
+    }
+
+    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> ReadCurrentAsync(
+        ServiceName service,
+        ulong index,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = await WaitOrPollAsync(service, index, cancellationToken).ConfigureAwait(false);
+        if (index > 0 && found.Index == index && found is { KnownLeader: false, IsOutdated: false })
+        {
+            // The streaming backend does not say whether nothing has changed or its server is isolated. A plain read does.
+            found = await WaitOrPollAsync(service, 0, cancellationToken).ConfigureAwait(false);
+        }
+
+        // The client has already tried its other addresses. Outdated instances are still better than none.
+        return found.IsOutdated && HasHealthy(LastKnown(service))
+            ? throw new PraetorNoLeaderException("No agent reaches a server that has contact with a leader.")
+            : found with
+            {
+                Value = MovedInstances.KeepNewest(found.Value),
+            };
     }
 
     /// <summary>Sends a blocking query if there is a connection for it, and polls otherwise.</summary>
@@ -115,7 +230,7 @@ internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
         try
         {
             return service.IsPreparedQuery
-                ? new(await ExecuteAsync(service, cancellationToken).ConfigureAwait(false), index + 1)
+                ? await ExecuteAsync(service, index + 1, cancellationToken).ConfigureAwait(false)
                 : await ListAsync(service, 0, cancellationToken).ConfigureAwait(false);
         }
         finally
@@ -128,18 +243,28 @@ internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
         ServiceName service,
         ulong index,
         CancellationToken cancellationToken
-    ) => client.Health.ListInstancesAsync(service.Name, null, QueryFor(service, index), cancellationToken);
+    ) =>
+        client.Health.ListInstancesAsync(
+            service.Name,
+            new(QueryFor(service, index)) { Peer = service.Peer },
+            cancellationToken
+        );
 
-    private async Task<IReadOnlyList<ServiceEntry>> ExecuteAsync(ServiceName query, CancellationToken cancellationToken)
+    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> ExecuteAsync(
+        ServiceName query,
+        ulong index,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            var execution = client.PreparedQueries.ExecuteAsync(query.Name, QueryFor(query, 0), cancellationToken);
-            return (await execution.ConfigureAwait(false)).Nodes;
+            var execution = client.PreparedQueries.ExecuteAsync(query.Name, new(QueryFor(query, 0)), cancellationToken);
+            var result = await execution.ConfigureAwait(false);
+            return new(result.Value.Nodes, index) { IsOutdated = result.IsOutdated };
         }
         catch (PraetorException missing) when (missing.StatusCode == HttpStatusCode.NotFound)
         {
-            return [];
+            return new([], index);
         }
     }
 

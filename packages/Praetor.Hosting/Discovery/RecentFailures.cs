@@ -2,28 +2,18 @@ using System.Collections.Concurrent;
 
 namespace Praetor.Hosting;
 
-/// <summary>The addresses at which a connection has failed within the last 10 seconds.</summary>
+/// <summary>Keeps the record of each address while the lists of instances change.</summary>
 internal sealed class RecentFailures(TimeProvider time)
 {
-    // A crashed instance stays in the catalog for up to 15 seconds, so about two requests try it.
-    private static readonly TimeSpan Duration = TimeSpan.FromSeconds(10);
+    private readonly ConcurrentDictionary<Uri, InstanceRecord> _records = new();
 
-    private readonly ConcurrentDictionary<Uri, long> _failed = new();
-    private long _latest;
-
-    public bool IsEmpty => Volatile.Read(ref _latest) is var latest && (latest == 0 || !IsRecent(latest));
-
-    public bool Contains(Uri address) => _failed.TryGetValue(address, out var when) && IsRecent(when);
-
-    public void Add(Uri address)
+    public InstanceRecord[] GetRecords(IEnumerable<Uri> addresses)
     {
-        foreach (var old in _failed.Where(it => !IsRecent(it.Value)))
+        foreach (var old in _records.Where(it => it.Value.IsIdle))
         {
-            _failed.TryRemove(old);
+            _records.TryRemove(old);
         }
 
-        Volatile.Write(ref _latest, _failed[address] = time.GetTimestamp());
+        return [.. addresses.Select(address => _records.GetOrAdd(address, _ => new(time)))];
     }
-
-    private bool IsRecent(long timestamp) => time.GetElapsedTime(timestamp) < Duration;
 }

@@ -8,27 +8,31 @@ namespace Praetor.Hosting;
 /// <param name="IsPreparedQuery">Whether <paramref name="Name"/> is a prepared query.</param>
 internal sealed partial record ServiceName(string Name, string? Datacenter, bool IsPreparedQuery)
 {
+    /// <summary>The cluster peer that exports the service, or null for a service of this cluster.</summary>
+    public string? Peer { get; init; }
+
     /// <summary>
     /// Accepts <c>NAME</c>, <c>[TAG.]NAME.service[.DATACENTER].consul</c> and <c>NAME.query[.DATACENTER].consul</c>.
-    /// It returns null for any other host.
+    /// It also accepts <c>NAME.service.PEER.peer.consul</c>, and returns null for any other host.
     /// </summary>
     public static ServiceName? Parse(string host, out string? tag)
     {
         var groups = Forms().Match(host.ToLowerInvariant()).Groups;
         tag = Optional("tag");
         return Optional("name") is { } name && host is not "localhost"
-            ? new(name, Optional("dc"), Optional("query") is not null)
+            ? new(name, Optional("dc"), Optional("query") is not null) { Peer = Optional("peer") }
             : null;
 
         string? Optional(string group) => groups[group].Success ? groups[group].Value : null;
     }
 
     public override string ToString() =>
-        $"the {(IsPreparedQuery ? "prepared query" : "service")} '{Name}'{(Datacenter is null ? "" : $" in {Datacenter}")}";
+        $"the {(IsPreparedQuery ? "prepared query" : "service")} '{Name}'{(Datacenter is null ? "" : $" in {Datacenter}")}"
+        + (Peer is null ? "" : $" of the peer {Peer}");
 
     [GeneratedRegex(
         @"^(?:(?<name>[\w-]+)|(?:(?:(?<tag>[\w.-]+)\.)?(?<name>[\w-]+)\.service|(?<name>[\w-]+)\.(?<query>query))"
-            + @"(?:\.(?<dc>[\w-]+)(?:\.dc)?)?\.consul)$"
+            + @"(?:\.(?<dc>[\w-]+)(?:\.dc)?|(?<=\.service)\.(?<peer>[\w-]+)\.peer)?\.consul)$"
     )]
     private static partial Regex Forms();
 }

@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Http;
-using Praetor.Client;
 
 namespace Praetor.Hosting;
 
@@ -12,15 +11,23 @@ internal sealed class OwnInstance
 
     /// <summary>Steeltoe and Spring Cloud mark an instance that serves HTTPS with this key.</summary>
     public const string SecureKey = "secure";
-    private const string RunKey = "praetor-run";
+
+    /// <summary>The value is a random word that identifies the process.</summary>
+    public const string RunKey = "praetor-run";
+
+    /// <summary>The value counts the moves to another agent. Only a registration that can move has this key.</summary>
+    public const string MovesKey = "praetor-moves";
 
     private readonly string _run = Guid.NewGuid().ToString("N")[..8];
     private readonly int _port;
     private readonly AddressFamily _family;
     private readonly Dictionary<string, string> _meta;
-    private string? _address;
+    private readonly string? _address;
+    private readonly Dictionary<Uri, string> _addressByAgent = [];
 
-    /// <summary>Without a port in its options, a service avoids <paramref name="claimed"/>, the ports of others.</summary>
+    /// <summary>
+    /// Without a port in its options, a service avoids <paramref name="claimed"/>, the ports of others.
+    /// </summary>
     public OwnInstance(PraetorServiceOptions options, List<BindingAddress> all, IReadOnlyCollection<int?> claimed)
     {
         var bound =
@@ -62,6 +69,11 @@ internal sealed class OwnInstance
 
     public string CheckId => $"service:{Id}";
 
+    /// <summary>A sidecar proxy is connected to one agent, and an empty address means that agent's node.</summary>
+    public bool IsBoundToAgent => HasSidecar || Options.Address is "";
+
+    private bool HasSidecar => Options.Sidecar || Options.Upstreams.Count > 0;
+
     public static string PortKey(string scheme) => $"{scheme}-port";
 
     /// <summary>Whether another process has registered with the same ID since.</summary>
@@ -71,9 +83,11 @@ internal sealed class OwnInstance
     /// <summary>Returns the address to register. An empty string means the address of the agent's node.</summary>
     public async Task<string> FindAddressAsync(Uri agent) =>
         // The result is kept, so that a later registration does not depend on DNS.
-        _address ??= await RouteToAgent.FindLocalAddressAsync(agent, _family).ConfigureAwait(false);
+        _address
+        ?? _addressByAgent.GetValueOrDefault(agent)
+        ?? (_addressByAgent[agent] = await RouteToAgent.FindLocalAddressAsync(agent, _family).ConfigureAwait(false));
 
-    public ServiceRegistration ToRegistration(string? address, CheckStatus status) =>
+    public ServiceRegistration ToRegistration(string address, CheckStatus status, int? moves) =>
         new()
         {
             Name = Options.Name,
@@ -81,8 +95,8 @@ internal sealed class OwnInstance
             Address = address,
             Port = _port,
             Tags = [.. Options.Tags],
-            Meta = _meta,
-            SidecarUpstreams = Options.Sidecar || Options.Upstreams.Count > 0 ? Options.Upstreams.AsReadOnly() : null,
+            Meta = moves is null ? _meta : new(_meta) { [MovesKey] = $"{moves}" },
+            Connect = HasSidecar ? new() { SidecarService = CreateSidecar() } : null,
             Checks =
             [
                 new()
@@ -95,4 +109,14 @@ internal sealed class OwnInstance
                 },
             ],
         };
+
+    private SidecarRegistration CreateSidecar()
+    {
+        var upstreams = Options.Upstreams.Select(it => new ProxyUpstream
+        {
+            DestinationName = it.Key,
+            LocalBindPort = it.Value,
+        });
+        return new() { Proxy = new() { Upstreams = [.. upstreams] } };
+    }
 }

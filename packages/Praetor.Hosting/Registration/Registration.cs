@@ -5,25 +5,35 @@ using Praetor.Client;
 namespace Praetor.Hosting;
 
 /// <summary>
-/// Keeps one instance registered with the agent. Its requests are not cancelled, because a registration that was
-/// abandoned could reach the agent after the deregistration.
+/// Keeps one instance registered with one agent. With several addresses, it moves the registration when that agent
+/// fails or has no leader. Its requests are not cancelled, because a registration that was abandoned could reach the
+/// agent after the deregistration.
 /// </summary>
 internal sealed partial class Registration(
     OwnInstance instance,
-    IPraetorClient client,
+    PraetorClient client,
     PraetorClientOptions clientOptions,
     HealthCheckService health,
     ILogger logger
 )
 {
     // A shutdown waits for only a few requests, which leaves time to drain within the host's 30 s.
-    private static readonly RequestOptions Brief = new() { Timeout = TimeSpan.FromSeconds(4) };
+    private static readonly TimeSpan RequestMax = TimeSpan.FromSeconds(4);
 
     private readonly TimeProvider _time = clientOptions.TimeProvider ?? TimeProvider.System;
+
+    private readonly Uri[] _agents = [.. clientOptions.GetAddresses().Take(instance.IsBoundToAgent ? 1 : int.MaxValue)];
+
+    // The agents that may have a copy of the registration, each with the latest attempt to remove that copy.
+    private readonly Dictionary<Uri, Task<bool>?> _copies = [];
+    private Uri _agent = clientOptions.GetAddresses()[0];
+    private int _moves;
 
     // The token of the last registration. It is empty if there was no token, and null before the first registration.
     private string? _registeredToken;
     private string? _lastError;
+
+    private QueryOptions Brief => CreateOptions(_agent);
 
     /// <summary>Reports the result of the health checks at each interval, until it is cancelled.</summary>
     public async Task HeartbeatAsync(CancellationToken stopping)
@@ -35,10 +45,12 @@ internal sealed partial class Registration(
             var (status, output) = await reporter.CheckAsync(stopping).ConfigureAwait(false);
             try
             {
+                await ChooseAgentAsync(stopping).ConfigureAwait(false);
                 await PublishAsync(status, output).ConfigureAwait(false);
+                await RemoveOldCopiesAsync().ConfigureAwait(false);
                 _lastError = null;
             }
-            catch (Exception failure)
+            catch (Exception failure) when (!stopping.IsCancellationRequested)
             {
                 // This includes failures of the application's own HTTP handlers. The next heartbeat tries again.
                 var level = failure.Message == _lastError ? LogLevel.Debug : LogLevel.Warning;
@@ -51,6 +63,7 @@ internal sealed partial class Registration(
     /// <summary>Deregisters the instance, and waits until the clients have learned of it.</summary>
     public async Task LeaveAsync()
     {
+        var old = _copies.Keys.Where(it => it != _agent).Select(TryRemoveCopyAsync).ToList();
         try
         {
             if (!await IsReplacedAsync().ConfigureAwait(false))
@@ -71,6 +84,93 @@ internal sealed partial class Registration(
         {
             LogNotDeregistered(logger, instance.Id, failure.Message);
         }
+
+        await Task.WhenAll(old).ConfigureAwait(false);
+    }
+
+    private static QueryOptions CreateOptions(Uri agent) => new() { AgentAddress = agent, Timeout = RequestMax };
+
+    /// <summary>
+    /// An isolated agent still accepts heartbeats, but cannot pass them on. If no agent has a leader, a move would not
+    /// help.
+    /// </summary>
+    private async Task ChooseAgentAsync(CancellationToken stopping)
+    {
+        if (_agents.Length == 1 || await HasLeaderAsync(_agent, stopping).ConfigureAwait(false))
+        {
+            return;
+        }
+
+        foreach (var other in _agents.Where(it => it != _agent))
+        {
+            // A removal that is still running could arrive after the new registration.
+            if (
+                _copies.GetValueOrDefault(other) is not { IsCompleted: false }
+                && await HasLeaderAsync(other, stopping).ConfigureAwait(false)
+            )
+            {
+                LogMoving(logger, _agent.Authority, other.Authority, instance.Id);
+                _agent = other;
+                _moves++;
+                _registeredToken = null;
+                return;
+            }
+        }
+    }
+
+    private async Task<bool> HasLeaderAsync(Uri agent, CancellationToken stopping)
+    {
+        try
+        {
+            // The registration belongs to the agent's own datacenter, whichever one the client reads from.
+            var options = CreateOptions(agent);
+            options.Datacenter = "";
+            return (await client.Status.GetLeaderAsync(options, stopping).ConfigureAwait(false)).Value is not "";
+        }
+        catch (PraetorException)
+        {
+            // The client has logged the failure.
+            return false;
+        }
+    }
+
+    /// <summary>Does not wait for the removals, because an agent that hangs must not delay a heartbeat.</summary>
+    private async Task RemoveOldCopiesAsync()
+    {
+        foreach (
+            var (agent, removal) in _copies
+                .Where(it => it.Key != _agent && it.Value is not { IsCompleted: false })
+                .ToList()
+        )
+        {
+            if (removal is { IsCompletedSuccessfully: true } && await removal.ConfigureAwait(false))
+            {
+                _copies.Remove(agent);
+            }
+            else
+            {
+                _copies[agent] = TryRemoveCopyAsync(agent);
+            }
+        }
+    }
+
+    private async Task<bool> TryRemoveCopyAsync(Uri agent)
+    {
+        try
+        {
+            var registered = await client.Agent.ListServicesAsync(CreateOptions(agent)).ConfigureAwait(false);
+            if (registered.Value.ContainsKey(instance.Id) && !instance.IsReplacedIn(registered.Value))
+            {
+                await client.Agent.DeregisterServiceAsync(instance.Id, CreateOptions(agent)).ConfigureAwait(false);
+            }
+
+            return true;
+        }
+        catch (PraetorException)
+        {
+            // The agent has not returned yet. The copy stops passing by its TTL.
+            return false;
+        }
     }
 
     private async Task PublishAsync(CheckStatus status, string output)
@@ -81,7 +181,9 @@ internal sealed partial class Registration(
         {
             try
             {
-                await client.Agent.UpdateCheckAsync(instance.CheckId, status, output, Brief).ConfigureAwait(false);
+                await client
+                    .Agent.UpdateCheckAsync(instance.CheckId, new() { Status = status, Output = output }, Brief)
+                    .ConfigureAwait(false);
                 return;
             }
             catch (PraetorException rejected) when (rejected.StatusCode is not null)
@@ -91,27 +193,33 @@ internal sealed partial class Registration(
         }
 
         await RegisterAsync(status, token).ConfigureAwait(false);
-        await client.Agent.UpdateCheckAsync(instance.CheckId, status, output, Brief).ConfigureAwait(false);
+        await client
+            .Agent.UpdateCheckAsync(instance.CheckId, new() { Status = status, Output = output }, Brief)
+            .ConfigureAwait(false);
     }
 
     private async Task RegisterAsync(CheckStatus status, string token)
     {
-        var address = await instance.FindAddressAsync(clientOptions.GetAddresses()[0]).ConfigureAwait(false);
-        var options = new RequestOptions { Timeout = Brief.Timeout, Token = token };
+        var address = await instance.FindAddressAsync(_agent).ConfigureAwait(false);
+        var options = new RegisterServiceOptions(Brief) { Token = token };
+        _copies[_agent] = null;
         await client
-            .Agent.RegisterServiceAsync(instance.ToRegistration(address, status), options)
+            .Agent.RegisterServiceAsync(
+                instance.ToRegistration(address, status, _agents.Length > 1 ? _moves : null),
+                options
+            )
             .ConfigureAwait(false);
         _registeredToken = token;
         LogRegistered(logger, instance.Id, address is "" ? "(the agent's node)" : address);
     }
 
-    private async Task<string> TokenAsync() => await clientOptions.GetTokenAsync().ConfigureAwait(false) ?? "";
+    private async Task<string> TokenAsync() => await client.GetCurrentTokenAsync().ConfigureAwait(false) ?? "";
 
     private async Task<bool> IsReplacedAsync()
     {
         try
         {
-            return instance.IsReplacedIn(await client.Agent.ListServicesAsync(Brief).ConfigureAwait(false));
+            return instance.IsReplacedIn((await client.Agent.ListServicesAsync(Brief).ConfigureAwait(false)).Value);
         }
         catch (PraetorException)
         {
@@ -119,6 +227,13 @@ internal sealed partial class Registration(
             return false;
         }
     }
+
+    [LoggerMessage(
+        9,
+        LogLevel.Warning,
+        "The agent {From} is unreachable or has no leader, so the registration moves to {To}: id={Id}"
+    )]
+    private static partial void LogMoving(ILogger logger, string from, string to, string id);
 
     [LoggerMessage(1, LogLevel.Information, "Registered with the agent: id={Id} address={Address}")]
     private static partial void LogRegistered(ILogger logger, string id, string address);

@@ -17,7 +17,7 @@ internal sealed record AddedService(string Name, string OptionsName);
 /// A worker has no server.
 /// </summary>
 internal sealed partial class RegistrationService(
-    IPraetorClient client,
+    PraetorClient client,
     HealthCheckService health,
     IEnumerable<AddedService> added,
     IOptionsMonitor<PraetorServiceOptions> options,

@@ -8,7 +8,7 @@ namespace Praetor.Packages.Tests.Api;
 public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
 {
     private readonly PraetorClient _client = agent.Client;
-    private readonly IAclClient _acl = agent.Client.Acl;
+    private readonly AclClient _acl = agent.Client.Acl;
 
     [Fact]
     public async Task Policy_keeps_its_other_fields_when_one_is_changed()
@@ -53,15 +53,15 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
         var path = $"/v1/acl/token/{created.AccessorId}";
         var before = await _client.GetContentAsync(path);
 
-        var token = (await _acl.GetTokenAsync(created.AccessorId)).Value;
+        var token = (await _acl.GetTokenAsync(created.AccessorId)).Value!;
         token.Description = "new";
         await _acl.UpdateTokenAsync(token.AccessorId, token);
 
         Assert.Equal(before.Replace("\"old\"", "\"new\""), await _client.GetContentAsync(path));
         Assert.Equal("new", (await _acl.GetOwnTokenAsync(new() { Token = token.SecretId })).Value.Description);
-        var clone = await _acl.CloneTokenAsync(token.AccessorId, "clone");
+        var clone = await _acl.CloneTokenAsync(token.AccessorId, new() { Description = "clone" });
         await _acl.DeleteTokenAsync(token.AccessorId);
-        var remaining = Assert.Single((await _acl.ListTokensAsync(role: role.Id)).Value);
+        var remaining = Assert.Single((await _acl.ListTokensAsync(new() { Role = role.Id })).Value);
         Assert.Equal((clone.AccessorId, "clone"), (remaining.AccessorId, remaining.Description));
     }
 
@@ -128,12 +128,24 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
         var token = await _acl.LoginAsync(new() { AuthMethod = "ci", BearerToken = JwtOf(key) }, new() { Token = "" });
 
         Assert.Equal(TimeSpan.FromMinutes(90), Assert.Single((await _acl.ListAuthMethodsAsync()).Value).MaxTokenTtl);
-        Assert.True((await _acl.ExplainPermissionAsync("service", "write", "build", token.AccessorId)).Allow);
-        Assert.Equal("deny", (await _acl.GetExpandedTokenAsync(token.AccessorId)).Value.AgentAclDefaultPolicy);
+        Assert.True(
+            (
+                await _acl.ExplainPermissionAsync(
+                    "service",
+                    "write",
+                    new() { Name = "build", AccessorId = token.AccessorId }
+                )
+            )
+                .Value
+                .Allow
+        );
+        Assert.Equal("deny", (await _acl.GetExpandedTokenAsync(token.AccessorId)).Value?.AgentAclDefaultPolicy);
         await _acl.LogoutAsync(new() { Token = token.SecretId });
         await Assert.ThrowsAsync<PraetorDeniedException>(() => _acl.GetOwnTokenAsync(new() { Token = token.SecretId }));
         await _acl.DeleteAuthMethodAsync("ci");
         Assert.Null((await _acl.GetBindingRuleAsync(rule.Id)).Value);
+        Assert.Null((await _acl.GetTokenAsync(token.AccessorId)).Value);
+        Assert.Null((await _acl.GetTemplatedPolicyAsync("missing")).Value);
     }
 
     [Fact]
@@ -144,7 +156,7 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
             (await _acl.PreviewTemplatedPolicyAsync("builtin/service", new() { Name = "web" })).Rules
         );
 
-    private static string JwtOf(ECDsa key)
+    internal static string JwtOf(ECDsa key)
     {
         var claims = $$"""{"sub":"build","exp":{{DateTimeOffset.UtcNow.AddMinutes(2).ToUnixTimeSeconds()}}}""";
         var signed = $"{Encode("""{"alg":"ES256"}""")}.{Encode(claims)}";

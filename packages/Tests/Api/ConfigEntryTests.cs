@@ -7,28 +7,25 @@ namespace Praetor.Packages.Tests.Api;
 public sealed class ConfigEntryTests(AgentProcess agent) : IClassFixture<AgentProcess>
 {
     private readonly PraetorClient _client = agent.Client;
-    private readonly IConfigEntryClient _entries = agent.Client.ConfigEntries;
+    private readonly ConfigEntryClient _entries = agent.Client.ConfigEntries;
 
     [Fact]
     public async Task Entry_is_written_only_if_it_has_not_changed()
     {
         var timeout = new TimeSpan(1, 2, 3) + TimeSpan.FromMicroseconds(4);
-        await _entries.PutEntryAsync(new ServiceResolverEntry { Name = "api", ConnectTimeout = timeout });
-        var entry = (await _entries.GetEntryAsync<ServiceResolverEntry>("api")).Value!;
+        await _entries.PutAsync(new ServiceResolverEntry { Name = "api", ConnectTimeout = timeout });
+        var entry = (await _entries.GetAsync<ServiceResolverEntry>("api")).Value!;
         Assert.Equal(timeout, entry.ConnectTimeout);
 
         entry.Subsets = new Dictionary<string, ServiceSubset> { ["v1"] = new() { OnlyPassing = true } };
-        Assert.True(await _entries.TryPutEntryAsync(entry, entry.ModifyIndex));
+        Assert.True(await _entries.TryPutAsync(entry));
         entry.Subsets = null;
-        Assert.False(await _entries.TryPutEntryAsync(entry, entry.ModifyIndex));
+        Assert.False(await _entries.TryPutAsync(entry));
 
-        var listed = Assert.Single(
-            (await _entries.ListEntriesAsync<ServiceResolverEntry>()).Value,
-            it => it.Name == "api"
-        );
+        var listed = Assert.Single((await _entries.ListAsync<ServiceResolverEntry>()).Value, it => it.Name == "api");
         Assert.True(listed.Subsets?["v1"].OnlyPassing);
         await _entries.DeleteAsync(entry.Kind, entry.Name);
-        Assert.Null((await _entries.GetEntryAsync<ServiceResolverEntry>("api")).Value);
+        Assert.Null((await _entries.GetAsync<ServiceResolverEntry>("api")).Value);
     }
 
     [Fact]
@@ -39,14 +36,14 @@ public sealed class ConfigEntryTests(AgentProcess agent) : IClassFixture<AgentPr
             var json in JsonNode.Parse(Raw.ReadRepositoryFile("packages/Tests/Api/config-entries.json"))!.AsArray()
         )
         {
-            await _entries.PutAsync(json!.AsObject());
+            await _client.SendAsync(
+                new(HttpMethod.Put, "/v1/config") { Body = System.Text.Encoding.UTF8.GetBytes($"{json}") }
+            );
         }
 
-        await _entries.PutEntryAsync(NewCertificate());
-        await Eventually.TrueAsync(async () =>
-            (await _entries.ListEntriesAsync<BoundApiGatewayEntry>()).Value.Count > 0
-        );
-        var all = (await _entries.ListAllEntriesAsync()).Value;
+        await _entries.PutAsync(NewCertificate());
+        await Eventually.TrueAsync(async () => (await _entries.ListAsync<BoundApiGatewayEntry>()).Value.Count > 0);
+        var all = (await _entries.ListAllAsync()).Value;
         var kinds = typeof(ConfigEntry).Assembly.GetTypes().Where(it => it.BaseType == typeof(ConfigEntry));
         Assert.Equal([typeof(UnknownConfigEntry)], kinds.Except(all.Select(it => it.GetType())));
 
@@ -56,11 +53,11 @@ public sealed class ConfigEntryTests(AgentProcess agent) : IClassFixture<AgentPr
             Assert.Null(entry.AdditionalProperties);
             var path = $"/v1/config/{entry.Kind}/{entry.Name}";
             var before = await _client.GetContentAsync(path);
-            await _entries.PutEntryAsync(entry);
+            await _entries.PutAsync(entry);
             Assert.Equal(before, await _client.GetContentAsync(path));
         }
 
-        var resolver = (await _entries.GetEntryAsync<ServiceResolverEntry>("web")).Value;
+        var resolver = (await _entries.GetAsync<ServiceResolverEntry>("web")).Value;
         Assert.Equal(TimeSpan.FromHours(2), resolver?.LoadBalancer?.HashPolicies?[0].CookieConfig?.Ttl);
         Assert.Equal("db", Assert.Single((await _client.Catalog.ListGatewayServicesAsync("out")).Value).Service?.Name);
         Assert.Equal("db", Assert.Single((await _client.Peerings.ListExportedServicesAsync()).Value).Service);
@@ -70,8 +67,8 @@ public sealed class ConfigEntryTests(AgentProcess agent) : IClassFixture<AgentPr
     [Trait("Needs", "Consul1.9")]
     public async Task Entry_is_deleted_only_if_it_has_not_changed()
     {
-        await _entries.PutEntryAsync(new ServiceDefaultsEntry { Name = "gone" });
-        var entry = (await _entries.GetEntryAsync<ServiceDefaultsEntry>("gone")).Value!;
+        await _entries.PutAsync(new ServiceDefaultsEntry { Name = "gone" });
+        var entry = (await _entries.GetAsync<ServiceDefaultsEntry>("gone")).Value!;
 
         Assert.False(await _entries.TryDeleteAsync(entry.Kind, entry.Name, entry.ModifyIndex - 1));
         Assert.True(await _entries.TryDeleteAsync(entry.Kind, entry.Name, entry.ModifyIndex));

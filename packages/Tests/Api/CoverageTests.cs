@@ -11,21 +11,28 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
     private readonly PraetorClient _client = agent.Client;
 
     [Fact]
-    public void Every_operation_of_the_OpenAPI_file_has_a_method()
+    public void Every_operation_of_the_OpenAPI_file_has_a_method_or_is_listed_as_omitted()
     {
         var methods = (
             from section in Raw.ReadRepositoryFile("docs/reference/dotnet-client.md").Split("\n### ").Skip(1)
-            let area = typeof(IPraetorClient).GetProperty(section.Split('\n')[0])?.PropertyType
+            let area = typeof(PraetorClient).GetProperty(section.Split('\n')[0])?.PropertyType
             from Match row in Regex.Matches(section, @"^\| `([A-Z]+ /v1/\S*)` \|.*\| (.+) \|$", RegexOptions.Multiline)
             from name in row.Groups[2].Value.Split(", ")
-            select (Endpoint: row.Groups[1].Value, Area: area ?? typeof(IPraetorClient), Name: name.Trim('`'))
+            select (Endpoint: row.Groups[1].Value, Area: area ?? typeof(PraetorClient), Name: name.Trim('`'))
         ).ToList();
         var endpoints =
             from path in JsonNode.Parse(Raw.ReadRepositoryFile("docs/reference/openapi.json"))!["paths"]!.AsObject()
             from operation in path.Value!.AsObject()
             select $"{operation.Key.ToUpperInvariant()} {path.Key}";
 
-        Assert.Equal(endpoints.Order(), methods.Select(it => it.Endpoint).Distinct().Order());
+        var omitted = Regex.Matches(
+            Raw.ReadRepositoryFile("docs/reference/dotnet-client.md"),
+            @"\n- `([A-Z]+ /v1/\S*)`"
+        );
+        Assert.Equal(
+            endpoints.Order(),
+            methods.Select(it => it.Endpoint).Concat(omitted.Select(it => it.Groups[1].Value)).Distinct().Order()
+        );
         Assert.All(methods, it => Assert.NotNull(it.Area.GetMethod(it.Name)));
     }
 
@@ -39,44 +46,35 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
         var reads = new Dictionary<string, object?>
         {
             ["acl/policies"] = (await _client.Acl.ListPoliciesAsync()).Value,
-            ["acl/replication"] = await _client.Acl.GetReplicationAsync(),
-            ["acl/templated-policies"] = await _client.Acl.ListTemplatedPoliciesAsync(),
+            ["acl/replication"] = (await _client.Acl.GetReplicationAsync()).Value,
+            ["acl/templated-policies"] = (await _client.Acl.ListTemplatedPoliciesAsync()).Value,
             ["acl/tokens"] = (await _client.Acl.ListTokensAsync()).Value,
             ["agent/checks"] = (await local.ListChecksAsync()).Value,
             ["agent/connect/ca/leaf/web"] = (await _client.CA.GetLeafCertificateAsync("web")).Value,
             ["agent/connect/ca/roots"] = (await _client.CA.ListCachedRootsAsync()).Value,
-            ["agent/health/service/name/web"] = await local.ListServiceHealthAsync("web"),
-            ["agent/host"] = await local.GetHostAsync(),
+            ["agent/health/service/name/web"] = (await local.ListServiceHealthAsync("web")).Value,
+            ["agent/host"] = (await local.GetHostAsync()).Value,
             ["agent/members"] = (await local.ListMembersAsync()).Value,
-            ["agent/metrics"] = await local.GetMetricsAsync(),
-            ["agent/self"] = await local.GetSelfAsync(),
-            ["agent/services"] = await local.ListServicesAsync(),
-            ["agent/version"] = await local.GetVersionAsync(),
+            ["agent/metrics"] = (await local.GetMetricsAsync()).Value,
+            ["agent/self"] = (await local.GetSelfAsync()).Value,
+            ["agent/services"] = (await local.ListServicesAsync()).Value,
+            ["agent/version"] = (await local.GetVersionAsync()).Value,
             ["catalog/connect/web"] = (await catalog.ListMeshInstancesAsync("web")).Value,
             [$"catalog/node/{node}"] = (await catalog.GetNodeAsync(node)).Value,
             [$"catalog/node-services/{node}"] = (await catalog.ListNodeServicesAsync(node)).Value,
             ["catalog/service/web"] = (await catalog.ListInstancesAsync("web")).Value,
             ["connect/ca/configuration"] = (await _client.CA.GetConfigurationAsync()).Value,
-            ["coordinate/datacenters"] = await _client.Coordinates.ListDatacentersAsync(),
+            ["coordinate/datacenters"] = (await _client.Coordinates.ListDatacentersAsync()).Value,
             ["health/checks/web"] = (await health.ListServiceChecksAsync("web")).Value,
-            ["health/connect/web"] = (await health.FindMeshInstancesAsync("web")).Value,
+            ["health/connect/web"] = (await health.ListMeshInstancesAsync("web")).Value,
             [$"health/node/{node}"] = (await health.ListNodeChecksAsync(node)).Value,
             ["operator/autopilot/configuration"] = (await _client.Operator.GetAutopilotConfigurationAsync()).Value,
-            ["operator/autopilot/state"] = await _client.Operator.GetAutopilotStateAsync(),
+            ["operator/autopilot/state"] = (await _client.Operator.GetAutopilotStateAsync()).Value,
             ["operator/raft/configuration"] = (await _client.Operator.GetRaftConfigurationAsync()).Value,
             ["praetor/backup-plan"] = (await _client.Snapshots.GetBackupPlanAsync()).Value,
-            ["praetor/cluster-version"] = await _client.Diagnostics.GetClusterVersionAsync(),
-            ["praetor/downgrade-check"] = (await _client.Diagnostics.CheckDowngradeAsync()).Value,
-            ["praetor/findings"] = (await _client.Diagnostics.ListFindingsAsync()).Value,
-            ["praetor/gossip"] = await _client.Diagnostics.GetGossipHealthAsync(),
+            ["praetor/cluster-version"] = (await _client.Operator.GetClusterVersionAsync()).Value,
+            ["praetor/downgrade-check"] = (await _client.Operator.CheckDowngradeAsync()).Value,
             ["praetor/journal"] = (await _client.Journal.ListEventsAsync()).Value,
-            ["praetor/load/agent"] = await _client.Diagnostics.GetAgentLoadAsync(),
-            ["praetor/load/leader"] = await _client.Diagnostics.GetLeaderLoadAsync(),
-            ["praetor/mesh/proxies"] = await _client.Mesh.ListProxiesAsync(),
-            ["praetor/mesh/topology"] = await _client.Mesh.GetTopologyAsync(),
-            ["praetor/proxies"] = await _client.Mesh.ListAgentProxiesAsync(),
-            ["praetor/status"] = await _client.Diagnostics.GetClusterStatusAsync(),
-            ["praetor/summary"] = (await catalog.GetSummaryAsync()).Value,
             [$"session/node/{node}"] = (await _client.Sessions.ListForNodeAsync(node)).Value,
         };
 
@@ -100,10 +98,16 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
                 Name = "web",
                 Port = 80,
                 Checks = [check],
-                SidecarUpstreams = new Dictionary<string, int> { ["db"] = 5432 },
+                Connect = new()
+                {
+                    SidecarService = new()
+                    {
+                        Proxy = new() { Upstreams = [new() { DestinationName = "db", LocalBindPort = 5432 }] },
+                    },
+                },
             }
         );
-        await Eventually.TrueAsync(async () => (await _client.Health.FindMeshInstancesAsync("web")).Value.Count > 0);
+        await Eventually.TrueAsync(async () => (await _client.Health.ListMeshInstancesAsync("web")).Value.Count > 0);
         await Eventually.TrueAsync(async () => (await _client.CA.ListRootsAsync()).Value.Roots.Count > 0);
         return (await _client.Catalog.ListNodesAsync()).Value[0].Name;
     }
@@ -132,6 +136,6 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
     private static bool IsFor(PropertyInfo property, string field) =>
         field.Equals(
             property.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? property.Name,
-            StringComparison.OrdinalIgnoreCase
+            StringComparison.Ordinal
         );
 }

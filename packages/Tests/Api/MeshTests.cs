@@ -80,15 +80,13 @@ public sealed class MeshTests(AgentProcess agent) : IClassFixture<AgentProcess>
     [Trait("Needs", "Consul1.9")]
     public async Task Intention_has_HTTP_permissions()
     {
-        await _client.ConfigEntries.PutEntryAsync(new ServiceDefaultsEntry { Name = "y", Protocol = "http" });
+        await _client.ConfigEntries.PutAsync(new ServiceDefaultsEntry { Name = "y", Protocol = "http" });
         var rule = new PermissionRule
         {
             Action = "allow",
             Http = new() { PathPrefix = "/a" },
         };
-        await _client.Intentions.PutIntentionAsync(
-            "x",
-            "y",
+        await _client.Intentions.PutAsync(
             new()
             {
                 SourceName = "x",
@@ -98,7 +96,6 @@ public sealed class MeshTests(AgentProcess agent) : IClassFixture<AgentProcess>
         );
 
         Assert.Equal("/a", (await _client.Intentions.GetAsync("x", "y")).Value?.Permissions?[0].Http?.PathPrefix);
-        Assert.NotEmpty((await _client.Mesh.ExplainCallAsync("x", "y")).Steps);
     }
 
     [Fact]
@@ -115,7 +112,9 @@ public sealed class MeshTests(AgentProcess agent) : IClassFixture<AgentProcess>
 
         await _client.Peerings.EstablishAsync(new() { PeerName = "other", PeeringToken = token });
 
-        await Eventually.TrueAsync(async () => (await _client.Peerings.GetAsync("other")).Value?.State == "ACTIVE");
+        await Eventually.TrueAsync(async () =>
+            (await _client.Peerings.GetAsync("other")).Value?.State == PeeringState.Active
+        );
         Assert.Null(Assert.Single((await other.Client.Peerings.ListAsync()).Value).DeletedAt);
         await _client.Peerings.DeleteAsync("other");
         await Eventually.TrueAsync(async () => (await _client.Peerings.GetAsync("other")).Value is null);

@@ -9,16 +9,16 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     [Fact]
     public async Task Status_and_Raft_configuration_name_the_same_leader()
     {
-        var leader = await _client.Status.GetLeaderAsync();
+        var leader = (await _client.Status.GetLeaderAsync()).Value;
         var server = Assert.Single(
             (await _client.Operator.GetRaftConfigurationAsync(new() { MaxStale = TimeSpan.FromSeconds(5) }))
                 .Value
                 .Servers
         );
 
-        Assert.Equal([leader], await _client.Status.ListPeersAsync());
+        Assert.Equal([leader], (await _client.Status.ListPeersAsync()).Value);
         Assert.Equal((leader, true), (server.Address, server.Leader));
-        Assert.Equal(server.Node, (await _client.Agent.GetSelfAsync()).Config?.NodeName);
+        Assert.Equal(server.Node, (await _client.Agent.GetSelfAsync()).Value.Config?.NodeName);
     }
 
     [Fact]
@@ -28,17 +28,17 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
         configuration.CleanupDeadServers = false;
         configuration.LastContactThreshold = TimeSpan.FromMilliseconds(1500);
 
-        Assert.True(await _client.Operator.TrySetAutopilotConfigurationAsync(configuration, configuration.ModifyIndex));
-        Assert.False(
-            await _client.Operator.TrySetAutopilotConfigurationAsync(configuration, configuration.ModifyIndex)
-        );
+        Assert.True(await _client.Operator.TrySetAutopilotConfigurationAsync(configuration));
+        Assert.False(await _client.Operator.TrySetAutopilotConfigurationAsync(configuration));
 
         var stored = (await _client.Operator.GetAutopilotConfigurationAsync()).Value;
         Assert.Equal(
             (false, configuration.LastContactThreshold),
             (stored.CleanupDeadServers, stored.LastContactThreshold)
         );
-        await Eventually.TrueAsync(async () => (await _client.Operator.GetAutopilotHealthAsync()).Servers.Count == 1);
+        await Eventually.TrueAsync(async () =>
+            (await _client.Operator.GetAutopilotHealthAsync()).Value.Servers.Count == 1
+        );
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
         await keys.UseGossipKeyAsync(next);
         await keys.RemoveGossipKeyAsync(old);
 
-        Assert.Equal([next], (await keys.ListGossipKeysAsync(localOnly: true))[0].Keys.Keys);
+        Assert.Equal([next], (await keys.ListGossipKeysAsync(new() { LocalOnly = true })).Value[0].Keys.Keys);
 
         static string NewKey() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
     }
@@ -63,8 +63,10 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     {
         var fired = await _client.Events.FireAsync("deploy", new byte[] { 0, 255 });
 
-        await Eventually.TrueAsync(async () => (await _client.Events.ListAsync("deploy")).Value.Count > 0);
-        var received = Assert.Single((await _client.Events.ListAsync("deploy")).Value);
+        await Eventually.TrueAsync(async () =>
+            (await _client.Events.ListAsync(new() { Name = "deploy" })).Value.Count > 0
+        );
+        var received = Assert.Single((await _client.Events.ListAsync(new() { Name = "deploy" })).Value);
         Assert.Equal(fired.Id, received.Id);
         Assert.Equal([0, 255], received.Payload.ToArray());
     }
@@ -72,7 +74,7 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     [Fact]
     public async Task Coordinate_of_an_external_node_is_stored()
     {
-        await _client.Catalog.ApplyRegistrationAsync(new() { Node = "far", Address = "203.0.113.1" });
+        await _client.Catalog.RegisterAsync(new() { Node = "far", Address = "203.0.113.1" });
         Assert.Empty((await _client.Coordinates.ListForNodeAsync("far")).Value);
 
         await _client.Coordinates.UpdateAsync(
@@ -89,10 +91,19 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     }
 
     [Fact]
+    [Trait("Needs", "Consul1.9")]
+    public async Task Networks_for_external_checks_are_stored()
+    {
+        await Eventually.TrueAsync(async () => (await _client.Operator.GetClusterVersionAsync()).Value.Version > 0);
+        await _client.Operator.SetExternalChecksAsync(new() { Networks = ["203.0.113.0/24"] });
+        Assert.Equal(["203.0.113.0/24"], (await _client.Operator.GetExternalChecksAsync()).Value.Networks);
+    }
+
+    [Fact]
     public async Task Node_enters_and_leaves_maintenance()
     {
         await _client.Agent.SetTokenAsync("agent", AgentProcess.RootToken);
-        await _client.Agent.SetNodeMaintenanceAsync(true, "disk");
+        await _client.Agent.SetNodeMaintenanceAsync(true, new() { Reason = "disk" });
         Assert.Equal("disk", (await _client.Agent.ListChecksAsync()).Value["_node_maintenance"].Notes);
         await _client.Agent.SetNodeMaintenanceAsync(false);
         Assert.Empty((await _client.Agent.ListChecksAsync()).Value);
@@ -111,39 +122,26 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
         await _client.Journal.PurgeValuesAsync("app/a");
         Assert.Null((await NewestAsync()).Before);
 
-        async Task<JournalEvent> NewestAsync() =>
-            (await _client.Journal.ListEventsAsync(name: "app/a", since: TimeSpan.FromHours(1), values: true))
-                .Value
-                .Events[0];
+        async Task<JournalEvent> NewestAsync() => (
+                await _client.Journal.ListEventsAsync(
+                    new()
+                    {
+                        Name = "app/a",
+                        Since = TimeSpan.FromHours(1),
+                        Values = true,
+                    }
+                )
+            ).Value.Events[0];
     }
 
     [Fact]
     [Trait("Needs", "Consul1.9")]
-    public async Task Endpoints_of_Praetor_change_and_describe_the_cluster()
+    public async Task Cluster_version_is_held_and_released()
     {
-        var node = (await _client.Agent.GetSelfAsync()).Config!.NodeName;
-        await _client.Catalog.SendAgentCommandAsync(
-            new()
-            {
-                Action = "register",
-                Node = node,
-                ServiceId = "ordered",
-                ServiceName = "ordered",
-                ServiceToken = AgentProcess.RootToken,
-                Port = 80,
-            }
-        );
-        await _client.KeyValue.PutStringAsync("a/needle", "a needle in hay");
+        await _client.Operator.HoldClusterVersionAsync((await _client.Operator.GetClusterVersionAsync()).Value.Version);
+        Assert.True((await _client.Operator.GetClusterVersionAsync()).Value.Held);
+        await _client.Operator.ReleaseClusterVersionAsync();
 
-        Assert.Equal(80, (await _client.Agent.GetServiceAsync("ordered")).Value?.Port);
-        Assert.Equal("a/needle", Assert.Single((await _client.KeyValue.SearchAsync(contains: "needle")).Value).Key);
-        Assert.NotEmpty(Assert.Single((await _client.Diagnostics.CompareServerStatesAsync()).Servers).Hash);
-        await _client.Diagnostics.HoldClusterVersionAsync((await _client.Diagnostics.GetClusterVersionAsync()).Version);
-        Assert.True((await _client.Diagnostics.GetClusterVersionAsync()).Held);
-        await _client.Diagnostics.ReleaseClusterVersionAsync();
-        await _client.KeyValue.GetAsync("a/needle");
-        Assert.NotEmpty((await _client.Diagnostics.ListReadersAsync(key: "a/needle")).Readers);
-        Assert.Equal(1, (await _client.Diagnostics.GetClusterStatusAsync()).Voters);
         Assert.InRange((await _client.Operator.GetUsageAsync()).Value["dc1"].Nodes, 1, 2);
     }
 }

@@ -6,11 +6,11 @@ namespace Praetor.Packages.Tests.Api;
 /// <summary>Reads the agent's JSON without the classes under test.</summary>
 internal static class Raw
 {
-    public static async Task<JsonNode?> GetJsonAsync(this IPraetorClient client, string path) =>
+    public static async Task<JsonNode?> GetJsonAsync(this PraetorClient client, string path) =>
         JsonNode.Parse((await client.SendAsync(new(HttpMethod.Get, path))).Value);
 
     /// <summary>The stored object, without the fields that every write changes.</summary>
-    public static async Task<string> GetContentAsync(this IPraetorClient client, string path)
+    public static async Task<string> GetContentAsync(this PraetorClient client, string path)
     {
         var json = (await client.GetJsonAsync(path))!.AsObject();
         Array.ForEach(["ModifyIndex", "Hash", "Status"], it => json.Remove(it));

@@ -14,7 +14,7 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
             Gateway.Answer(HttpMethods.IsPost(it.Method) && it.Headers["X-Probe"] == "1" ? 200 : 500, "");
         var check = new CheckDefinition
         {
-            Http = target.Address,
+            Http = $"{target.Address}",
             Method = "POST",
             Header = new Dictionary<string, IReadOnlyList<string>?> { ["X-Probe"] = ["1"] },
             TlsSkipVerify = true,
@@ -32,26 +32,40 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
         );
 
         await Eventually.TrueAsync(async () =>
-            (await _client.Health.FindInstancesAsync("heavy", passing: true, tags: ["a", "b"])).Value
+            (await _client.Health.ListInstancesAsync("heavy", new() { Passing = true, Tags = ["a", "b"] })).Value
                 is [{ Service.Weights: { Passing: 9, Warning: 0 }, Checks.Count: 2 }]
         );
-        Assert.Empty((await _client.Health.FindInstancesAsync("heavy", tags: ["a", "c"])).Value);
-        await _client.Agent.RegisterServiceAsync(new() { Name = "heavy", ReplaceExistingChecks = true });
+        Assert.Empty((await _client.Health.ListInstancesAsync("heavy", new() { Tags = ["a", "c"] })).Value);
+        await _client.Agent.RegisterServiceAsync(new() { Name = "heavy" }, new() { ReplaceExistingChecks = true });
         Assert.DoesNotContain((await _client.Agent.ListChecksAsync()).Value.Values, it => it.ServiceId == "heavy");
     }
 
     [Fact]
-    public Task Registration_with_two_sidecar_definitions_is_rejected() =>
-        Assert.ThrowsAsync<ArgumentException>(() =>
-            _client.Agent.RegisterServiceAsync(
-                new()
-                {
-                    Name = "both",
-                    Connect = new() { Native = true },
-                    SidecarUpstreams = new Dictionary<string, int>(),
-                }
-            )
+    public async Task Registration_is_read_changed_and_written_back()
+    {
+        await _client.Agent.RegisterServiceAsync(
+            new()
+            {
+                Name = "edited",
+                Id = "e1",
+                Port = 8001,
+                Tags = ["a"],
+                EnableTagOverride = true,
+                Weights = new() { Passing = 3, Warning = 2 },
+                Checks = [new() { CheckId = "kept", Ttl = TimeSpan.FromHours(1) }],
+            }
         );
+        var before = await ReadAsync();
+
+        var registration = (await _client.Agent.GetServiceAsync("e1")).Value!.ToRegistration();
+        registration.Port = 8002;
+        await _client.Agent.RegisterServiceAsync(registration);
+
+        Assert.Equal(before.Replace("8001", "8002"), await ReadAsync());
+        Assert.Contains("kept", (await _client.Agent.ListChecksAsync()).Value);
+
+        async Task<string> ReadAsync() => $"{(await _client.GetJsonAsync("/v1/agent/services"))?["e1"]}";
+    }
 
     [Fact]
     public async Task Bad_health_of_a_local_instance_is_a_result()
@@ -61,13 +75,13 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
             new() { Name = "sick", Checks = [new() { CheckId = "pulse", Ttl = TimeSpan.FromHours(1) }] }
         );
 
-        await local.WarnCheckAsync("pulse", "slow");
-        Assert.Equal("slow", (await local.GetServiceHealthAsync("sick"))?.Checks[0].Output);
-        await local.FailCheckAsync("pulse");
-        Assert.Equal("critical", Assert.Single(await local.ListServiceHealthAsync("sick")).AggregatedStatus);
-        await local.PassCheckAsync("pulse");
-        Assert.Equal("passing", (await local.GetServiceHealthAsync("sick"))?.AggregatedStatus);
-        Assert.Null(await local.GetServiceHealthAsync("unknown"));
+        await local.UpdateCheckAsync("pulse", new() { Status = CheckStatus.Warning, Output = "slow" });
+        Assert.Equal("slow", (await local.GetServiceHealthAsync("sick")).Value?.Checks[0].Output);
+        await local.UpdateCheckAsync("pulse", new() { Status = CheckStatus.Critical });
+        Assert.Equal("critical", Assert.Single((await local.ListServiceHealthAsync("sick")).Value).AggregatedStatus);
+        await local.UpdateCheckAsync("pulse", new() { Status = CheckStatus.Passing });
+        Assert.Equal("passing", (await local.GetServiceHealthAsync("sick")).Value?.AggregatedStatus);
+        Assert.Null((await local.GetServiceHealthAsync("unknown")).Value);
     }
 
     [Fact]
@@ -95,14 +109,14 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
             Name = "up",
             Definition = new() { Tcp = "far:1", Interval = TimeSpan.FromSeconds(90) },
         };
-        await _client.Catalog.ApplyRegistrationAsync(
+        await _client.Catalog.RegisterAsync(
             new()
             {
                 Node = "far",
                 Address = "203.0.113.1",
                 NodeMeta = meta,
                 Service = new() { Name = "sql" },
-                Check = check,
+                Checks = [check],
             }
         );
 
@@ -110,7 +124,14 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
             (await _client.Catalog.ListNodesAsync(new() { NodeMeta = meta, Near = "_agent" })).Value
         );
         var entry = Assert.Single((await _client.Health.ListInstancesAsync("sql")).Value);
-        await _client.Catalog.RegisterAsync(node, entry.Service);
+        await _client.Catalog.RegisterAsync(
+            new()
+            {
+                Node = node.Name,
+                Address = node.Address,
+                Service = entry.Service,
+            }
+        );
         await _client.TransactAsync([
             new NodeOperation(CatalogVerb.Set, node),
             new ServiceOperation(CatalogVerb.Set, "far", entry.Service),
@@ -118,11 +139,14 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
         ]);
 
         var stored = Assert.Single(
-            (await _client.Health.ListChecksInStateAsync("critical")).Value,
+            (await _client.Health.ListChecksAsync(new() { Status = CheckStatus.Critical })).Value,
             it => it.Node == "far"
         );
         Assert.Equal(TimeSpan.FromSeconds(90), stored.Definition?.Interval);
-        await _client.Catalog.ApplyDeregistrationAsync(new() { Node = "far" });
+        await Assert.ThrowsAsync<ArgumentException>(() => _client.Catalog.DeregisterCheckAsync("far", ""));
+        await _client.Catalog.DeregisterCheckAsync("far", "up");
+        Assert.Empty(Assert.Single((await _client.Health.ListInstancesAsync("sql")).Value).Checks);
+        await _client.Catalog.DeregisterNodeAsync("far");
         Assert.Null((await _client.Catalog.GetNodeAsync("far")).Value);
     }
 
@@ -141,13 +165,22 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
         await queries.UpdateAsync(id, (await queries.GetAsync(id)).Value!);
         Assert.Equal(TimeSpan.FromSeconds(10), (await queries.ExplainAsync("servers")).Value.Dns?.Ttl);
 
-        var cached = new QueryOptions { UseCache = true, CacheStaleIfError = TimeSpan.FromHours(1) };
-        Assert.Null((await queries.FindInstancesAsync(id, limit: 1, options: cached)).CacheAge);
-        Assert.NotNull((await queries.FindInstancesAsync(id, limit: 1, options: cached)).CacheAge);
-        var fresh = await queries.FindInstancesAsync(
+        var cached = new ExecutePreparedQueryOptions
+        {
+            Limit = 1,
+            UseCache = true,
+            CacheStaleIfError = TimeSpan.FromHours(1),
+        };
+        Assert.Null((await queries.ExecuteAsync(id, cached)).CacheAge);
+        Assert.NotNull((await queries.ExecuteAsync(id, cached)).CacheAge);
+        var fresh = await queries.ExecuteAsync(
             id,
-            limit: 1,
-            options: new() { UseCache = true, CacheMaxAge = TimeSpan.Zero }
+            new()
+            {
+                Limit = 1,
+                UseCache = true,
+                CacheMaxAge = TimeSpan.Zero,
+            }
         );
         Assert.Null(fresh.CacheAge);
         Assert.Single(fresh.Value.Nodes);
@@ -157,7 +190,9 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
     public async Task Key_is_locked_with_flags_and_deleted_by_its_index()
     {
         var session = await _client.Sessions.CreateAsync(new() { LockDelay = TimeSpan.FromSeconds(3) });
-        Assert.True(await _client.KeyValue.TryWriteAsync("held", "1"u8.ToArray(), ulong.MaxValue, acquire: session));
+        Assert.True(
+            await _client.KeyValue.TryAcquireAsync("held", "1"u8.ToArray(), session, new() { Flags = ulong.MaxValue })
+        );
 
         var entry = (await _client.KeyValue.GetAsync("held")).Value!;
         Assert.Equal((session, ulong.MaxValue, 1ul), (entry.Session, entry.Flags, entry.LockIndex));

@@ -63,7 +63,7 @@ public sealed class StreamTests(AgentProcess agent) : IClassFixture<AgentProcess
     {
         using var limit = new CancellationTokenSource(Eventually.Limit);
         var found = _client
-            .Agent.StreamLogsAsync("debug", cancellationToken: limit.Token)
+            .Agent.StreamLogsAsync(new() { Level = "debug" }, cancellationToken: limit.Token)
             .FirstAsync(it => it.Contains("/v1/kv/logged", StringComparison.Ordinal))
             .AsTask();
 

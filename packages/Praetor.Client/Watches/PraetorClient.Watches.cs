@@ -2,51 +2,33 @@ using System.Runtime.CompilerServices;
 
 namespace Praetor.Client;
 
-/// <summary>
-/// Follows a read with blocking queries. A watch yields the current result, and then a result after each change and
-/// after each outage. It may skip a state or repeat one. It ends only by cancellation, or with a
-/// <see cref="PraetorException"/> that it does not retry.
-/// </summary>
-/// <remarks>
-/// Equal watches share one connection. If there is no connection left for a new watch, the watch throws
-/// <see cref="PraetorConnectionLimitException"/>. A change of ACL permissions wakes no query, so a watch notices it
-/// after at most <see cref="QueryOptions.WaitTime"/>.
-/// </remarks>
-public static class WatchExtensions
+public partial class PraetorClient
 {
     // Bounds the load of data that changes all the time, and of an endpoint that does not block.
     private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Follows <see cref="IKeyValueClient.GetAsync"/>.</summary>
-    public static IAsyncEnumerable<QueryResult<KeyValueEntry?>> WatchKeyAsync(
-        this IPraetorClient client,
+    /// <summary>Follows <see cref="KeyValueClient.GetAsync"/>.</summary>
+    public virtual IAsyncEnumerable<QueryResult<KeyValueEntry?>> WatchKeyAsync(
         string key,
         WatchOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => client.WatchAsync((it, query, token) => it.KeyValue.GetAsync(key, query, token), options, cancellationToken);
+    ) => WatchAsync((it, query, token) => it.KeyValue.GetAsync(key, query, token), options, cancellationToken);
 
-    /// <summary>Follows <see cref="IKeyValueClient.ListAsync"/>.</summary>
-    public static IAsyncEnumerable<QueryResult<IReadOnlyList<KeyValueEntry>>> WatchPrefixAsync(
-        this IPraetorClient client,
+    /// <summary>Follows <see cref="KeyValueClient.ListAsync"/>.</summary>
+    public virtual IAsyncEnumerable<QueryResult<IReadOnlyList<KeyValueEntry>>> WatchPrefixAsync(
         string prefix,
         WatchOptions? options = null,
         CancellationToken cancellationToken = default
-    ) =>
-        client.WatchAsync(
-            (it, query, token) => it.KeyValue.ListAsync(prefix, query, token),
-            options,
-            cancellationToken
-        );
+    ) => WatchAsync((it, query, token) => it.KeyValue.ListAsync(prefix, query, token), options, cancellationToken);
 
-    /// <summary>Follows <see cref="IHealthClient.ListInstancesAsync"/>.</summary>
-    public static IAsyncEnumerable<QueryResult<IReadOnlyList<ServiceEntry>>> WatchServiceAsync(
-        this IPraetorClient client,
+    /// <summary>Follows <see cref="HealthClient.ListInstancesAsync"/>.</summary>
+    public virtual IAsyncEnumerable<QueryResult<IReadOnlyList<ServiceEntry>>> WatchServiceAsync(
         string service,
         WatchOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        client.WatchAsync(
-            (it, query, token) => it.Health.ListInstancesAsync(service, null, query, token),
+        WatchAsync(
+            (it, query, token) => it.Health.ListInstancesAsync(service, new(query), token),
             options,
             cancellationToken
         );
@@ -54,15 +36,21 @@ public static class WatchExtensions
     /// <summary>
     /// Follows any read, which must pass on the options and the token that it is given. At most ten calls a second.
     /// </summary>
-    public static async IAsyncEnumerable<QueryResult<T>> WatchAsync<T>(
-        this IPraetorClient client,
-        Func<IPraetorClient, QueryOptions, CancellationToken, Task<QueryResult<T>>> read,
+    /// <remarks>
+    /// A watch yields the current result, and then a result after each change and after each outage. It may skip a
+    /// state or repeat one. Equal watches share one connection. A change of ACL permissions wakes no query, so a watch
+    /// notices it after at most <see cref="QueryOptions.WaitTime"/>.
+    /// </remarks>
+    /// <exception cref="PraetorException">The watch does not retry the failure, or no connection is left.</exception>
+    public virtual async IAsyncEnumerable<QueryResult<T>> WatchAsync<T>(
+        Func<PraetorClient, QueryOptions, CancellationToken, Task<QueryResult<T>>> read,
         WatchOptions? options = null,
         [EnumeratorCancellation] CancellationToken cancellationToken = default
     )
     {
         options ??= new();
-        var time = (client as PraetorClient)?.Time ?? TimeProvider.System;
+        ArgumentNullException.ThrowIfNull(read);
+        var time = _transport.Time;
         using var connection = new ConnectionReservation();
         var (index, failures) = (options.Query.WaitIndex, 0);
         int? fingerprint = null;
@@ -72,12 +60,17 @@ public static class WatchExtensions
             QueryResult<T> result;
             try
             {
-                result = await read(client, options.Query.After(index, connection), cancellationToken)
+                result = await read(this, options.Query.After(index, connection), cancellationToken)
                     .ConfigureAwait(false);
             }
             catch (PraetorException failure)
             {
-                if (!options.ShouldRetry(failure))
+                if (
+                    !(
+                        options.ShouldRetry?.Invoke(failure)
+                        ?? Backoff.ShouldRetry(failure, failures, hasSucceeded: fingerprint is not null)
+                    )
+                )
                 {
                     throw;
                 }

@@ -1,0 +1,41 @@
+namespace Praetor.Packages.Generator;
+
+/// <summary>An optional parameter, with the call that adds it to a request.</summary>
+internal sealed record Option(string Type, string Name, string Description, string Apply);
+
+/// <summary>Writes the class that holds the optional parameters of one or more methods.</summary>
+internal static class OptionsClass
+{
+    public static void Write(Code code, IGrouping<string, Call> calls)
+    {
+        var parent = calls.Select(it => it.CommonOptions).Distinct().Single();
+        var options = calls.SelectMany(it => it.Options).DistinctBy(it => it.Name).ToList();
+        var methods = calls.Select(it => $"`{it.Method.Area.Class}.{it.Method.Name}`");
+        code.Gap();
+        code.Comment("summary", $"The options of {string.Join(", ", methods)}.");
+        code.Block(
+            $"public sealed partial class {calls.Key} : {parent}",
+            () =>
+            {
+                code.Line(
+                    $$"""
+                    /// <summary>Creates the default options.</summary>
+                    public {{calls.Key}}() { }
+
+                    /// <summary>Copies the properties of <see cref="{{parent}}"/>.</summary>
+                    public {{calls.Key}}({{parent}} options) : base(options) { }
+                    """
+                );
+                foreach (var option in options)
+                {
+                    code.Gap();
+                    code.Comment("summary", option.Description);
+                    code.Line($"public {option.Type} {option.Name} {{ get; set; }}");
+                }
+
+                var steps = string.Concat(options.Select(it => $"\n    {it.Apply}"));
+                code.Line($"\ninternal override ApiRequest AddTo(ApiRequest request) => request{steps};");
+            }
+        );
+    }
+}

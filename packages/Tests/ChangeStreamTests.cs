@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Configuration;
+
+namespace Praetor.Packages.Tests;
+
+public sealed class ChangeStreamTests(AgentProcess agent) : ApplicationTests(agent)
+{
+    private KeyValueClient Keys => Agent.Client.KeyValue;
+
+    [Fact]
+    [Trait("Needs", "Consul1.9")]
+    public async Task Stream_yields_the_state_and_each_transaction_and_resumes_at_a_cursor()
+    {
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+        await Keys.PutStringAsync("app/a", "1");
+        var state = await Keys.StreamChangesAsync("app/", null, limit.Token).FirstAsync();
+        Assert.Equal((true, "1"), (state.IsReset, state.Changed["app/a"].GetString()));
+
+        await Agent.Client.TransactAsync([
+            new KeyValueOperation(KeyValueVerb.Delete, "app/a"),
+            new KeyValueOperation(KeyValueVerb.Set, "app/b"),
+        ]);
+        var change = await Keys.StreamChangesAsync("app/", new() { Cursor = state.Cursor }, limit.Token).FirstAsync();
+        Assert.Equal(
+            (false, "app/b", "app/a"),
+            (change.IsReset, change.Changed.Keys.Single(), change.Deleted.Single())
+        );
+    }
+
+    [Fact]
+    public async Task Incomplete_events_and_states_are_discarded_when_the_stream_reconnects()
+    {
+        const string Reset = "event: reset\ndata: {}\nid: r\n\nevent: state\ndata: {\"Entries\":[{\"Key\":\"a\"}]}\n\n";
+        var responses = new Queue<string>([
+            Reset + "event: future\ndata: 1\n\nevent: synced\ndata: {}\nid: 1\n\nevent: change\ndata: {}\nid: 2\n",
+            Reset + "event: error\ndata: {\"Code\":\"token-not-found\"}\n\n",
+            "event: heartbeat\ndata: {\"KnownLeader\":true}\nid: 3\n\n",
+            "event: change\ndata: {\"DeletedKeys\":[\"a\"]}\nid: 4\n\n",
+        ]);
+        List<string> cursors = [];
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = it =>
+        {
+            cursors.Add($"{it.Query["cursor"]}");
+            return Results.Text(responses.Dequeue(), "text/event-stream").ExecuteAsync;
+        };
+        using var client = new PraetorClient(new() { Addresses = { gateway.Address } });
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+
+        var items = await client.KeyValue.StreamChangesAsync("", null, limit.Token).Take(2).ToListAsync();
+        Assert.Equal([("1", 1, 0), ("4", 0, 1)], items.Select(it => (it.Cursor, it.Changed.Count, it.Deleted.Count)));
+        Assert.Equal(["", "1", "1", "3"], cursors);
+    }
+
+    [Fact]
+    public async Task Configuration_follows_changes_although_a_proxy_blocks_the_stream()
+    {
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = it => it.Path == "/v1/praetor/watch" ? Gateway.Answer(403, "blocked") : null;
+        await Keys.PutStringAsync("blocked/Size", "1");
+        using var settings = Applications.Builder(Agent).Configuration;
+        settings["Praetor:Address"] = $"{gateway.Address}";
+        settings.AddPraetor("blocked", it => (it.LoadTimeout, it.OnError) = (Eventually.Limit, _ => { }));
+
+        await Keys.PutStringAsync("blocked/Size", "2");
+        await Eventually.TrueAsync(() => settings["Size"] == "2");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    [Trait("Needs", "Consul1.9")]
+    public async Task Configuration_and_discovery_use_blocking_queries_only_without_the_stream(bool hasStream)
+    {
+        var name = hasStream ? "streamed" : "queried";
+        var blocking = new ConcurrentBag<string>();
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.HasChangeStream = hasStream;
+        gateway.Fault = it =>
+        {
+            if (it.Query.ContainsKey("index"))
+            {
+                blocking.Add(it.Path);
+            }
+
+            return null;
+        };
+        await Keys.PutStringAsync($"{name}/Port", "0");
+        await Agent.Client.Agent.RegisterServiceAsync(
+            new()
+            {
+                Name = name,
+                Id = $"{name}-A0",
+                Port = 9,
+            }
+        );
+        await Eventually.TrueAsync(async () => await CountAsync(name) == 1);
+        await using var app = await StartCallerAsync(it =>
+        {
+            it.Configuration["Praetor:Address"] = $"{gateway.Address}";
+            it.Configuration.AddPraetor(name, source => source.LoadTimeout = Eventually.Limit);
+        });
+
+        for (var port = 1; port <= 4; port++)
+        {
+            await Keys.PutStringAsync($"{name}/Port", $"{port}");
+            await Agent.Client.Agent.RegisterServiceAsync(
+                new()
+                {
+                    Name = name,
+                    Id = $"{name}-A{port}",
+                    Port = port,
+                }
+            );
+            await Eventually.TrueAsync(async () => (await ResolveAsync(app, $"http://{name}")).Length == 2);
+            await Agent.Client.Agent.DeregisterServiceAsync($"{name}-A{port - 1}");
+            await Eventually.TrueAsync(async () => (await ResolveAsync(app, $"http://{name}")).Length == 1);
+            await Eventually.TrueAsync(() => app.Configuration["Port"] == $"{port}");
+        }
+
+        Assert.Equal(hasStream ? 0 : 2, blocking.Distinct().Count());
+    }
+}
