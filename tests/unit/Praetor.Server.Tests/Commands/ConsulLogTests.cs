@@ -64,7 +64,6 @@ public sealed class ConsulLogTests
     public void Applying_a_Consul_log_gives_the_same_state_as_in_Consul()
     {
         var rejected = Apply(SnapshotIndex);
-        File.WriteAllLines("/tmp/entries-ref.txt", rejected); // TMP
         Assert.Equal(
             [
                 "92 Missing check 'nocheck' registration",
@@ -80,7 +79,6 @@ public sealed class ConsulLogTests
         var expected = ConsulState.Records(ConsulState.Captured);
         var actual = ConsulState.Records(ConsulState.Save(_store, SnapshotIndex));
         var differing = expected.Except(actual).Concat(actual.Except(expected)).Select(record => record.Key);
-        File.WriteAllLines("/tmp/entries-diff.txt", differing.Distinct()); // TMP
         Assert.Equal(ChangedByMissingEntries, differing.Distinct().Order(StringComparer.Ordinal));
         Assert.Equal(
             expected.Select(record => record.Key).Except(ChangedByMissingEntries),
