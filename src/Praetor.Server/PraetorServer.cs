@@ -80,7 +80,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>Resolves tokens from this server's state, also for the agent in the same process.</summary>
     public TokenResolver Tokens => _core.Tokens;
 
-    /// <summary>Why this server must not start; null if it may.</summary>
+    /// <summary>The configuration error that prevents this server from starting, or null.</summary>
     public string? ValidateSettings => _features.AutoConfigError?.Text;
 
     /// <summary>The roots of the mesh in this server's state, in PEM. From any thread.</summary>
@@ -103,7 +103,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public void UseRaftTimes(RaftOptions times) => _raft.UseTimes(times);
 
     /// <summary>
-    /// Replaces the config entries that the leader writes where they are missing. From any thread.
+    /// Replaces the bootstrap config entries, which the leader creates if they are missing. Thread-safe.
     /// </summary>
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {
@@ -239,8 +239,8 @@ public sealed record ServerSeams
     public required ILoopThreads Threads { get; init; }
 
     /// <summary>
-    /// Returns the servers of every datacenter that are alive according to the WAN pool, this one included. May be
-    /// called from any thread; does not wait, and the list never changes.
+    /// Returns the servers of every datacenter that are alive according to the WAN pool, this one included. The
+    /// function is thread-safe and non-blocking, and each returned list is immutable.
     /// </summary>
     public required Func<IReadOnlyList<ServerCoordinate>> Servers { get; init; }
 

@@ -38,7 +38,7 @@ internal sealed class ServerCore
             RaftPeers = RaftPeers,
         };
 
-        // Raft, and what its state machine updates beside the store.
+        // Raft, and the components that its state machine updates in addition to the store.
         LockDelays = new LockDelays(Time);
         Invalidations = new InvalidationLog(Time, Logger<InvalidationLog>());
         Journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));

@@ -49,19 +49,19 @@ internal sealed class ServerMetrics : IDisposable
     /// <summary>Measures the handlers of individual RPC methods.</summary>
     public MethodMetrics Methods { get; }
 
-    /// <summary>Reads of the state.</summary>
+    /// <summary>Measures reads of the state.</summary>
     public QueryMetrics Queries { get; }
 
     /// <summary>Counts the queries for services.</summary>
     public LookupMetrics Lookups { get; }
 
-    /// <summary>Changes of the state.</summary>
+    /// <summary>Measures the application of Raft commands.</summary>
     public CommandMetrics Commands { get; }
 
     /// <summary>Measures the tasks that only a leader runs.</summary>
     public LeaderMetrics Leadership { get; }
 
-    /// <summary>The config entries that the leader copies from the primary datacenter.</summary>
+    /// <summary>Reports the replication of config entries from the primary datacenter.</summary>
     public ReplicationMetrics Replication { get; }
 
     public ReplicationMetrics FederationReplication { get; }
@@ -74,7 +74,9 @@ internal sealed class ServerMetrics : IDisposable
 
     public ChangeMetrics CreateChanges(ChangeFeeds feeds) => new(_meter, feeds);
 
-    /// <summary>Makes the instruments of the log verifier: a server without it does not list them.</summary>
+    /// <summary>
+    /// Creates the log verifier's metrics on demand, so that they are absent while the verifier is disabled.
+    /// </summary>
     public VerifierMetrics CreateVerifier() => new(_meter);
 
     /// <summary>Creates the gauges of the server's components.</summary>

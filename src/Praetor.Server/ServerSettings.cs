@@ -17,7 +17,7 @@ namespace Praetor.Server;
 /// <summary>The part of the agent's configuration that a server uses.</summary>
 public sealed record ServerSettings
 {
-    /// <summary>The agent's name, which is its node's in the catalog.</summary>
+    /// <summary>The agent's node name in the catalog.</summary>
     public required string NodeName { get; init; }
 
     /// <summary>The datacenter this server serves.</summary>
@@ -46,16 +46,16 @@ public sealed record ServerSettings
     /// <summary>Whether this server has a gRPC port with TLS, at which peers can reach it.</summary>
     public bool HasGrpcTls { get; init; } = true;
 
-    /// <summary>Where this server runs, as peers are told; null if it is not configured.</summary>
+    /// <summary>This server's locality, which is sent to peers. Null if it is not configured.</summary>
     public Locality? Locality { get; init; }
 
     /// <summary>
-    /// Whether this datacenter stores tokens. Otherwise the primary one is asked for each, and there are no local
-    /// tokens.
+    /// Whether this datacenter stores ACL tokens. If not, the primary datacenter resolves every token, and local tokens
+    /// are unavailable.
     /// </summary>
     public bool HasLocalTokens => IsPrimary || Acl.EnableTokenReplication;
 
-    /// <summary>The config entries that a new leader writes where they are missing.</summary>
+    /// <summary>The config entries that a new leader writes if they are missing.</summary>
     public IReadOnlyList<ConfigEntry> BootstrapEntries { get; init; } = [];
 
     /// <summary>
@@ -139,7 +139,7 @@ public sealed record ServerSettings
     public JournalSettings Journal { get; init; } = JournalSettings.Off;
 
     /// <summary>
-    /// Whether a request that names this datacenter must be forwarded. An empty name means the server's own.
+    /// Whether a request for the named datacenter must be forwarded. An empty name means the local datacenter.
     /// </summary>
     internal bool IsOtherDatacenter(string name) => name is { Length: > 0 } && name != Datacenter;
 }

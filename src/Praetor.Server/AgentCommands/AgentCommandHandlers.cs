@@ -54,7 +54,7 @@ internal sealed class AgentCommandHandlers(
         CancellationToken cancellationToken
     )
     {
-        // 1.
+        // 1. Authorize the command and queue it.
         var command = request.Command with
         {
             ID = ids.NewUuid(),
@@ -184,7 +184,7 @@ internal sealed class AgentCommandHandlers(
         && store.View().FindService(command.Node, command.ServiceID, peer: "") is { } instance
         && instance.Service != command.ServiceName;
 
-    // 2.
+    // 2. Wake the agent with gossip events until it reports a result.
     private async ValueTask<RpcResult<EmptyReply>> WakeUntilAsync(
         string node,
         Task<string> result,
@@ -223,7 +223,7 @@ internal sealed class AgentCommandHandlers(
         );
     }
 
-    // 3.
+    // 3. Accept the agent's result, and return its next command.
     private ValueTask<RpcResult<NextAgentCommandReply>> NextAsync(
         NextAgentCommandRequest request,
         Caller caller,

@@ -31,7 +31,7 @@ internal sealed class AutoConfigHandlers(
 )
 {
     /// <summary>
-    /// If a feature is disabled on this server, the server rejects the call instead of forwarding it.
+    /// Registers the methods. A server on which a feature is disabled rejects its calls instead of forwarding them.
     /// </summary>
     public void AddTo(MethodTable table)
     {

@@ -17,8 +17,8 @@ internal sealed class IntroTokens
     // The longest name in DNS.
     private const int NameLengthMax = 253;
 
-    // The same limit as for a login. The size limit of connection type 7 does not cover a request that is forwarded or
-    // sent with a certificate.
+    // The same limit as for a login. The size limit of RPC connections of type 7 does not cover a request that is
+    // forwarded or sent with a certificate.
     private const int TokenLengthMax = 128 * 1024;
 
     private const string Setting = "auto_config.authorization.static";

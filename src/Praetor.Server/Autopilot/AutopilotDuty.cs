@@ -49,7 +49,7 @@ internal sealed partial class AutopilotDuty(
         CancellationToken cancellationToken
     )
     {
-        // The first round of a leadership writes the configuration.
+        // The configuration can be missing until the leader's first round has written it.
         if (now < _nextHealth || store.View().AutopilotConfig(null).Value is not { } config)
         {
             return;
@@ -63,8 +63,8 @@ internal sealed partial class AutopilotDuty(
 
         _nextHealth = now + HealthInterval;
 
-        // Sends a heartbeat to every follower: the time since their last contact then shows the delay of the
-        // connection, and not the pause between two heartbeats, which may be longer than the threshold.
+        // Send a heartbeat to every follower, so that the last contact time measures the connection's latency. It would
+        // otherwise include the heartbeat interval, which can exceed the threshold.
         if (raft.View.Configuration.Servers is not [_])
         {
             await raft.ReadIndexAsync(cancellationToken);

@@ -106,7 +106,7 @@ internal static class AutopilotRules
     private static bool IsDead(AutopilotInput input, ServerHealth health) =>
         health.Member is { } member
             ? member.Status == MemberStatus.Failed
-            // After a restart of all servers, Raft may have found the others before gossip has.
+            // After all servers restart, a Raft peer may respond before gossip knows it.
             : !input.Progress.ContainsKey(health.Server.Id);
 
     private static ServerHealth Health(AutopilotInput input, RaftServer server, GroupHealth? before)
@@ -123,8 +123,8 @@ internal static class AutopilotRules
             Member = member,
             Progress = responded ? progress : last?.Progress ?? default,
             IsHealthy = isHealthy,
-            Since = isSame ? last!.Since : input.Now, // There is a last one.
-            StableSince = isSame ? last!.StableSince : input.Date, // The same.
+            Since = isSame ? last!.Since : input.Now, // isSame implies that last is not null.
+            StableSince = isSame ? last!.StableSince : input.Date, // isSame implies that last is not null.
         };
     }
 

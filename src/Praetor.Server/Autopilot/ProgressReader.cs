@@ -51,7 +51,8 @@ internal sealed class ProgressReader(
     }
 
     /// <summary>
-    /// The quota does not rise while a voter is silent, because that voter may be the one with the least memory.
+    /// Updates the smallest quota among the voters. The quota does not rise while a voter fails to respond, because
+    /// that voter may have the least memory.
     /// </summary>
     private void UpdateQuota(IEnumerable<RaftServer> voters, SortedList<ServerId, RaftProgress> responses) =>
         quota.SmallestVoter = voters
@@ -74,7 +75,8 @@ internal sealed class ProgressReader(
             time,
             cancellationToken
         );
-        // A member that only relays its port to a real server must not become healthy, and so a voter.
+        // Check the ID. Otherwise a member that relays its port to a real server would look healthy and be promoted to
+        // voter.
         return result.TryGet(out var reply, out _) && (reply.ID.Length == 0 || reply.ID == server.Id.Value)
             ? RaftProgress.Of(reply)
             : null;

@@ -40,10 +40,10 @@ internal sealed record ServerHealth
     /// <summary>The server in the LAN pool; null if gossip does not know it.</summary>
     public required GroupMember? Member { get; init; }
 
-    /// <summary>What the server last reported of its log.</summary>
+    /// <summary>The replication progress that the server last reported.</summary>
     public required RaftProgress Progress { get; init; }
 
-    /// <summary>Whether it is alive, follows the leader and has caught up.</summary>
+    /// <summary>Whether the server is alive, follows the leader and has caught up.</summary>
     public required bool IsHealthy { get; init; }
 
     /// <summary>The monotonic time at which the server last became healthy, or was first seen.</summary>

@@ -45,8 +45,8 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
         };
 
     /// <summary>
-    /// A hash that changes with each rotation which makes the earlier backups unfit for a recovery. It is empty without
-    /// a recovery key.
+    /// Hashes the keys whose rotation makes earlier backups unusable for a recovery. Returns an empty string if there
+    /// is no recovery key.
     /// </summary>
     public string HashKeys()
     {

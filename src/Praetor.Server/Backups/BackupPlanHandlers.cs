@@ -10,7 +10,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Backups;
 
-/// <summary>The methods that read and replace the stored backup plan, its pause and the recovery key.</summary>
+/// <summary>
+/// Handles the RPC methods that read and replace the backup plan and the recovery key, and that pause backups.
+/// </summary>
 internal sealed partial class BackupPlanHandlers(
     Proposals proposals,
     BlockingQuery queries,

@@ -12,8 +12,8 @@ namespace Praetor.Server.Backups;
 /// <summary>Reads the backup plan that the cluster stores, and decides which plan a server follows.</summary>
 internal static class BackupPlans
 {
-    // Consul stores and restores an entry of the system metadata without reading it, and has no API that writes one.
-    // In the KV store, every token with a broad key rule could redirect the backups, which contain all secrets.
+    // The plan is stored in the system metadata, which Consul preserves and for which Consul has no write API. In the
+    // KV store, any token with a broad key rule could redirect the backups, which contain all secrets.
     private const string MetadataKey = "praetor-backup-plan";
 
     // The pause is not a field of the stored plan, because it also applies to a plan in a server's configuration.
@@ -32,7 +32,8 @@ internal static class BackupPlans
         }
         catch (JsonFormatException)
         {
-            // A restored archive can hold anything. `praetor settings show` then reports that backups are off.
+            // A restored snapshot can contain an invalid plan. `praetor settings show` then reports that backups are
+            // off.
             return (index, StoredBackupPlan.Empty);
         }
     }

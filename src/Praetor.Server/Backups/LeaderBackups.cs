@@ -29,11 +29,13 @@ internal sealed partial class LeaderBackups(
     ILogger<LeaderBackups> logger
 ) : IBackupSource
 {
-    // Kept from term to term, because a store knows which of its operations still hang.
+    // The backup store is reused across terms, because it tracks which of its operations still hang.
     private (BackupPlace Place, IBackupStore Files)? _opened;
     private volatile BackupJob? _job;
 
-    /// <summary>Why the last backup has failed; empty if it has succeeded, or if this server takes none.</summary>
+    /// <summary>
+    /// The error of the last backup. Empty if the backup succeeded, or if this server takes no backups.
+    /// </summary>
     public string Failure => _job?.Failure ?? "";
 
     public void AddTo(LeaderTasks tasks)

@@ -25,7 +25,7 @@ internal sealed class BuiltInProvider(
     ServerSeams seams
 ) : ICAProvider
 {
-    // As in Consul: by then every proxy has long had the new root.
+    // As in Consul. Every proxy receives the new root certificate long before this time has passed.
     private static readonly TimeSpan CrossSignedLifetime = TimeSpan.FromDays(7);
 
     private readonly ICertificateIssuer _issuer = seams.Certificates;
@@ -61,7 +61,7 @@ internal sealed class BuiltInProvider(
         var record = new CAProviderState { ID = id };
         if (root.Length == 0)
         {
-            // The count of serial numbers begins at the index of this entry.
+            // Serial numbers start at the index of this log entry.
             await store.SetAsync(record, author, cancellationToken);
             var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), author, cancellationToken);
             var names = CANames.OfPrimary(Name, state.TrustDomain, seams.Ids);

@@ -26,7 +26,7 @@ internal sealed partial class CAChanges(
     ILogger<CAChanges> logger
 )
 {
-    /// <summary>How often unused roots are looked for, as in Consul.</summary>
+    /// <summary>The interval between checks for unused root certificates, as in Consul.</summary>
     public static readonly TimeSpan PruningInterval = TimeSpan.FromHours(1);
 
     // Held during a change. Guards the field below.
@@ -128,7 +128,7 @@ internal sealed partial class CAChanges(
         );
     }
 
-    /// <summary>Completes when the changes that have begun are over.</summary>
+    /// <summary>Waits until all CA changes in progress have finished.</summary>
     public async ValueTask EndedAsync(CancellationToken cancellationToken)
     {
         await _turn.AcquireAsync(cancellationToken);
@@ -145,7 +145,7 @@ internal sealed partial class CAChanges(
     {
         if (given.ModifyIndex != 0 && given.ModifyIndex != stored.ModifyIndex)
         {
-            // This is no temporary conflict, because the same request would always have the outdated index.
+            // Do not report a temporary conflict, because a retry would send the same outdated index.
             throw new CAException(WellKnownErrors.CAConfigurationChanged);
         }
 
@@ -154,7 +154,7 @@ internal sealed partial class CAChanges(
             throw new CAException(new RpcError(RpcErrorCode.ReadOnlyField, WellKnownErrors.CAStateReadOnly));
         }
 
-        // A cached provider may not know how a later provider has changed its mount.
+        // Drop the cached providers, because a later provider may have changed their Vault mounts.
         providers.Forget();
         var provider = providers.Create(state, given, author);
         if (ProviderSettings.ValidateChange(stored, given) is { } fault)
@@ -263,7 +263,10 @@ internal sealed partial class CAChanges(
         }
     }
 
-    /// <summary>A configuration that cannot work is not stored, so that repairing the agent's file is enough.</summary>
+    /// <summary>
+    /// Builds the first CA configuration. An unusable configuration is rejected before it is stored, so the operator
+    /// only needs to correct the agent's file.
+    /// </summary>
     private CAConfiguration FirstOf(CAState state, CAConfiguration given)
     {
         providers.Create(state, given, CommandAuthor.None);
@@ -284,8 +287,8 @@ internal sealed partial class CAChanges(
             return;
         }
 
-        // A secondary datacenter keeps a root's key. Such a datacenter was once the primary, and may have been demoted
-        // by mistake.
+        // A secondary datacenter never deletes the key of a root certificate. If it has such a key, it was once the
+        // primary, and may have been demoted by mistake.
         foreach (
             var unused in state.Providers.Where(it =>
                 it.ID != state.Provider?.ID

@@ -83,7 +83,8 @@ internal sealed partial class CALeaderTask(
         {
             LogFailed(logger, error.Text);
 
-            // The usual cause is an expired token. Operators then put a new token in the file, which has no effect.
+            // The usual cause is an expired Vault token. Tell operators that a new token in the configuration file has
+            // no effect.
             if (first.Provider == ProviderSettings.Vault && store.Read().Configuration is not null)
             {
                 LogFileDoesNotCount(logger);

@@ -39,7 +39,7 @@ internal static class CAMetrics
         }
         catch (CryptographicException)
         {
-            // The leader's task logs it.
+            // The CA's leader task logs this error.
             return null;
         }
     }

@@ -18,7 +18,7 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
     private readonly VaultConfig? _ofFiles =
         settings.CA is { } own && VaultSettings.Parse(own).TryGet(out var vault, out _) ? vault : null;
 
-    // Guards the list, whose last element was used last.
+    // Guards _kept, which has the most recently used provider last.
     private readonly Lock _gate = new();
     private readonly List<VaultProvider> _kept = [];
 

@@ -29,7 +29,7 @@ internal sealed class CAState
         CanSign = isVault ? Settings is not null && Intermediate is not null : Signer is not null;
     }
 
-    /// <summary>Null until a leader has stored one.</summary>
+    /// <summary>Null until a leader has stored a configuration.</summary>
     public CAConfiguration? Configuration { get; }
 
     /// <summary>Null unless the configuration is valid.</summary>
@@ -42,7 +42,7 @@ internal sealed class CAState
 
     public CARoot? Active { get; }
 
-    /// <summary>All records of the built-in provider, also those that a failed change has left.</summary>
+    /// <summary>All records of the built-in provider, including leftovers from failed changes.</summary>
     public IReadOnlyList<CAProviderState> Providers { get; }
 
     /// <summary>The record that belongs to the configuration.</summary>

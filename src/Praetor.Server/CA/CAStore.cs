@@ -26,7 +26,8 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     public CAState ReadNewest() => proposals.HasNewestState ? Read() : throw new CAException(RpcError.NoLeader);
 
     /// <summary>
-    /// Begins to watch roots and configuration. A task calls it before it reads them, so that it misses no change.
+    /// Starts watching the root certificates and the configuration. Call this before reading the state, so that no
+    /// change is missed.
     /// </summary>
     public WatchSet Watch()
     {
@@ -44,7 +45,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     }
 
     /// <summary>
-    /// Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.
+    /// Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or matches the stored index.
     /// </summary>
     public ValueTask SetAsync(
         CAConfiguration configuration,

@@ -14,11 +14,13 @@ namespace Praetor.Server.CA;
 /// </remarks>
 internal interface ICAProvider
 {
-    /// <summary>Its name in the configuration, which is also part of the names in its certificates.</summary>
+    /// <summary>
+    /// The provider's name in the configuration. It also appears in the names in the provider's certificates.
+    /// </summary>
     string Name { get; }
 
     /// <summary>
-    /// Whether it has the keys of the certificates that the active root publishes for this datacenter.
+    /// Whether the provider has the keys of the certificates that the active root publishes for this datacenter.
     /// </summary>
     ValueTask<bool> IsInUseAsync(CAState state, CancellationToken cancellationToken);
 

@@ -11,8 +11,8 @@ namespace Praetor.Server.CA;
 /// </summary>
 internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time)
 {
-    // Every leaf certificate carries the whole list, and Go checks at most 100 signatures. Renewals add two
-    // certificates a year, but repairs could add one a minute.
+    // Limits the list of intermediate certificates. Every leaf certificate carries the whole list, and Go checks at
+    // most 100 signatures. Renewals add two certificates a year, but repairs could add one a minute.
     private const int KeptMax = 8;
 
     /// <summary>Whether the state has an intermediate that is in the first half of its life.</summary>
@@ -39,7 +39,7 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
         return root with
         {
             SigningKeyID = details.KeyId,
-            // The first may be the cross-signed root.
+            // Always keep the first certificate, which may be the cross-signed root.
             IntermediateCerts = [.. earlier.Take(1), .. earlier.Skip(1).TakeLast(KeptMax - 2), pem.TrimEnd() + "\n"],
         };
     }

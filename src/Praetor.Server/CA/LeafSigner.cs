@@ -80,7 +80,8 @@ internal sealed class LeafSigner(
             return GetValueOrThrow(result);
         }
 
-        // Vault and the state do not change at the same moment.
+        // During a CA change, Vault and the state store can disagree. Wait for the change to finish, and retry if the
+        // signing key has changed.
         await changes.EndedAsync(cancellationToken);
         var next = await ReadyAsync(author, cancellationToken);
         return next.Root.SigningKeyID == first.Root.SigningKeyID

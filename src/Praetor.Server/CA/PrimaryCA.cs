@@ -66,7 +66,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         }
     }
 
-    /// <summary>Makes the root of a provider the active one, and stores its configuration in the same entry.</summary>
+    /// <summary>Activates a provider's root certificate, and stores the configuration in the same log entry.</summary>
     public async ValueTask ActivateAsync(
         CAState state,
         ICAProvider provider,
@@ -81,7 +81,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         var root = RootList.RecordOf(pem, _issuer.GetDetails(pem), wanted);
         if (root.ID == state.Active?.ID)
         {
-            // The operator has given the same root in another way.
+            // The new configuration yields the same root certificate, so keep its intermediates.
             root = root with
             {
                 IntermediateCerts = state.Active.IntermediateCerts,
@@ -90,7 +90,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         else if (isCrossSigned && state is { Active: { } old, Configuration: { } stored })
         {
             var crossSigned = await providers.Create(state, stored, author).CrossSignAsync(pem, cancellationToken);
-            // Vault signs with whatever root its mount has by now.
+            // Verify the chain, because the root certificate in Vault's mount may have been replaced.
             Require(
                 stored.Provider != ProviderSettings.Vault
                     || _issuer.ValidateChain(crossSigned, old.RootCert, seams.Time.GetUtcNow()) is null,

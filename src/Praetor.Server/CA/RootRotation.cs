@@ -40,7 +40,7 @@ internal static class RootRotation
             .ToDictionary(StringComparer.Ordinal);
         config[KeySetting] = issuer.NewKey(settings.PrivateKeyType, settings.PrivateKeyBits);
 
-        // The stored flag belongs to the previous change, and must not force this one.
+        // Clear ForceWithoutCrossSigning, which applied only to the previous change.
         return stored with
         {
             Config = new SortedList<string, object?>(config, StringComparer.Ordinal),

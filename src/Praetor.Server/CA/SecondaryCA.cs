@@ -22,7 +22,7 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
     private readonly Intermediates _intermediates = new(seams.Certificates, seams.Time);
 
     /// <summary>
-    /// The roots of the primary datacenter, once their index has passed the given one or after a minute.
+    /// Reads the primary datacenter's root certificates with a blocking query that waits up to a minute.
     /// </summary>
     public async ValueTask<IndexedCARoots> PrimaryRootsAsync(ulong index, CancellationToken cancellationToken)
     {

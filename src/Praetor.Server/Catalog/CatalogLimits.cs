@@ -34,8 +34,8 @@ internal static class CatalogLimits
     }
 
     /// <summary>
-    /// An instance of a terminating gateway is stored with an address for each linked service. These take about as much
-    /// as the config entry.
+    /// Estimates the size of the addresses that a terminating gateway's instance stores for its linked services. The
+    /// addresses are about as large as the gateway's config entry.
     /// </summary>
     private static long AddressBytesOf(StateView view, NodeService service) =>
         service.Kind == ServiceKinds.TerminatingGateway

@@ -135,7 +135,7 @@ internal sealed class CatalogReadHandlers(
             (view, watch, permissions, filter) =>
             {
                 var found = InstancesOf(request, view, watch);
-                // The proxies of a service have other names than the service.
+                // Check the service's own permission too, because its proxies are registered under other names.
                 var isHidden =
                     request.Connect && !permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
                 var readable = found with

@@ -174,7 +174,7 @@ internal static class CatalogRules
             var completed = WithId(check) with
             {
                 Node = check.Node.Length > 0 ? check.Node : request.Node,
-                // A transaction does not derive the type of its checks.
+                // Derive the type only here, because checks in a transaction do not get a derived type.
                 Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Of(check.Definition),
             };
             if (CatalogSizes.ValidateNames(completed) is { } tooLong)

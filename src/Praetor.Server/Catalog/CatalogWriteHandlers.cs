@@ -64,7 +64,9 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         return await ProposeAsync(completed, caller);
     }
 
-    /// <summary>A change of health is stored without its output if the state quota has no room for that.</summary>
+    /// <summary>
+    /// Proposes a registration. If the state quota is exceeded, a health change is stored without the check's output.
+    /// </summary>
     private async ValueTask<RpcResult<EmptyReply>> ProposeAsync(RegisterRequest request, Caller caller)
     {
         var checks = request.Checks ?? [];

@@ -140,8 +140,9 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     }
 
     /// <summary>
-    /// A definition chooses a request that the leader sends. The rule ignores the node's metadata, because a service's
-    /// token could otherwise store a definition just before the node becomes external.
+    /// Requires <c>node:write</c> to change a check definition, because the definition determines a request that the
+    /// leader sends. The rule also covers nodes that are not external. Otherwise a service's token could store a
+    /// definition just before the node becomes external.
     /// </summary>
     private RpcError? WriteDefinition(HealthCheck check, HealthCheck? replaced) =>
         (ExternalCatalog.HasTarget(check) || (replaced is not null && ExternalCatalog.HasTarget(replaced)))

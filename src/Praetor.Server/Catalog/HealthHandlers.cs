@@ -102,8 +102,8 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
     }
 
     /// <summary>
-    /// Proxies and gateways have other names than the service behind them, so filtering them does not protect that
-    /// service.
+    /// Requires read permission for the requested service. Filtering the results is not enough, because the service's
+    /// proxies and gateways are registered under other names.
     /// </summary>
     private static bool MayRequest(ServiceSpecificRequest request, Authorizer permissions) =>
         !(request.Connect || request.Ingress)
@@ -146,7 +146,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                     )
                 )
                 {
-                    // All members are read, so that the index does not fall when an earlier one recovers.
+                    // Read all members, so that the index does not decrease when an earlier member recovers.
                     index = Math.Max(index, found.Index);
                     chosen = chosen is null || (!IsUp(chosen) && IsUp(found)) ? found : chosen;
                 }
@@ -191,7 +191,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
     {
         if (request.Ingress)
         {
-            // Ingress gateways offer no services of peers.
+            // Ingress gateways do not expose services that are imported from peers.
             return request.PeerName.Length == 0
                 ? new GatewayLinks(view, watch).IngressInstances(request.ServiceName)
                 : new(0, []);
@@ -232,7 +232,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         where name.Length > 0 && permissions.CanRead(AclResource.Service, name, "")
         let found = view.CheckServiceNodes(null, name, peer: "")
         let readable = permissions.Readable(found.Value, CatalogPermissions.CanRead).Count
-        // An anonymous client is not told that there is more.
+        // An anonymous client must not learn that ACLs have hidden some instances.
         where readable > 0 && (readable == found.Value.Count || permissions.IsAnonymous)
         select new ServiceVersion
         {

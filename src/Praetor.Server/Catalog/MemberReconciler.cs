@@ -212,7 +212,7 @@ internal sealed partial class MemberReconciler(
         CancellationToken cancellationToken
     )
     {
-        // The leader does not remove its own node: it leads until another server does.
+        // The leader never deregisters its own node, because it remains the leader until another server takes over.
         if (
             member == settings.NodeName
             || UnlessNamesakeLives(MemberRegistration.Gone(store.View(), member, settings.Datacenter), member)
@@ -256,7 +256,7 @@ internal sealed partial class MemberReconciler(
             .Select(static it => it.Name);
     }
 
-    /// <summary>Nodes that were members once, since they have a serf check, and that gossip does not know.</summary>
+    /// <summary>Returns the nodes that have a <c>serfHealth</c> check but are no longer known to gossip.</summary>
     private IEnumerable<string> Unknown(ImmutableArray<SerfMember> members)
     {
         var names = Names(members);

@@ -80,7 +80,8 @@ internal static class MemberRegistration
             : null;
 
     /// <summary>
-    /// Marks a failed member critical; null also if its name is not in the catalog, or belongs to another node ID.
+    /// Returns the request that marks a failed member as critical. Returns null if the node is missing, has another ID,
+    /// or is already critical.
     /// </summary>
     public static RegisterRequest? Failed(StateView snapshot, SerfMember member, string datacenter)
     {

@@ -7,8 +7,8 @@ using Praetor.State;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// <c>Internal.CatalogOverview</c>. It reads the whole catalog, so the numbers are renewed at most once in an interval.
-/// A server that has just started has none, as in Consul.
+/// Handles <c>Internal.CatalogOverview</c>. Counting reads the whole catalog, so the counts are refreshed at most once
+/// per interval. As in Consul, the counts are empty just after the server starts.
 /// </summary>
 internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
 {

@@ -98,7 +98,7 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
     {
         private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        /// <summary>Why the request must not be proposed; null if it may.</summary>
+        /// <summary>The reason to reject the request, or null if the request may be proposed.</summary>
         public RpcError? Denial { get; set; }
 
         public IReadOnlyList<RecordKey> Records => records;

@@ -10,7 +10,7 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// <c>Praetor.CatalogSummary</c>. What the caller may not read is removed before anything is counted or searched.
+/// Handles <c>Praetor.CatalogSummary</c>. The ACL filter runs before records are counted or searched.
 /// </summary>
 internal sealed class SummaryHandler(BlockingQuery queries)
 {

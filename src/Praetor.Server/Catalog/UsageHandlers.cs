@@ -6,7 +6,7 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary>How many services and nodes there are: <c>Operator.Usage</c>. Needs <c>operator:read</c>.</summary>
+/// <summary>Handles <c>Operator.Usage</c>, which counts services and nodes. Requires <c>operator:read</c>.</summary>
 /// <param name="queries">Runs the read.</param>
 /// <param name="directory">Knows the datacenters.</param>
 /// <param name="forwarding">Calls their servers.</param>

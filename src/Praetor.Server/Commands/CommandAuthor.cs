@@ -18,7 +18,10 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// <summary>For a command that no token caused, such as that of a leader task or a login.</summary>
     public static CommandAuthor None => default;
 
-    /// <summary>For a copy from the primary datacenter, which may be an operator's revocation.</summary>
+    /// <summary>
+    /// The author of commands that are replicated from the primary datacenter. It counts as an operator, because such a
+    /// command may revoke access.
+    /// </summary>
     public static CommandAuthor Replication => new() { IsOperator = true };
 
     /// <summary>Whether the token has <c>acl:write</c> or <c>operator:write</c>. Only the quota reads this.</summary>
@@ -37,7 +40,7 @@ internal readonly record struct CommandAuthor(string? AccessorId)
             return command;
         }
 
-        // With room for longer headers.
+        // The extra 16 bytes leave room for longer msgpack headers.
         var output = new ArrayBufferWriter<byte>(command.Length + Field.Length + author.Length + 16);
         var reader = new MsgPackReader(map);
         var writer = new MsgPackWriter(output);
@@ -57,7 +60,9 @@ internal readonly record struct CommandAuthor(string? AccessorId)
         return wrapped.WrittenMemory;
     }
 
-    /// <summary>The author of a command that has been applied; empty if it names none.</summary>
+    /// <summary>
+    /// Returns the accessor ID in an applied command, or an empty string if the command has no author.
+    /// </summary>
     public static string Of(ReadOnlySpan<byte> command)
     {
         var reader = new MsgPackReader(MapOf(command, out _));

@@ -39,8 +39,8 @@ internal static class CommandChunks
         return parts;
     }
 
-    /// <summary>Stores one chunk, and reassembles the command when it was the last.</summary>
-    /// <returns>The whole command if this was its last part; null before.</returns>
+    /// <summary>Stores one chunk, and reassembles the command after its last chunk.</summary>
+    /// <returns>The whole command, or null while chunks are missing.</returns>
     public static byte[]? Join(
         StateTransaction transaction,
         ReadOnlySpan<byte> data,
@@ -57,7 +57,7 @@ internal static class CommandChunks
         return transaction.AddChunk(chunk.OpNum, place, count, term, data);
     }
 
-    /// <summary>Removes the parts of the command that an entry belongs to.</summary>
+    /// <summary>Removes all stored chunks of the command that a log entry belongs to.</summary>
     public static void Remove(StateTransaction transaction, ReadOnlySpan<byte> extensions) =>
         transaction.RemoveChunks(ProtobufMessages.Decode<ChunkPlace>(extensions).OpNum);
 }

@@ -38,7 +38,7 @@ internal abstract record CommandResult : ApplyResult
 
     internal sealed record PartStored : CommandResult;
 
-    /// <summary>The state does not allow the command; the text is Consul's.</summary>
+    /// <summary>The command is invalid in the current state. The error text matches Consul's.</summary>
     internal sealed record Rejected(string Text) : CommandResult;
 
     /// <summary>The results of a transaction's operations, or their errors.</summary>

@@ -27,7 +27,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
     /// </summary>
     public bool KnowsLockDelays => HasNewestState;
 
-    /// <summary>Whether this server leads and has applied what its predecessors committed.</summary>
+    /// <summary>Whether this server is the leader and has applied all entries that earlier leaders committed.</summary>
     public bool HasNewestState => raft.ServesNewest;
 
     /// <summary>Proposes a command that has no condition, and waits until it is applied here.</summary>
@@ -134,7 +134,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             cancellationToken
         );
 
-    /// <summary>Proposes the addresses that an operator gives a service.</summary>
+    /// <summary>Proposes a manual assignment of virtual IPs to a service.</summary>
     public ValueTask<RpcResult<ManualVirtualIPsReply>> ProposeAddressesAsync(
         ServiceVirtualIP addresses,
         CancellationToken cancellationToken
@@ -212,7 +212,8 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
 
         try
         {
-            // Once Raft has a large write, the write keeps its reservation until it is applied, even without a client.
+            // Once Raft has accepted a large write, keep its quota reservation until it is applied, even if the client
+            // disconnects.
             var outcome = reservation.IsMeasured
                 ? await AppendWholeAsync(author.AddTo(command), cancellationToken)
                 : await AppendAsync(author.AddTo(command), cancellationToken);

@@ -26,7 +26,8 @@ internal static class QuotaRules
         || IsAclWrite(GetMessageType(command));
 
     /// <summary>
-    /// Recognizes the deletions that can have a condition. They need no room even if the condition fails.
+    /// Whether the command is a deletion of a type that supports check-and-set. Such a deletion needs no quota, even if
+    /// its condition fails.
     /// </summary>
     public static bool IsDeletion(ReadOnlySpan<byte> command) =>
         GetMessageType(command) switch
@@ -40,7 +41,7 @@ internal static class QuotaRules
         };
 
     /// <summary>
-    /// Whether the command may use the reserve, because health checks, locks or security depend on it.
+    /// Whether the command may use the quota's reserve, because health checks, locks or security depend on it.
     /// </summary>
     public static bool IsEssential(ReadOnlySpan<byte> command, StateView state) =>
         GetMessageType(command) switch
@@ -75,7 +76,8 @@ internal static class QuotaRules
     private static bool IsDeletion(string verb) => verb.StartsWith("delete", StringComparison.Ordinal);
 
     /// <summary>
-    /// A Consul agent stops its sync at the first rejection, and would then send no results of checks either.
+    /// All registrations for an agent's node are essential. A Consul agent stops its anti-entropy sync at the first
+    /// rejection, and would then send no check results either.
     /// </summary>
     private static bool IsForAgentOrKnownChecks(RegisterRequest request, StateView state) =>
         state.FindCheck(request.Node, MemberRegistration.SerfHealth, peer: "") is not null

@@ -11,7 +11,7 @@ namespace Praetor.Server.Commands;
 /// </summary>
 internal static class ResourceCommands
 {
-    /// <summary>Null, without a change, if the entry does not have the expected form.</summary>
+    /// <summary>Returns null and changes nothing if the log entry does not have the expected form.</summary>
     public static WriteOutcome? Apply(StateTransaction transaction, ReadOnlySpan<byte> entry)
     {
         try

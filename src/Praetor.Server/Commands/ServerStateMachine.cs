@@ -39,7 +39,9 @@ internal sealed partial class ServerStateMachine(
     /// <summary>Receives the index of the last entry of each batch, once readers can see the batch.</summary>
     public Action<ulong>? Published { get; init; }
 
-    /// <summary>The entries from before the cluster version was lowered may use features of a higher version.</summary>
+    /// <summary>
+    /// The index at which the cluster version was last lowered. Earlier entries may use features of a higher version.
+    /// </summary>
     public LogIndex ReplayFloor => new(Volatile.Read(ref _replayFloor));
 
     /// <summary>
@@ -54,14 +56,14 @@ internal sealed partial class ServerStateMachine(
     {
         if (entry.Extensions.Span.StartsWith(VerifierMark))
         {
-            // It changes no state, and no operator asks for a hash at its index.
+            // A checkpoint of the log verifier changes no state, and needs no state hash.
             return CommandResult.Done;
         }
 
         var response = ApplyOrRollBack(entry);
         if (response.IsRejected && !entry.Extensions.IsEmpty)
         {
-            // The rollback has restored the earlier chunks of the rejected command.
+            // The rollback has restored the earlier chunks of the rejected command, so remove them again.
             using var transaction = store.Begin(entry.Index.Value);
             CommandChunks.Remove(transaction, entry.Extensions.Span);
             transaction.Commit();

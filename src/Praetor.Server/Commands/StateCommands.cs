@@ -13,7 +13,7 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>Applies each type of command to a transaction, without other side effects.</summary>
-/// <param name="metrics">Null for trials, which run on any thread.</param>
+/// <param name="metrics">Null for the state quota's trial runs, which can use any thread.</param>
 internal sealed class StateCommands(CommandMetrics? metrics)
 {
     /// <summary>Null for a command that this version does not know.</summary>

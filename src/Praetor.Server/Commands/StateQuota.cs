@@ -23,24 +23,26 @@ internal sealed partial class StateQuota(
     ILogger<StateQuota> logger
 )
 {
-    // The most that one byte of a command can add. A tag of one letter that eight checks repeat adds 150 bytes.
+    // The most bytes that one byte of a command can add to the state. For example, a one-letter tag that is copied to
+    // eight checks adds 150 bytes.
     private const int GrowthFactorMax = 256;
 
-    // For a command whose condition fails in the trial, but may hold when it is applied. An ordinary record grows less.
+    // The assumed growth per byte of a command whose condition fails in the trial run, but may hold when the command is
+    // applied. Ordinary records need less.
     private const int GrowthFactorUsual = 4;
 
-    // Commands without a trial reserve far more than they need, so together they may reserve only this part of the free
-    // room.
+    // Commands without a trial reserve far more than they need, so together they may reserve only an eighth of the
+    // remaining quota.
     private const int UnmeasuredDivisor = 8;
 
-    // The last fifth of the reserve is for operators. That is 1.2 MiB at a server of 200 MiB.
+    // The last fifth of the reserve is for operators. That is 1.2 MiB on a server with 200 MiB of memory.
     private const int OperatorsDivisor = 50;
 
     private static readonly StateCommands Trials = new(metrics: null);
 
     private readonly TokenBucket _warnings = new(perSecond: 1.0 / 60, burst: 1, time);
 
-    // What the commands that are admitted but not yet applied may add.
+    // The bytes reserved for commands that are admitted but not yet applied.
     private long _reserved;
 
     public static RpcError Exceeded { get; } =
@@ -55,7 +57,7 @@ internal sealed partial class StateQuota(
     /// <summary>The other voter with the smallest <see cref="OwnBytesMax"/>. Only a leader learns it.</summary>
     public Voter? SmallestVoter { get; set; }
 
-    /// <summary>The quota by this server's setting and memory; 0 if it is switched off.</summary>
+    /// <summary>The quota that follows from this server's setting and memory, or 0 if the quota is disabled.</summary>
     public long OwnBytesMax =>
         ConfiguredBytes == 0 ? ServerSettings.DefaultQuotaFor(settings.MemoryBytes) : Math.Max(0, ConfiguredBytes);
 
@@ -72,7 +74,7 @@ internal sealed partial class StateQuota(
             }
             : Exceeded;
 
-    /// <summary>The quota with the further tenth that essential writes may use.</summary>
+    /// <summary>The quota plus a reserve of 10% for essential writes.</summary>
     public long BytesMaxWithReserve => BytesMax is > 0 and var quota ? quota + (quota / 10) : long.MaxValue;
 
     /// <summary>The estimated memory of the state.</summary>

@@ -16,7 +16,7 @@ namespace Praetor.Server.ConfigEntries;
 /// </summary>
 internal sealed class CentralConfigQuery
 {
-    // The charge for each override. An empty override costs work although it adds nothing to the reply.
+    // Each override counts this many bytes against the size limit, because even an empty override takes work to merge.
     private const int OverrideBytes = 32;
 
     private long _bytesLeft;

@@ -27,7 +27,7 @@ internal sealed partial class ConfigEntryBootstrap(
     /// <summary>Replaces the config entries after a reload. Thread-safe.</summary>
     public void Replace(IReadOnlyList<ConfigEntry> entries) => _entries = entries;
 
-    /// <summary>Writes what is missing. After an error the next round tries again.</summary>
+    /// <summary>Writes the missing config entries. After an error, the next round tries again.</summary>
     private async ValueTask RoundAsync(CancellationToken cancellationToken)
     {
         var entries = _entries;
@@ -43,7 +43,7 @@ internal sealed partial class ConfigEntryBootstrap(
                 EntryLimits.ValidateChainSize(store.View().EntrySet(null).Value, entry)
                 ?? await proposals.ProposeConditionalAsync(
                     MessageType.ConfigEntry,
-                    // Only if it still does not exist.
+                    // Use check-and-set, in case a client has created the config entry meanwhile.
                     new ConfigEntryRequest(entry, ConfigEntryOp.UpsertCas, settings.Datacenter),
                     CommandAuthor.None,
                     cancellationToken

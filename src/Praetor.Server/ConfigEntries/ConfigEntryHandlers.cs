@@ -173,9 +173,8 @@ internal sealed class ConfigEntryHandlers(
             return fault;
         }
 
-        // No other field of the caller reaches the log: Consul's servers might not be able to decode it.
-        // The name has its stored spelling, because the checks between config entries would miss the deletion under
-        // another spelling.
+        // Propose only the kind, name and index, because Consul servers might fail to decode other fields. Use the
+        // stored spelling of the name, because the validation across config entries would otherwise miss the deletion.
         var named = ConfigEntry.ForDeletion(request.Entry.Kind, stored.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
         var result = await ProposeAsync(request with { Entry = named, Op = op }, caller);
@@ -267,7 +266,7 @@ internal sealed class ConfigEntryHandlers(
             (view, watch, permissions) =>
             {
                 var (index, entries) = view.ConfigEntries(watch);
-                // A caller that names kinds would not understand others.
+                // Return only the requested kinds, because the caller may not understand other kinds.
                 IReadOnlyList<ConfigEntry> known = request.Kinds?.ToHashSet(StringComparer.Ordinal)
                     is { Count: > 0 } kinds
                     ? [.. entries.Where(entry => kinds.Contains(entry.Kind))]

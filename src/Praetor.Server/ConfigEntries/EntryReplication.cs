@@ -27,7 +27,8 @@ internal sealed partial class EntryReplication(
     ILogger<EntryReplication> logger
 )
 {
-    // Exports belong to their datacenter, and each datacenter's controller binds its own gateways.
+    // Two kinds are not replicated. Exported services are specific to a datacenter, and each datacenter binds its own
+    // API gateways.
     private static readonly string[] Kinds =
     [
         .. ConfigEntryKinds.All.Except([ConfigEntryKinds.ExportedServices, ConfigEntryKinds.BoundApiGateway]),
@@ -50,8 +51,8 @@ internal sealed partial class EntryReplication(
         }
     }
 
-    /// <summary>Waits for a change in the primary datacenter and writes what differs here.</summary>
-    /// <returns>The index up to which both are equal.</returns>
+    /// <summary>Waits for a change in the primary datacenter, and applies the differences locally.</summary>
+    /// <returns>The primary's index up to which replication is complete.</returns>
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken cancellationToken)
     {
         var token = tokens[AgentTokenKind.Replication];

@@ -65,7 +65,9 @@ internal static class ServiceConfigResolution
         return upstreams.Sum(it => WireRecords.GetLength(it) * counts.GetValueOrDefault(it.Upstream, 1));
     }
 
-    /// <summary>The defaults of a service; empty ones if it has no entry.</summary>
+    /// <summary>
+    /// Returns the service's <c>service-defaults</c>, or empty defaults if that config entry is missing.
+    /// </summary>
     public static ServiceDefaults Defaults(StateView view, WatchSet? watch, string service) =>
         view.ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>()
         ?? ServiceDefaults.Empty;

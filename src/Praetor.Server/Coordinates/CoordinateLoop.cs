@@ -5,8 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Coordinates;
 
 /// <summary>
-/// Writes coordinates to the log in batches: nodes send theirs every few seconds, and with one entry for each they
-/// would fill the log. A period begins when the first coordinate arrives, so that an idle server does nothing.
+/// Writes coordinates to the Raft log in batches. Nodes send updates every few seconds, so one entry per update would
+/// flood the log. A period begins when the first coordinate arrives, so an idle server does no work.
 /// </summary>
 /// <param name="pending">The coordinates that wait to be written.</param>
 /// <param name="write">Proposes a batch; returns the error if it was not written.</param>

@@ -6,10 +6,10 @@ namespace Praetor.Server.Coordinates;
 internal static class DatacenterOrder
 {
     /// <summary>
-    /// This datacenter first, then the others by the median round trip to their servers. Those whose servers have no
-    /// comparable coordinate are last; datacenters at the same distance keep their order.
+    /// Sorts datacenters by the median round-trip time to their servers, with the local datacenter first. Datacenters
+    /// without a comparable coordinate come last. The sort is stable.
     /// </summary>
-    /// <param name="datacenters">Their names.</param>
+    /// <param name="datacenters">The names of the datacenters.</param>
     /// <param name="settings">Names this server.</param>
     /// <param name="servers">The servers of all datacenters with their coordinates.</param>
     public static IReadOnlyList<string> NearestFirst(

@@ -37,8 +37,8 @@ internal static class DistanceOrder
     /// <summary>The round trip between two nodes; infinite if one of them has no coordinate.</summary>
     internal static double Seconds(IReadOnlyList<Coordinate> here, IReadOnlyList<Coordinate> there)
     {
-        // A client is in one segment, a server in all of them: the node that has only one coordinate decides which
-        // segment is compared.
+        // A client agent is in one network segment, and a server is in all segments. Compare in the segment of the node
+        // that has only one coordinate.
         var segment =
             there is [var theirs] ? theirs.Segment
             : here is [var ours] ? ours.Segment

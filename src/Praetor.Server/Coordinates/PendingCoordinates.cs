@@ -5,8 +5,8 @@ using Praetor.Model.Coordinates;
 namespace Praetor.Server.Coordinates;
 
 /// <summary>
-/// The coordinates that arrived since the last batch, the newest of each node and segment. Requests add them from any
-/// thread; only <see cref="CoordinateLoop"/> takes them.
+/// Holds the newest coordinate of each node and segment since the last batch. Any thread may add coordinates, but only
+/// <see cref="CoordinateLoop"/> takes them.
 /// </summary>
 /// <param name="placesMax">
 /// The most coordinates that one period may write, so that a large datacenter does not delay other writes. Further
@@ -14,8 +14,8 @@ namespace Praetor.Server.Coordinates;
 /// </param>
 internal sealed class PendingCoordinates(int placesMax)
 {
-    // The length of all names together: enough for some thousands of nodes, and a bound for requests with very long
-    // names.
+    // Limits the total length of all names, in case requests have very long names. The limit is enough for several
+    // thousand nodes.
     private const int NamesLengthMax = 1024 * 1024;
 
     private readonly Channel<bool> _arrivals = Channel.CreateBounded<bool>(
@@ -66,8 +66,8 @@ internal sealed class PendingCoordinates(int placesMax)
     /// </summary>
     public (IReadOnlyList<Coordinate> Places, int Discarded) Take()
     {
-        // Reset before the coordinates are taken: one that is added in between then wakes the loop once more, and is
-        // not missed.
+        // Clear the signal before taking the coordinates, so that a coordinate that arrives meanwhile wakes the loop
+        // again.
         _arrivals.Reader.TryRead(out _);
         lock (_gate)
         {

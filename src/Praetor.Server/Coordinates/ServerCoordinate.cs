@@ -7,10 +7,10 @@ namespace Praetor.Server.Coordinates;
 /// </summary>
 public sealed record ServerCoordinate
 {
-    /// <summary>Its name in the pool: <c>NODE.DATACENTER</c>.</summary>
+    /// <summary>The server's name in the WAN pool: <c>NODE.DATACENTER</c>.</summary>
     public required string Member { get; init; }
 
-    /// <summary>The datacenter it serves.</summary>
+    /// <summary>The datacenter that the server belongs to.</summary>
     public required string Datacenter { get; init; }
 
     /// <summary>The gossip pool, such as <c>wan</c>. Coordinates from different pools are not comparable.</summary>

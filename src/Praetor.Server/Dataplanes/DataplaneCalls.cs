@@ -86,7 +86,7 @@ internal sealed class DataplaneCalls(
             return denial;
         }
 
-        // Also for an ordinary service, as in Consul.
+        // As in Consul, merge the central configuration even if the service is not a proxy.
         var central = ServiceConfigResolution.Resolve(
             view,
             null,
@@ -177,7 +177,7 @@ internal sealed class DataplaneCalls(
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
-                // The server stops or the token has changed: the next round finds out which.
+                // The server is stopping or the token has changed. The next iteration handles both cases.
             }
         }
 

@@ -12,7 +12,7 @@ namespace Praetor.Server.Dataplanes;
 /// </summary>
 internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, ServerSettings settings, TimeProvider time)
 {
-    // Gossip takes longer to notice a failure. Consul looks every two seconds.
+    // One second is enough, because gossip takes longer to detect a failure. Consul polls every two seconds.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     // Guards the fields below.
@@ -22,7 +22,7 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
     private List<ReadyServer> _servers = [];
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>The list, as soon as it differs from the one that the caller has.</summary>
+    /// <summary>Waits until the list of servers differs from the caller's list, and returns the new list.</summary>
     /// <param name="known">The caller's current list, or null at first.</param>
     public async ValueTask<IReadOnlyList<ReadyServer>> NextAsync(
         IReadOnlyList<ReadyServer>? known,
@@ -117,6 +117,6 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
         return ready;
     }
 
-    // The address of a member is made from an endpoint.
+    // Parsing cannot fail, because a member's address is formatted from an IP endpoint.
     private static string HostOf(string address) => IPEndPoint.Parse(address).Address.ToString();
 }

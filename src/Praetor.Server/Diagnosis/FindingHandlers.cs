@@ -34,10 +34,10 @@ internal sealed class FindingHandlers(
     TimeProvider time
 )
 {
-    // For each source of findings. Further findings appear when these have been repaired.
+    // The limit for each source of findings. Further findings appear once the listed problems are fixed.
     private const int FindingsMax = 100;
 
-    // A check is critical from its registration until the application has started.
+    // The grace period for a new check, which is critical until its application has started.
     private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(1);
 
     public void AddTo(MethodTable table)
@@ -130,7 +130,7 @@ internal sealed class FindingHandlers(
             .Concat(LeftNodes.In(events, service => permissions.CanReadService(service), time.GetUtcNow()))
             .Where(it => permissions.CanReadNode(it.Node));
 
-        // This permission also shows the names of all Raft peers.
+        // Lost servers need no node permission, because operator:read already reveals the names of all Raft peers.
         return permissions.Allows(AclResource.Operator, AclAccess.Read, "")
             ? losses.Concat(LostServers.In(events, ServersIn(view)))
             : losses;

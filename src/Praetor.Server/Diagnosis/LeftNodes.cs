@@ -13,7 +13,7 @@ internal static class LeftNodes
 {
     private const int NamesMax = 8;
 
-    // The note outlasts a weekend.
+    // Long enough that the note is still visible after a weekend.
     private static readonly TimeSpan Lifetime = TimeSpan.FromHours(72);
 
     /// <summary>Returns the most recent departure first.</summary>

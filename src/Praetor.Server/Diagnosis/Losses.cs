@@ -10,14 +10,15 @@ internal static class Losses
     /// <summary>The action of the event with which an operator accepts a loss.</summary>
     public const string Dismissed = "dismissed";
 
-    // The journal does not have the kind of an instance. This is the name that every sidecar gets by default.
+    // The journal does not record the kind of an instance, so sidecars are recognized by their default suffix.
     private const string SidecarSuffix = "-sidecar-proxy";
 
     public static bool IsApplication(string service) =>
         service != CatalogFindings.ServersService && !service.EndsWith(SidecarSuffix, StringComparison.Ordinal);
 
     /// <summary>
-    /// The event is in the same queue of the journal as the loss and is newer, so it is never dropped before the loss.
+    /// Builds the event that dismisses a loss. The event follows the loss in the same journal queue, so the journal
+    /// never drops the dismissal first.
     /// </summary>
     public static JournalEvent DismissalOf(Finding loss) =>
         new()

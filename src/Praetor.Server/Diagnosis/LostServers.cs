@@ -33,7 +33,7 @@ internal static class LostServers
                 )
                 : $"one more failure will cause an outage of {servers.Datacenter}";
 
-        // For example, an operator has added a fourth server before switching off one of three.
+        // A loss is harmless if, for example, an operator added a fourth server before shutting down one of three.
         var isHarmless = tolerance >= (total - 1) / 2 && tolerance > 0;
         return from vacancy in lost
             let id = $"{FindingKinds.ServerLost}/{vacancy.Since.Node}"

@@ -45,7 +45,8 @@ internal static class LostServices
             return Lost(removal, HealthStatus.Critical, $"Its node {removal.Node} {why}");
         }
 
-        // The agent does this for deregister_critical_service_after, but an operator may have done it on purpose.
+        // Look for a check that was critical at the removal. The cause may be deregister_critical_service_after, or an
+        // operator's deliberate deregistration.
         var removed = checks.Where(it => it.Index == removal.Index).Select(static it => it.Name).ToHashSet();
         var failing = checks
             .Where(it => it.Index < removal.Index && it.Node == removal.Node && removed.Contains(it.Name))

@@ -10,10 +10,12 @@ namespace Praetor.Server.Diagnosis;
 /// <summary>Collects the problems of agents on the leader, so that every agent can show them.</summary>
 internal sealed class ProblemReportHandlers(GossipPool lan, TimeProvider time)
 {
-    // For each kind, in one reply of at most about a megabyte. A finding names only a few nodes anyway.
+    // The limit for each kind of problem, which keeps a reply to about a megabyte. A finding names only a few nodes
+    // anyway.
     private const int ListedMax = 500;
 
-    // Two reports may be lost. An agent that restarts without problems sends nothing, so its report must expire soon.
+    // A report expires after three intervals, which tolerates two lost reports. It must expire soon, because an agent
+    // that restarts without problems sends no new report.
     private readonly AgentReports<AgentProblem> _reports = new(
         time,
         static it => it.Size(),

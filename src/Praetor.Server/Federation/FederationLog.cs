@@ -19,7 +19,7 @@ internal sealed class FederationLog(Proposals proposals, ServerDirectory servers
         "Federation states are currently disabled until all servers in the datacenter support the feature"
     );
 
-    /// <summary>An error while a server of this datacenter or of the primary one is older than Consul 1.8.</summary>
+    /// <summary>Returns an error if a server in the local or the primary datacenter is older than Consul 1.8.</summary>
     public RpcError? ValidateServers() =>
         servers
             .Own()

@@ -22,7 +22,8 @@ internal static class FederationRules
         FederationState? written
     )
     {
-        // A primary datacenter that runs Consul drops unknown fields, so the stored copy might never match.
+        // Prefer the state that this leader wrote. A primary datacenter that runs Consul drops unknown fields, so the
+        // stored copy might never match.
         var known = written is not null && stored?.UpdatedAt == written.UpdatedAt ? written : stored;
         return known is not null
             && ContentEquality.Lists(gateways, known.MeshGateways ?? [], static (one, other) => one.SameContent(other));
@@ -46,7 +47,7 @@ internal static class FederationRules
             };
     }
 
-    /// <summary>The datacenters that have a state and are not among the given ones.</summary>
+    /// <summary>Returns the datacenters that have a federation state but are not in <c>kept</c>.</summary>
     public static IEnumerable<string> ToDelete(IReadOnlyList<FederationState> local, IEnumerable<string> kept) =>
         local.Select(static it => it.Datacenter).Except(kept, StringComparer.Ordinal);
 

@@ -67,7 +67,8 @@ internal sealed partial class FederationWriter(
                 return error;
             }
 
-            // A secondary datacenter sees its write when it is replicated. If that takes too long, it is written again.
+            // A secondary datacenter sees its own write only after replication. If the wait times out, the next round
+            // repeats the write.
             using var replicated = new ResettableTimeout(ReplicationLoop.WaitMax.ToTimeSpan(), time, term);
             await watch.WaitAsync(replicated.Token);
             return rounds + 1;

@@ -10,8 +10,8 @@ namespace Praetor.Server.Federation;
 /// </summary>
 public sealed class GatewayLocator
 {
-    // As in Consul: so many failed rounds of replication in a row suggest that the local gateways do not reach the
-    // primary datacenter.
+    // As in Consul, this many consecutive replication failures suggest that the local gateways cannot reach the primary
+    // datacenter.
     private const int FailuresMax = 3;
 
     // Limits the local and the primary gateways to try, so that connecting to an unreachable datacenter fails within

@@ -15,9 +15,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Gateways;
 
 /// <summary>
-/// The leader's task that binds routes to api gateways and writes their statuses. It proposes what
-/// <see cref="ApiGatewayPlan"/> finds, and waits until an entry changes that the plan has read. It keeps nothing
-/// between rounds, so the next leader continues wherever this one stops.
+/// The leader task that binds routes to API gateways and writes their statuses. It proposes the changes from
+/// <see cref="ApiGatewayPlan"/>, and then waits for a change to the config entries that the plan has read. The task
+/// keeps no state between rounds, so a new leader can continue at any point.
 /// </summary>
 internal sealed partial class ApiGatewayController(
     StateStore store,

@@ -92,8 +92,8 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
             : view.NamesOfKind(null, ServiceKinds.Typical).Value.Concat(view.DestinationNames(null).Value);
 
     /// <summary>
-    /// An ingress gateway takes services in the mesh with the listener's protocol; a terminating gateway takes those
-    /// outside of it.
+    /// Whether a wildcard matches a service. For an ingress gateway, the service must be in the mesh and use the
+    /// listener's protocol. For a terminating gateway, the service must be outside the mesh.
     /// </summary>
     private bool Fits(GatewayService wildcard, string service) =>
         wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
@@ -115,7 +115,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
 
     private bool IsDestination(string service) => Entries.FindDefaults(service)?.Destination is not null;
 
-    /// <summary>The links as the entry has them, with wildcards.</summary>
+    /// <summary>Returns the links in a gateway's config entry, without expanding wildcards.</summary>
     private static IEnumerable<GatewayService> ListedBy(ConfigEntry gateway) =>
         gateway.Kind == ConfigEntryKinds.IngressGateway
             ? from listener in gateway.As<IngressGateway>().Listeners ?? []

@@ -9,9 +9,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Gossip;
 
 /// <summary>
-/// Lists, installs, uses and removes gossip keys on all members: <c>Internal.KeyringOperation</c>. Any server does it.
-/// The server that gets the client's request also changes the WAN pool, and forwards the request to one server of each
-/// other datacenter, which changes only its LAN pool.
+/// Lists, installs, uses and removes gossip keys on all members: <c>Internal.KeyringOperation</c>. Any server can
+/// handle the request. The server that gets the client's request also changes the WAN pool, and forwards the request to
+/// one server of each other datacenter, which changes only its LAN pool.
 /// </summary>
 /// <param name="lan">The LAN pool.</param>
 /// <param name="wan">The WAN pool; null where it is disabled.</param>
@@ -49,12 +49,11 @@ internal sealed class KeyringHandlers(
 
         if (request.LocalOnly && operation != KeyOperation.List)
         {
-            // The members of other datacenters would keep the old keys.
+            // A local-only change would leave the members of other datacenters with the old keys.
             return RpcError.Invalid("local-only can only be set for list requests");
         }
 
-        // A change that has reached one pool is finished in the other: a client that disconnects must not leave them
-        // with different keys.
+        // Finish a change even if the client disconnects. Otherwise the gossip pools could end up with different keys.
         var aborted = operation == KeyOperation.List ? cancellationToken : CancellationToken.None;
         var isForAll = !request.Forwarded && !request.LocalOnly;
         var others = isForAll

@@ -36,7 +36,7 @@ internal abstract record BootstrapStep
             ]);
     }
 
-    /// <summary>Decides from the servers that are alive.</summary>
+    /// <summary>Chooses the next step, based on the servers that are alive.</summary>
     /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.From"/>.</param>
     /// <param name="local">This server.</param>
     /// <param name="expect">How many voters this server expects (<c>bootstrap_expect</c>).</param>

@@ -41,7 +41,7 @@ internal sealed class GroupLoop(
     {
         var started = time.GetTimestamp();
         using var timer = time.CreateTimer(
-            static state => ((GroupLoop)state!).Wake(), // Handed over below.
+            static state => ((GroupLoop)state!).Wake(), // The state is the next argument, this.
             this,
             TimeSpan.Zero,
             Timeout.InfiniteTimeSpan

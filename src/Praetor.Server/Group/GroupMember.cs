@@ -15,7 +15,7 @@ internal sealed record GroupMember(ServerMember Server, MemberStatus Status, str
 
     public ServerId Id => new(Server.Id);
 
-    /// <summary>Host and port of its server port.</summary>
+    /// <summary>The server's RPC address, as host and port.</summary>
     public string Address => Server.Address.Address;
 
     public bool IsAlive => Status == MemberStatus.Alive;

@@ -34,7 +34,7 @@ internal sealed class GroupMetrics
             unit: null,
             "1 if this server is the leader, otherwise 0"
         );
-        // Only the leader knows these two.
+        // Only the leader has values for the two autopilot gauges.
         meter.CreateObservableGauge(
             "autopilot.healthy",
             () => autopilot.Health is { } health ? (health.IsHealthy ? 1 : 0) : double.NaN,

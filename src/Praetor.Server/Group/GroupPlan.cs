@@ -49,7 +49,7 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
         var left =
             from member in due
             where member.Status == MemberStatus.Left && member.Id != local
-            // A server that was renamed has left by its old name and is alive by its new one.
+            // Keep a renamed server, which gossip lists as left under its old name and as alive under its new name.
             where !alive.Exists(it => it.Id == member.Id)
             let server = current.Find(member.Id)
             where server is not null

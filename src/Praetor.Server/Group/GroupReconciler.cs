@@ -27,7 +27,7 @@ internal sealed partial class GroupReconciler(
     // remove-peer`) and then stop it.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(60);
 
-    // After a change that failed.
+    // The retry delays after a failed change.
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
     private IReadOnlyList<GroupMember> _compared = [];

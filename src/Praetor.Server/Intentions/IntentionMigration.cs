@@ -130,7 +130,8 @@ internal sealed class IntentionMigration(
             );
         }
 
-        // A write can reach the first leader before its first round. A second switch changes only indexes.
+        // A write can arrive before the first leader has run the migration, so migrate now. Repeating the migration
+        // changes only indexes.
         return await SwitchAsync(author, cancellationToken);
     }
 

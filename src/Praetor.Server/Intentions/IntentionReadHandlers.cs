@@ -18,8 +18,8 @@ namespace Praetor.Server.Intentions;
 /// <summary>Handles <c>Intention.Get</c>, <c>List</c>, <c>Match</c> and <c>Check</c>.</summary>
 internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSettings settings)
 {
-    // Proxies and the command line ask for one name. Each name can cost a pass over all intentions, and repeats those
-    // of the wildcard.
+    // Proxies and the CLI request only one name. Each name can require a scan of all intentions, and repeats the
+    // wildcard intentions in the reply.
     private const int MatchNamesMax = 64;
 
     // Enough for about 180,000 intentions. A reply can be far larger than the state, because each intention repeats

@@ -55,7 +55,7 @@ internal static class ChangeEvents
                 change,
                 Encoded
             ),
-            // Its configuration holds credentials.
+            // Omit the auth method's configuration, which contains credentials.
             AclAuthMethod method => Named(change, JournalKinds.AuthMethod, method.Name, method.Type),
             SystemMetadataEntry { Key: KeptKeys.MetadataKey } it => Named(
                 change,

@@ -22,7 +22,7 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
     public bool CanRead(JournalEvent it) =>
         EventGroups.Get(it.Kind, hasValues: false) switch
         {
-            // A caller that does not name the key is listing keys.
+            // A request without a key name amounts to listing keys, so it may need the list permission.
             EventGroup.Keys => permissions.Allows(
                 AclResource.Key,
                 acl.EnableKeyListPolicy && request.Name.IsEmpty ? AclAccess.List : AclAccess.Read,
@@ -53,8 +53,8 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
     private static string[] KindAndName(JournalEvent entry) => entry.Name.ToString().Split('/', 2);
 
     /// <summary>
-    /// Even a client without a token can read the current <c>proxy-defaults</c>. An operator who removes a secret from
-    /// its free-form fields must not leave that secret public, so the kept values need the permission to write it.
+    /// Past values of <c>proxy-defaults</c> require <c>mesh:write</c>, although any client can read the current value.
+    /// Otherwise a secret that an operator has removed from the config entry would stay public.
     /// </summary>
     private bool CanReadValues(JournalEvent it) =>
         it.Kind != JournalKinds.ConfigEntry
@@ -87,7 +87,8 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
         }
         catch (WireFormatException)
         {
-            // An entry from an archive may be decoded here for the first time. It must not hide the other events.
+            // A config entry from a restored snapshot may be decoded here for the first time. A decoding error must not
+            // hide the other events.
             return JournalValue.Empty;
         }
 

@@ -9,7 +9,7 @@ namespace Praetor.Server.Journal;
 /// </summary>
 internal sealed class EventQueue
 {
-    // The record, its place in the array, and the headers of the strings and arrays that it usually has.
+    // The fixed memory cost of an event: the record, its array slot, and the headers of its usual strings and arrays.
     private const int EventBytes = 256;
 
     private JournalEvent?[] _events = [];
@@ -90,6 +90,7 @@ internal sealed class EventQueue
 }
 
 /// <summary>
-/// A queue as readers see it. An event is null if it has been dropped since, and then all older ones are too.
+/// A reader's view of an event queue. A slot becomes null when its event is dropped, and all older slots are then null
+/// too.
 /// </summary>
 internal readonly record struct EventQueueView(ArraySegment<JournalEvent?> Events, GoTime KnownSince);

@@ -5,7 +5,7 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// The events that a server remembers, within the bounds of bytes and age. Its only clock is the time of log entries.
+/// Holds a server's journal events, limited by total size and age. Its only clock is the timestamps of log entries.
 /// Pure.
 /// </summary>
 internal sealed class JournalCore(JournalSettings settings)
@@ -28,7 +28,7 @@ internal sealed class JournalCore(JournalSettings settings)
         .. Enumerable.Range(0, EventGroups.Count).Select(static _ => new EventQueue()),
     ];
 
-    // In seconds since 1970: the time of the last entry, and the time by which events expire.
+    // Last is the time of the last log entry, and Believed is the expiry clock. Both are in Unix seconds.
     private (long Last, long Believed)? _clock;
 
     public KeptKeys Kept { get; private set; } = new(settings.Prefixes);
@@ -39,8 +39,8 @@ internal sealed class JournalCore(JournalSettings settings)
 
     /// <summary>Advances the clock to the time of a log entry. Call this before adding the entry's events.</summary>
     /// <remarks>
-    /// After a long gap the expiry catches up at twice the speed, so one wrong clock does not erase the journal. Reads
-    /// hide what is too old.
+    /// After a long gap between log entries, the expiry clock catches up at twice the normal speed instead of jumping.
+    /// One wrong timestamp therefore cannot erase the journal. Meanwhile, reads hide the expired events.
     /// </remarks>
     public void Advance(GoTime now)
     {
@@ -98,7 +98,9 @@ internal sealed class JournalCore(JournalSettings settings)
             ),
         };
 
-    /// <summary>Fills an empty journal with the saved events up to an index. The log has the later ones.</summary>
+    /// <summary>
+    /// Fills an empty journal with the saved events up to an index. Replaying the Raft log adds the later events.
+    /// </summary>
     public void Load(SavedJournal saved, ulong index)
     {
         foreach (var (queue, part) in _queues.Zip(saved.Queues ?? []))

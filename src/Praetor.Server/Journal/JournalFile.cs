@@ -18,7 +18,7 @@ internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logge
     /// </summary>
     public const string Path = "raft/journal.bin";
 
-    // Above what the largest journal.max_size_mb can write.
+    // This limit exceeds the file size at the highest journal.max_size_mb.
     private const int BytesMax = 1 << 30;
 
     /// <summary>Null deletes the file.</summary>

@@ -8,7 +8,10 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Journal;
 
-/// <summary>The methods <c>Praetor.Journal*</c>. The reads do not block: nearly every write would wake them.</summary>
+/// <summary>
+/// Handles the <c>Praetor.Journal*</c> methods. The reads are not blocking queries, because nearly every write would
+/// wake them.
+/// </summary>
 internal sealed class JournalHandlers(
     JournalRecorder journal,
     Proposals proposals,

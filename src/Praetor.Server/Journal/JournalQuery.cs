@@ -8,14 +8,14 @@ using Praetor.State;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Finds one page of events. It has no index: at worst it looks once at each event of the bounded journal. Pure.
+/// Finds one page of events with a linear scan, whose cost is limited by the journal's maximum size. Pure.
 /// </summary>
 internal sealed class JournalQuery(JournalRequest request, JournalView journal, StateView state)
 {
     private const int LimitDefault = 100;
     private const int LimitMax = 1000;
 
-    // A page ends with the event that exceeds it.
+    // A page ends with the first event that takes it over this size.
     private const int PageBytesMax = 2 << 20;
 
     private readonly IReadOnlyList<string> _kinds =

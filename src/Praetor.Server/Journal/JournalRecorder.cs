@@ -55,7 +55,9 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
 
     public void Publish(ulong index) => _view = _core.ViewAt(index);
 
-    /// <summary>Captures the journal for a snapshot. The result writes it to its file, from any thread.</summary>
+    /// <summary>
+    /// Captures the journal for a snapshot. The returned function writes the journal file, and may run on any thread.
+    /// </summary>
     public Func<ValueTask> Capture(ulong index)
     {
         var saved = settings.IsOn ? _core.Save(index) : null;

@@ -11,11 +11,11 @@ namespace Praetor.Server.Journal;
 internal sealed class KeptKeys(JournalPrefixes prefixes)
 {
     /// <summary>
-    /// The entry of the system metadata with an operator's prefixes. Consul stores such an entry and does not read it.
+    /// The system metadata key that holds the operator's prefixes. Consul preserves this entry without reading it.
     /// </summary>
     public const string MetadataKey = "praetor-journal-prefixes";
 
-    // The longest first; the sort is stable, so an exception comes before the same prefix that is kept.
+    // Sorted with the longest prefix first. The sort is stable, so Except wins if Keep has the same prefix.
     private readonly (ByteString Prefix, bool IsKept)[] _rules =
     [
         .. (prefixes.Except ?? [])
@@ -38,7 +38,7 @@ internal sealed class KeptKeys(JournalPrefixes prefixes)
         }
         catch (JsonFormatException)
         {
-            // A restored archive can hold anything. Keeping nothing is safe.
+            // A restored snapshot can contain invalid prefixes. The safe fallback is to keep no values.
             return new(JournalPrefixes.Empty);
         }
     }

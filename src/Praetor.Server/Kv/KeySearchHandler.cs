@@ -12,7 +12,7 @@ namespace Praetor.Server.Kv;
 /// </summary>
 internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings settings, TimeProvider time)
 {
-    // More than a person reads. Later keys are left out.
+    // A person would not read more results than this. Further matches are omitted.
     private const int EntriesMax = 2000;
 
     // In the worst case a search compares this many characters for each byte of the values.

@@ -12,7 +12,7 @@ using Praetor.Server.Sessions;
 
 namespace Praetor.Server.Kv;
 
-/// <summary>The key/value store: <c>KVS.*</c>.</summary>
+/// <summary>Handles the <c>KVS.*</c> methods of the KV store.</summary>
 internal sealed class KvHandlers(
     Proposals proposals,
     BlockingQuery queries,

@@ -18,10 +18,10 @@ internal sealed partial class LeaderLoop(
     ILogger<LeaderLoop> logger
 )
 {
-    // As in Consul, after a barrier that failed.
+    // The retry delay after a failed Raft barrier, as in Consul.
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
-    /// <summary>Starts the loop, which starts the tasks in the same background.</summary>
+    /// <summary>Starts the loop. The loop and the leader tasks all run in the given <c>Background</c>.</summary>
     public void Run(Background background, CancellationToken stopping) =>
         background.Run("leadership", ended => RunAsync(background, ended), stopping);
 
@@ -57,8 +57,8 @@ internal sealed partial class LeaderLoop(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         try
         {
-            // Raft reports a change only when the state has applied what was committed before it, so its view can be
-            // ahead.
+            // The term may already be over. Raft reports a leadership change only after the earlier committed entries
+            // are applied, so its view can be newer than the report.
             if (IsCurrent())
             {
                 tasks.Start(background, IsCurrent, ended.Token);
@@ -76,8 +76,8 @@ internal sealed partial class LeaderLoop(
     }
 
     /// <summary>
-    /// Waits until the state has everything that earlier leaders committed. False usually because the leadership is
-    /// lost.
+    /// Waits until all entries of earlier leaders are applied. Returns false on failure, which usually means that the
+    /// leadership was lost.
     /// </summary>
     private async ValueTask<bool> TryApplyEarlierEntriesAsync(CancellationToken stopping)
     {
@@ -100,7 +100,7 @@ internal sealed partial class LeaderLoop(
         }
     }
 
-    /// <summary>Leaves the change in the channel.</summary>
+    /// <summary>Waits for a leadership change without removing it from the channel.</summary>
     private async ValueTask WaitForChangeAsync(CancellationToken cancellationToken) =>
         Invariant.Check(
             await raft.LeadershipChanges.WaitToReadAsync(cancellationToken),

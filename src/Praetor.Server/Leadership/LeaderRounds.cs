@@ -4,8 +4,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// Runs the tasks of <see cref="LeaderTasks.AddRounds"/> on one thread of its own with one timer. With a timer for each
-/// task on the thread pool, an idle leader would wake three threads a second for each of them.
+/// Runs all tasks of <see cref="LeaderTasks.AddRounds"/> on one dedicated thread with one timer. With separate timers
+/// on the thread pool, an idle leader would wake three threads per task every second.
 /// </summary>
 internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 {
@@ -14,8 +14,8 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 
     private readonly List<RoundTask> _tasks = [];
 
-    // Has an item when the loop is to look at its tasks: after a wake-up, the timer, or the end of a round that had to
-    // wait.
+    // Tells the loop to check its tasks. It is signalled by a wake-up, by the timer, and when an asynchronous round
+    // completes.
     private readonly Channel<bool> _signals = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
@@ -48,7 +48,7 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(term);
         using var timer = threads.CreateTimer(Signal);
-        // Copies, so that each term begins with first rounds.
+        // Copy the tasks, so that each term starts with fresh task state.
         List<RoundTask> tasks = [.. _tasks.Select(static task => task with { })];
         try
         {
@@ -76,7 +76,7 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
         }
     }
 
-    /// <returns>When the next round is due, at the latest at the given time.</returns>
+    /// <returns>The time of the next round, which is no later than <c>next</c>.</returns>
     private TimeSpan BeginDueRounds(List<RoundTask> tasks, TimeSpan next, CancellationToken ended)
     {
         foreach (var task in tasks)
@@ -106,7 +106,7 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
         try
         {
             var round = task.Round(ended);
-            // The loop is still looking at this task, and needs no signal.
+            // A round that completes synchronously needs no signal, because the loop has not gone to sleep yet.
             isQuiet = round.IsCompletedSuccessfully;
             await round;
             task.HasRun = true;
@@ -131,7 +131,7 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
         /// <summary>The round that was started last; completed if none runs.</summary>
         public Task Running { get; set; } = Task.CompletedTask;
 
-        /// <summary>Stays set during a round, so that a wake-up in that time leads to another one.</summary>
+        /// <summary>Whether a round is needed. If a wake-up sets this during a round, another round follows.</summary>
         public bool IsDue { get; set; }
 
         public bool HasRun { get; set; }

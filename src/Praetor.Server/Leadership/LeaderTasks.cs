@@ -24,23 +24,20 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
     /// </summary>
     /// <param name="name">Names the task in the log if it throws, which ends the process.</param>
     /// <param name="run">
-    /// Its token is cancelled when the term ends. The run of the next term begins when this one has ended.
+    /// Its token is cancelled when the term ends. The next term's run starts only after this run has finished.
     /// </param>
     public void Add(string name, Func<CancellationToken, Task> run) => _tasks.Add(new LeaderTask(name, run));
 
     /// <summary>
-    /// Adds a task that compares the state with what should be there, every second and after <see cref="Wake"/>. All
-    /// such tasks share one thread and one timer, so a round must not block or open a connection; while it waits for a
-    /// proposal, the others go on. Only the first rounds of a term run one after another, in the order in which they
-    /// were added.
+    /// Adds a task that reconciles the state every second and after <see cref="Wake"/>. All such tasks share one thread
+    /// and one timer, so a round must not block or open a connection. Other tasks continue while a round awaits a
+    /// proposal. Only the first rounds of a term run sequentially, in the order in which the tasks were added.
     /// </summary>
     /// <param name="round">Does what is due. Its token is cancelled when the term ends.</param>
     /// <param name="nextDue">
-    /// When a round is needed before the next second, on the clock of <see cref="Now"/>; null if none is.
+    /// Returns the time of an extra round on the clock of <see cref="Now"/>, or null if no extra round is needed.
     /// </param>
-    /// <param name="reset">
-    /// Forgets what the rounds of a term have remembered. Called after the term's last round.
-    /// </param>
+    /// <param name="reset">Clears the task's state. Called after the term's last round.</param>
     public void AddRounds(
         Func<CancellationToken, ValueTask> round,
         Func<TimeSpan?>? nextDue = null,

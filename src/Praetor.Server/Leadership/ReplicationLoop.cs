@@ -33,7 +33,7 @@ internal sealed class ReplicationLoop(
     /// </summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(60);
 
-    // As in Consul: a few changes are copied at once, and many cost one round a second.
+    // As in Consul, a few changes are replicated at once, and continuous changes are limited to one round a second.
     private static readonly QueryRate Rate = new(PerSecond: 1, BurstMax: 5);
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
     private static readonly TimeSpan EnabledPoll = TimeSpan.FromSeconds(1);
@@ -43,7 +43,7 @@ internal sealed class ReplicationLoop(
     private volatile ReplicationStatus _status = new(Index: 0, GoTime.Zero, GoTime.Zero, Error: "");
 
     /// <summary>
-    /// While it is false the loop waits and reports no error, for example until an operator has set a token.
+    /// Pauses the loop without an error while it returns false, for example until an operator has set a token.
     /// </summary>
     public Func<bool> IsEnabled { get; init; } = static () => true;
 
@@ -82,8 +82,8 @@ internal sealed class ReplicationLoop(
         }
         else if (IsEnabled())
         {
-            // The first round often fails only because the WAN pool is not joined yet, which must not hide a wrong
-            // token.
+            // Also log when the error changes. The first round often fails only because the WAN pool is not joined yet,
+            // and that error must not suppress a later error about a wrong token.
             var isOther = error.Text != _status.Error;
             _status = _status with { LastError = Now, Error = error.Text };
             metrics.Failed();

@@ -33,7 +33,7 @@ internal sealed class ReplicationMetrics
 
     public void Failed() => Volatile.Write(ref _status, 0);
 
-    /// <summary>This server no longer leads.</summary>
+    /// <summary>Resets the gauges when this server loses the leadership.</summary>
     public void Stopped()
     {
         Volatile.Write(ref _status, double.NaN);

@@ -3,8 +3,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// When each item that failed may be tried again: after a second, then twice as long each time, up to a minute. Pure:
-/// it is given the time. Bounded by its caller, which removes the items that are gone.
+/// Tracks when each failed item may be retried. The delay starts at one second and doubles up to one minute. Pure: the
+/// caller passes in the time. The caller must remove items that no longer exist.
 /// </summary>
 internal sealed class RetryTimes
 {
@@ -19,8 +19,8 @@ internal sealed class RetryTimes
     public IReadOnlyList<string> Due(TimeSpan now) =>
         _retries.Count == 0 ? [] : [.. _retries.Where(it => it.Value.Due <= now).Select(static it => it.Key)];
 
-    /// <summary>The item failed, perhaps again.</summary>
-    /// <returns>How long it waits for its next attempt.</returns>
+    /// <summary>Records a failure of the item.</summary>
+    /// <returns>The delay until the next attempt.</returns>
     public TimeSpan Failed(string item, TimeSpan now)
     {
         var failures = _retries.GetValueOrDefault(item).Failures + 1;
@@ -29,7 +29,7 @@ internal sealed class RetryTimes
         return delay;
     }
 
-    /// <summary>The item succeeded, or is gone.</summary>
+    /// <summary>Forgets an item that has succeeded or no longer exists.</summary>
     public void Remove(string item) => _retries.Remove(item);
 
     public void Clear() => _retries.Clear();

@@ -48,7 +48,9 @@ internal sealed class DnsTokenHandler(BlockingQuery queries)
             cancellationToken
         );
 
-    /// <summary>Every node gets the secret, so an operator's mistake must not hand out more than DNS needs.</summary>
+    /// <summary>
+    /// Checks that the DNS token grants no more than DNS needs, because every node receives its secret.
+    /// </summary>
     private static string? Validate(AclToken token, StateView state, WatchSet? watch)
     {
         if (

@@ -35,8 +35,8 @@ internal sealed partial class MachineHandlers(
 
     private readonly ILogger _logger = seams.Loggers.CreateLogger<MachineHandlers>();
 
-    // Completes when the latest admission is stored or has failed. Each admission waits for the one before it, so that
-    // the count of a token is exact.
+    // Completes when the latest admission is stored or has failed. Admissions run one at a time, so that the uses of a
+    // join token are counted exactly.
     private Task _latest = Task.CompletedTask;
 
     public void AddTo(MethodTable table)
@@ -54,7 +54,7 @@ internal sealed partial class MachineHandlers(
             resolvesToken: false
         );
 
-        // A follower may not know yet that the machine was revoked.
+        // The leader serves this method, because a follower may not know yet that the machine was revoked.
         table.Add(
             MachineMethods.GossipKeys,
             seams.CAKey is null ? ServedBy.AnyServer : ServedBy.Leader,
@@ -96,7 +96,7 @@ internal sealed partial class MachineHandlers(
             return TurnedOff;
         }
 
-        // Before the wait, so that a client without a join token cannot delay other joins.
+        // Authorize before queueing, so that a client without a join token cannot delay other joins.
         if (Authorize(request, store.View()) is { } denial)
         {
             return denial;
@@ -132,7 +132,8 @@ internal sealed partial class MachineHandlers(
             return denial;
         }
 
-        // For example, a new leader may have committed the token after the old leader had reported a failure.
+        // A retried join gets the token of its earlier attempt. For example, a new leader may have committed that token
+        // after the old leader reported a failure.
         var secret = request.Nonce is "" ? "" : UuidText.Derive($"{request.Token}/{request.Node}/{request.Nonce}");
         if (secret.Length > 0 && view.AclTokenBySecret(secret) is { } earlier)
         {

@@ -3,7 +3,7 @@ namespace Praetor.Server.Mesh;
 /// <summary>Adds the methods for discovery chains, the service topology and the reports of proxies.</summary>
 internal static class MeshFeature
 {
-    /// <returns>The reports of proxies, of which the diagnosis makes findings.</returns>
+    /// <returns>The proxy reports, from which the diagnosis feature derives findings.</returns>
     public static ProxyReportHandlers AddTo(ServerCore core)
     {
         new DiscoveryChainHandlers(core.Queries, core.Settings).AddTo(core.Methods);

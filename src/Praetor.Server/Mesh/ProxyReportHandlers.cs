@@ -50,7 +50,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
     public List<EdgeTraffic> TrafficFor(Authorizer permissions) =>
         TrafficSums.Of(_traffic.All().SelectMany(static it => it.Items), permissions, time.GetUtcNow());
 
-    // One report may be lost.
+    // A report is kept for 2.5 intervals, which tolerates one lost report.
     internal static AgentReports<ProxyStatus> NewReports(TimeProvider time) =>
         new(time, static it => it.Size(), static () => 2.5 * ProxyReport.RepeatInterval);
 
@@ -66,8 +66,8 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             return RpcError.Invalid("The node is not a member of the gossip pool");
         }
 
-        // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot
-        // become a voter.
+        // Only servers may report the proxies of other nodes. Check the Raft voters, because any member can claim to be
+        // a server in gossip.
         var view = store.View();
         var id = view.FindNodeByName(report.Node, peer: "")?.ID;
         var isServer = raft.View.Configuration.Servers.Any(it => it.Id.Value == id && it.Suffrage == Suffrage.Voter);

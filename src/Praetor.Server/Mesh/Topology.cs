@@ -15,8 +15,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Mesh;
 
 /// <summary>
-/// Which services one service calls and is called by, derived for one query from registrations, entries and intentions.
-/// Pure.
+/// Derives one service's upstreams and downstreams from registrations, config entries and intentions. An instance
+/// serves one query. Pure.
 /// </summary>
 /// <param name="view">The version of the state that is read.</param>
 /// <param name="watch">Records everything that the results depend on.</param>
@@ -28,13 +28,14 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
     private ulong _index = view.IntentionsIndex;
 
     /// <summary>The names that intentions allow the service to call.</summary>
-    /// <param name="areDestinations">Whether the destinations outside the catalog are meant.</param>
+    /// <param name="areDestinations">True to list destinations outside the catalog instead of services.</param>
     public Indexed<IReadOnlyList<string>> AllowedUpstreams(bool areDestinations)
     {
         var intentions = areDestinations ? view.AllIntentionsFrom(watch, service) : view.IntentionsFrom(watch, service);
         var decidingOf = IntentionSet.DecidingAmong(intentions, static it => it.DestinationName);
 
-        // Unless the wildcard or the default allows, only a service that an intention names can be called.
+        // If neither a wildcard intention nor the default policy allows the call, only the services named in intentions
+        // are candidates.
         var named = IntentionSet.AllowsAnyRequest(decidingOf(ServiceIntentions.Wildcard), allowsByDefault)
             ? null
             : intentions.Select(static it => it.DestinationName);
@@ -111,7 +112,10 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             && IntentionSet.AllowsAnyRequest(decidingOf(name), allowsByDefault)
         );
 
-    /// <summary>A transparent proxy and a native instance call whatever intentions allow.</summary>
+    /// <summary>
+    /// Transparent proxies and Connect-native instances need not declare upstreams. They can call any service that
+    /// intentions allow.
+    /// </summary>
     private static bool NeedsNoUpstreams(NodeService instance) =>
         instance.Connect.Native || instance.Proxy.Mode == CentralConfig.Transparent;
 

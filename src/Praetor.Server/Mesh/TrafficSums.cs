@@ -9,7 +9,7 @@ namespace Praetor.Server.Mesh;
 /// <summary>Validates the traffic counts that proxies report, and sums them for each pair of services. Pure.</summary>
 internal static class TrafficSums
 {
-    // An operator who has seen a call fail needs a moment to run `praetor status`. After that an error is history.
+    // How long an error is shown. This gives an operator who sees a call fail time to run `praetor status`.
     private const long ErrorSecondsMax = 120;
 
     /// <summary>
@@ -55,8 +55,9 @@ internal static class TrafficSums
             };
 
     /// <summary>
-    /// Uses the larger of the two ends' counts. Both ends count a call, unless one is Envoy or the call does not
-    /// arrive. Denials come only from the destination, because the source sees just a status or a closed connection.
+    /// Combines the counts from the source and the destination by taking the larger count. Both proxies count a call,
+    /// unless a proxy is Envoy or the call does not arrive. Denials come only from the destination, because the source
+    /// sees just a status or a closed connection.
     /// </summary>
     private static EdgeTraffic Sum(IEnumerable<CallCount> counts, DateTimeOffset now)
     {
@@ -92,7 +93,9 @@ internal static class TrafficSums
         };
     }
 
-    /// <summary>Omits cancelled requests, because readers take every call that has not failed for a success.</summary>
+    /// <summary>
+    /// Omits cancelled requests, because consumers treat every call that has not failed as a success.
+    /// </summary>
     private static double GetRate(IEnumerable<CallCount> counts) =>
         Math.Round(counts.Where(static it => it.Outcome != CallCount.Cancelled).Sum(static it => it.Rate), 2);
 

@@ -26,7 +26,10 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
     private readonly Queue<Subject> _due = [];
     private ExportPlan? _plan;
 
-    /// <summary>Begins to send a type of resource. As in Consul, the list comes with the services.</summary>
+    /// <summary>
+    /// Starts sending a resource type. As in Consul, a subscription to service instances also sends the list of
+    /// exported services.
+    /// </summary>
     public void Subscribe(string url) =>
         MakeDue(
             url switch
@@ -133,7 +136,8 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
             MakeDue(subject.Sent is null || ExportedInstances.FindDestination(subject.Id) is not null ? subject : null);
         }
 
-        // An earlier stream may have sent proxies for a name that is no longer in the mesh. The list would keep them.
+        // An earlier stream may have sent proxies for a service that has since left the mesh. Resend these resources,
+        // because the list of exported services alone would not remove them.
         var earlier = before is null ? plan.Names.Select(static name => name + ExportedInstances.ProxySuffix) : [];
         foreach (var id in plan.Names.Concat(plan.ProxyIds).Concat(earlier))
         {
@@ -147,7 +151,8 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
     }
 
     /// <summary>
-    /// A resource that is no longer exported is forgotten, and sent empty unless the list has removed it.
+    /// Returns the instances to send. A resource that is no longer exported is dropped from the feed. It is sent once
+    /// with no instances, unless the list of exported services has already removed it.
     /// </summary>
     private InstancesResource? InstancesOf(Subject subject, StateView view, WatchSet watch)
     {
@@ -211,7 +216,9 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         /// <summary>The watch from the last read of the resource.</summary>
         public WatchSet? Watch { get; set; }
 
-        /// <summary>What the peer has; null if it has nothing, or that is not known.</summary>
+        /// <summary>
+        /// The version that the peer holds, or null if the peer holds nothing or its version is unknown.
+        /// </summary>
         public PeerResource? Sent { get; set; }
     }
 }

@@ -11,8 +11,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The methods that list what is exported to peers. A caller sees the services that it may read, and with
-/// <c>mesh:write</c> all.
+/// Handles the methods that list exported services. A caller sees the services that it may read, or all services if it
+/// has <c>mesh:write</c>.
 /// </summary>
 internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings settings)
 {
@@ -25,7 +25,7 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
                 queries.RunCheckedAsync<IndexedExportedServices>(
                     request,
                     caller,
-                    // For mesh gateways, whose tokens may write their own service.
+                    // Mesh gateways call this method, and their tokens have service:write for their own service.
                     _ =>
                         caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write)
                             ? null

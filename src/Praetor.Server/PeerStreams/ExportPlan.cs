@@ -71,7 +71,9 @@ internal sealed class ExportPlan
     /// <summary>The IDs of the resources with proxies.</summary>
     public List<string> ProxyIds { get; } = [];
 
-    /// <summary>False if a config entry has changed since, which may have ended an export.</summary>
+    /// <summary>
+    /// Returns false if a config entry has changed since the plan was made. The change may have removed an export.
+    /// </summary>
     public bool HoldsIn(StateView view) => EntriesVersionOf(view) == _entriesVersion;
 
     /// <summary>The content of a resource; null if it is not exported.</summary>

@@ -69,13 +69,13 @@ internal static class ExportedInstances
     public static string? FindDestination(string name) =>
         name.EndsWith(ProxySuffix, StringComparison.Ordinal) ? name[..^ProxySuffix.Length] : null;
 
-    /// <summary>Whether an importer keeps a name when it gets this list.</summary>
+    /// <summary>Whether the importing peer keeps a service when it receives this list of exported services.</summary>
     /// <param name="listed">Compares by <see cref="NameCase"/>.</param>
-    /// <param name="name">Of a service, or of its proxies.</param>
+    /// <param name="name">The name of a service or of its proxies.</param>
     public static bool IsKeptBy(IReadOnlySet<string> listed, string name) =>
         listed.Contains(name) || (FindDestination(name) is { } service && listed.Contains(service));
 
-    /// <summary>Each cluster gives out its own virtual addresses.</summary>
+    /// <summary>Removes the virtual IP, because each cluster assigns its own.</summary>
     public static NodeService WithoutVirtualAddress(NodeService service) =>
         service.TaggedAddresses is { } all && (all.Count == 0 || all.ContainsKey(VirtualAddressTag))
             ? service with

@@ -11,8 +11,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The one place that says which services are exported to which peer, in one version of the state. Pure. The health of
-/// instances wakes no watch here.
+/// Determines which services are exported to which peer, in one version of the state. Health changes do not trigger its
+/// watch. Pure.
 /// </summary>
 /// <param name="view">The state.</param>
 /// <param name="watch">Records what the results depend on.</param>
@@ -82,7 +82,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private List<ChainTarget> CompileTargets(string service)
     {
-        // The trust domain is only part of names that are not used here.
+        // Any trust domain works, because it appears only in names that this class does not use.
         var request = new DiscoveryChainRequest { Name = service, EvaluateInDatacenter = datacenter };
         return ChainCompiler.TryCompile(_entries, request, SpiffeId.GetTrustDomain("any"), out var chain, out _)
             ? (chain.Targets?.Values ?? []).OrderBy(static it => it.ID, StringComparer.Ordinal).ToList()

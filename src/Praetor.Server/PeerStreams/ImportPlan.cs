@@ -23,7 +23,7 @@ internal sealed class ImportPlan
             stale[KeyOf(instance.Node, instance.Service)] = instance;
         }
 
-        // Additions come first, so that a service whose instances are all replaced is never seen without any.
+        // Add before removing, so that a service never appears empty while all of its instances are replaced.
         var nodes = new HashSet<string>(NameCase.Comparer);
         foreach (var instance in wanted)
         {
@@ -84,8 +84,8 @@ internal sealed class ImportPlan
                     // Include an unchanged service too, because a node that takes another node's ID loses its
                     // instances.
                     Service = service,
-                    // The state gives each check the tags of its instance. Repeated here, they would multiply what a
-                    // peer can write to the log.
+                    // Omit the tags, because the state store copies them from the instance to each check. Repeating
+                    // them would multiply the bytes that a peer can write to the log.
                     Checks = checks.Count > 0 ? [.. checks.Select(static it => it with { ServiceTags = null })] : null,
                 }
             );

@@ -19,7 +19,7 @@ internal sealed class ImportQuota(
     int addressesMax = SizeLimits.Peers.Names
 )
 {
-    // What a tag or a pair of a map takes in memory beside its text.
+    // The memory overhead of one tag or map entry, excluding its text.
     private const int ElementBytes = 32;
 
     // Measuring reads all of the peer's instances, so it is repeated only after writes of a sixteenth of the limit.
@@ -57,7 +57,7 @@ internal sealed class ImportQuota(
             }
         }
 
-        // A virtual address outlives the proxies that it was given for.
+        // Virtual IPs need their own limit, because they stay allocated after their proxies are removed.
         if (
             wanted
                 is [{ Service: { Kind: ServiceKinds.ConnectProxy, Proxy.DestinationServiceName: var destination } }, ..]
@@ -82,8 +82,8 @@ internal sealed class ImportQuota(
         + view.Nodes(null, peer).Value.Where(it => view.ServiceCountOn(it.Name, peer, countMax: 1) == 0).Sum(GetWeight);
 
     /// <summary>
-    /// Each instance counts with its node, so a node that grows adds to all instances on it, also to those of other
-    /// names.
+    /// Returns the weight that a larger node adds. Each instance's weight includes its node, so the growth counts for
+    /// all instances on the node, including those of other services.
     /// </summary>
     private long GrowthOn(StateView view, Node node) =>
         view.FindNodeByName(node.Name, node.PeerName) is { } stored
@@ -102,7 +102,7 @@ internal sealed class ImportQuota(
             instance.Checks ?? []
         );
 
-    /// <summary>Neither indexes nor the status of a check count, so that a change of health weighs nothing.</summary>
+    /// <summary>The weight excludes indexes and check statuses, so that a health change never needs quota.</summary>
     private static long GetWeight(Node node, NodeService service, IReadOnlyList<HealthCheck> checks) =>
         GetWeight(node)
         + WireRecords.GetLength(service with { CreateIndex = 0, ModifyIndex = 0 })

@@ -112,7 +112,7 @@ internal static class ImportRules
             return "the partition name is invalid";
         }
 
-        // Without roots a dialer would use no TLS.
+        // Require a root certificate, because a dialer would otherwise connect without TLS.
         if (bundle.RootPems.Count is 0 or > SizeLimits.Peers.Roots)
         {
             return $"a trust bundle needs 1 to {SizeLimits.Peers.Roots} root certificates";
@@ -171,7 +171,8 @@ internal static class ImportRules
             return "a check does not belong to its instance";
         }
 
-        // Such a check would reserve the node's name, and the state store would then apply only part of an import.
+        // An imported serfHealth check would reserve the node's name, and the state store would then apply only part of
+        // an import.
         if (NameCase.Same(check.CheckID, MemberRegistration.SerfHealth))
         {
             return "a check uses the ID that is reserved for the gossip health check";
@@ -217,7 +218,7 @@ internal static class ImportRules
             Node = node.Name,
             CheckID = check.CheckID,
             Name = check.Name,
-            // A catalog takes any text as a status, and Consul exports it.
+            // Treat an unknown status as a warning. The peer's catalog accepts any text, and Consul exports it.
             Status =
                 HealthStatus.IsValid(check.Status) || check.Status == HealthStatus.Maintenance
                     ? check.Status
@@ -249,7 +250,8 @@ internal static class ImportRules
             return null;
         }
 
-        // A bundle keeps its first index, so an older peer that changed its domain would become the owner.
+        // Allow no roots if a peer switches to this domain. Its bundle keeps its creation index, so an older peer could
+        // otherwise become the domain's owner.
         if (stored is not null && !NameCase.Same(stored.TrustDomain, bundle.TrustDomain))
         {
             return [];

@@ -12,7 +12,8 @@ using Praetor.Server.Commands;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Writes what one stream receives to the log, a resource at a time, and only what differs from the state.
+/// Imports the resources that one stream receives, one at a time. Only differences from the state are written to the
+/// Raft log.
 /// </summary>
 /// <param name="peering">The peering when the stream began.</param>
 /// <param name="pace">The peering's rate limit, from <see cref="NewPace"/>.</param>

@@ -11,7 +11,7 @@ internal sealed record PeerStreamStatus
     // Only the first rejected resource is shown. Rejections above this limit are only logged.
     private const int RejectedMax = 64;
 
-    // As in Consul: a stream that is back within this time was never unhealthy.
+    // As in Consul, a stream that recovers within this time is not reported as unhealthy.
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
 
     public static PeerStreamStatus None { get; } = new();
@@ -26,10 +26,10 @@ internal sealed record PeerStreamStatus
     /// </summary>
     public bool IsFailing { get; init; }
 
-    /// <summary>Why there is no stream; empty while there is one, and before the first attempt.</summary>
+    /// <summary>The reason why the stream is down. Empty while it is connected, and before the first attempt.</summary>
     public string Failure { get; init; } = "";
 
-    /// <summary>The first of the failures since the last open stream.</summary>
+    /// <summary>The time of the first failure since the stream was last open.</summary>
     public DateTimeOffset? FailingSince { get; init; }
 
     /// <summary>The first NACK that the peer has sent since its last ACK.</summary>
@@ -115,7 +115,7 @@ internal sealed record PeerStreamStatus
         return this;
     }
 
-    /// <summary>The peer has sent the list of the services that it exports.</summary>
+    /// <summary>Records the peer's list of exported services, and drops the rejections of unlisted services.</summary>
     public PeerStreamStatus Listed(IReadOnlyList<string> names)
     {
         var listed = Rejected.Count > 0 ? names.ToHashSet(NameCase.Comparer) : [];
@@ -129,7 +129,7 @@ internal sealed record PeerStreamStatus
         };
     }
 
-    /// <summary>A stream has ended or could not be opened.</summary>
+    /// <summary>Records that a stream has closed or could not be opened.</summary>
     /// <param name="reason">For the operator.</param>
     /// <param name="isError">Whether the peering is shown as failing from now on.</param>
     /// <param name="now">The time.</param>

@@ -17,8 +17,8 @@ namespace Praetor.Server.PeerStreams;
 /// </summary>
 internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 {
-    // A dialer that has closed its stream may open the next before this side has noticed. It waits for up to three
-    // seconds.
+    // A dialer may reconnect before this side notices that the old stream has closed. The new stream then waits for up
+    // to three seconds.
     private const int PollsMax = 60;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
@@ -68,7 +68,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         };
     }
 
-    /// <summary>Marks the term, and forgets the peerings that are gone.</summary>
+    /// <summary>Records the current term, and removes the slots of deleted peerings.</summary>
     private async Task RunAsync(CancellationToken term)
     {
         try
@@ -187,7 +187,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         }
     }
 
-    /// <returns>Null, or why it was not written.</returns>
+    /// <returns>The error text, or null if the secret was promoted.</returns>
     private async ValueTask<string?> PromoteAsync(Peering peering, PeerOpen open)
     {
         var request = new PeeringWriteRequest

@@ -19,7 +19,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     // The first pauses are shorter than an election at the peer.
     private static readonly Backoff Rounds = new(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(16));
 
-    // The peer names the addresses, and must not make this server scan a network.
+    // Pause between addresses, so that a peer cannot use its address list to make this server scan a network.
     private static readonly TimeSpan BetweenAddresses = TimeSpan.FromMilliseconds(50);
 
     // A stream that stays open this long resets the backoff.

@@ -8,10 +8,10 @@ namespace Praetor.Server.PeerStreams;
 /// </param>
 internal sealed record StreamOutcome(CallStatus Status)
 {
-    // A peer chooses texts that are logged and shown.
+    // Limits the texts that a peer controls, because they are logged and displayed.
     private const int TextLengthMax = 700;
 
-    /// <summary>The peering was deleted here, which the peer is told.</summary>
+    /// <summary>The peering was deleted in this cluster. The session notifies the peer.</summary>
     public static StreamOutcome Deleted { get; } = new(new CallStatus(CallCode.Ok, "the peering was deleted"));
 
     public static StreamOutcome Terminated { get; } =

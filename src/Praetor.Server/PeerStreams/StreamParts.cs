@@ -30,12 +30,13 @@ internal sealed record StreamParts
 
     public required ILogger Logger { get; init; }
 
-    /// <summary>Proposes a change of a peering, and waits for its outcome also if the stream ends meanwhile.</summary>
+    /// <summary>Proposes a change to a peering, and waits for the result even if the stream closes meanwhile.</summary>
     public async ValueTask<RpcError?> WriteAsync(MessageType type, IMessage request) =>
         (await Proposals.ProposeMessageAsync(type, request, CancellationToken.None)).Error;
 
     /// <summary>
-    /// Changes the status of a peering's stream, unless the term has ended: a follower shows the stored state.
+    /// Updates the status of a peering's stream. Does nothing after the term has ended, because a follower reports only
+    /// the stored state.
     /// </summary>
     /// <param name="peering">The peering to update.</param>
     /// <param name="change">Gets the status and the time.</param>

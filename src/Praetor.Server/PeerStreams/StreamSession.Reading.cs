@@ -16,7 +16,7 @@ internal sealed partial class StreamSession
     // most 76.
     private const int EchoLengthMax = 128;
 
-    // A new stream makes this server read all that it exports.
+    // The rate limit cost of a new stream, which makes this server read all exported data.
     private const int OpeningCost = 5000;
 
     private readonly HashSet<string> _subscribed = new(StringComparer.Ordinal);
@@ -34,7 +34,8 @@ internal sealed partial class StreamSession
         {
             if (message is PeerStreamEnd end)
             {
-                // A peer that was told of the deletion may close the stream before this side has seen its own record.
+                // Check the state first. A peer that learns of a deletion may close the stream before this session has
+                // noticed the change to the peering.
                 End(OutcomeInState(null) ?? StreamOutcome.OfPeer(end.Status));
                 return;
             }

@@ -25,7 +25,7 @@ internal sealed partial class StreamSession
     // At most this many responses are sent between two resources.
     private const int ResponsesAtOnce = 256;
 
-    // Consul's times.
+    // The same interval and timeout as in Consul.
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMinutes(2);
 
@@ -71,8 +71,10 @@ internal sealed partial class StreamSession
 
     private bool IsOver => Volatile.Read(ref _outcome) is not null;
 
-    /// <summary>Runs the session. When it returns, nothing that the session has proposed is pending.</summary>
-    /// <param name="open">What a dialer sends first; null for an acceptor, which has read it.</param>
+    /// <summary>Runs the session. No proposal of the session is pending when this method returns.</summary>
+    /// <param name="open">
+    /// The dialer's opening message. Null for an acceptor, which has already read that message.
+    /// </param>
     public async Task<StreamOutcome> RunAsync(PeerOpen? open)
     {
         using var grace = new ResettableTimeout(Timeout.InfiniteTimeSpan, _parts.Time, _term);
@@ -144,7 +146,7 @@ internal sealed partial class StreamSession
         var view = _parts.Store.View();
         return view.PeeringById(watch, _peering.Id).Value switch
         {
-            // The imports are those of the snapshot now, and the peer sends everything again only on a new stream.
+            // A restore replaces the imported data. Abort, because the peer resends everything only on a new stream.
             _ when view.Version.Epoch != _epoch => StreamOutcome.Create(CallCode.Aborted, "a snapshot was restored"),
             { State: PeeringState.Terminated } => StreamOutcome.Terminated,
             null or { IsActive: false } => StreamOutcome.Deleted,
@@ -233,8 +235,8 @@ internal sealed partial class StreamSession
 
     private void Beat()
     {
-        // An import that waits for the disk blocks an ended session. The stream still counts as connected, so that the
-        // removal of its imports cannot begin.
+        // A session cannot finish while an import waits for the disk. Report that, but keep the stream marked as
+        // connected, so that the removal of its imported data cannot start.
         if (IsOver && Silence >= HeartbeatTimeout)
         {
             const string Reason = "an import is blocked on a write to the Raft log. Check the disks of the servers";
@@ -294,6 +296,6 @@ internal sealed partial class StreamSession
     private void Note(Func<PeerStreamStatus, DateTimeOffset, PeerStreamStatus> change) =>
         _parts.Note(_peering, change, _term);
 
-    /// <summary>What the writer is asked for: a message to send, or a change of its feed.</summary>
+    /// <summary>A work item for the writer loop: a message to send, or a change to the export feed.</summary>
     private readonly record struct Work(PeerMessage? Message, Action<ExportFeed>? Change);
 }

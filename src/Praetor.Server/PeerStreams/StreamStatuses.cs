@@ -22,7 +22,7 @@ internal sealed class StreamStatuses
 
     public bool IsConnected(string peering) => Of(peering).IsConnected;
 
-    /// <summary>Sets the state that a reader is shown, and the status of the stream.</summary>
+    /// <summary>Fills in a peering's displayed state and stream status.</summary>
     /// <param name="peering">The caller's own copy, which is changed and returned.</param>
     public Peering Show(Peering peering)
     {
@@ -48,8 +48,10 @@ internal sealed class StreamStatuses
         return peering;
     }
 
-    /// <param name="peering">Its ID.</param>
-    /// <param name="change">Runs under the lock, and must only compute. Null changes nothing.</param>
+    /// <param name="peering">The peering's ID.</param>
+    /// <param name="change">
+    /// Returns the new status, or null for no change. It runs under the lock, and must have no side effects.
+    /// </param>
     public void Change(string peering, Func<PeerStreamStatus, PeerStreamStatus?> change)
     {
         lock (_gate)

@@ -12,10 +12,10 @@ namespace Praetor.Server.Peerings;
 
 /// <summary>The dialer's side of establishing a peering.</summary>
 /// <remarks>
-/// 1. The token is checked.
-/// 2. The record is written with the token's values: mesh gateways learn from it where to pass the call. It stays if
-///    the rest fails.
-/// 3. The acceptor exchanges the token's secret for that of the stream (<see cref="SecretExchange"/>).
+/// 1. The peering token is validated.
+/// 2. The peering is stored with the token's values, so that mesh gateways can route the call. The record remains if a
+/// later step fails.
+/// 3. The acceptor exchanges the token's secret for the stream secret (<see cref="SecretExchange"/>).
 /// 4. The record is written again with that secret, and the leader opens the stream.
 /// </remarks>
 internal sealed class EstablishHandler(
@@ -34,7 +34,7 @@ internal sealed class EstablishHandler(
         CancellationToken cancellationToken
     )
     {
-        // 1.
+        // 1. Validate the peering token.
         var present = store.View().PeeringByName(null, request.PeerName).Value;
         if (!TokenOf(request, caller, present).TryGet(out var token, out var fault))
         {
@@ -56,7 +56,7 @@ internal sealed class EstablishHandler(
         }
         else if (working is null || (gateways.Count > 0 && working.PeerServerName != token.ServerName))
         {
-            // Gateways pass a call to another cluster only if the record names it.
+            // Mesh gateways route a call to another cluster only if a stored peering names that cluster.
             if ((await proposals.WritePeeringAsync(peering.ToStored(), null, cancellationToken)).Error is { } error)
             {
                 return error;
@@ -70,7 +70,7 @@ internal sealed class EstablishHandler(
             return rejection;
         }
 
-        // 4. The write would bring back a peering that was deleted during the exchange.
+        // 4. Check that the peering still exists. Otherwise the write would undo a deletion during the exchange.
         if (store.View().PeeringById(null, peering.ID).Value is null)
         {
             return new RpcError(
@@ -152,7 +152,7 @@ internal sealed class EstablishHandler(
             PeerID = token.PeerID,
             PeerCAPems = token.CA,
             PeerServerName = token.ServerName,
-            // It is these addresses that make the record a dialer's.
+            // A peering with server addresses is a dialer, so this field must not be empty.
             PeerServerAddresses = token.ServerAddresses is { Count: > 0 } named ? named : token.ManualServerAddresses,
             ManualServerAddresses = token.ManualServerAddresses,
             Remote = new()

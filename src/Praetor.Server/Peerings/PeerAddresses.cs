@@ -10,8 +10,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Peerings;
 
 /// <summary>
-/// The addresses at which the servers of peers reach each other. Health does not count: a dialer tries them in turn.
-/// Pure.
+/// Finds the addresses at which the servers of peered clusters reach each other. Health is ignored, because a dialer
+/// tries each address in turn. Pure.
 /// </summary>
 internal static class PeerAddresses
 {
@@ -31,7 +31,7 @@ internal static class PeerAddresses
         AreThroughGateways(view, watch) ? Gateways(view, watch, isWan: false) : [];
 
     /// <summary>
-    /// The addresses that the operator of the peer has chosen, or else those that its servers have named.
+    /// Returns the peer's manually configured addresses, or else the addresses that its servers advertise.
     /// </summary>
     public static IReadOnlyList<string> OfPeer(Peering peering) =>
         peering.ManualServerAddresses.Count > 0 ? peering.ManualServerAddresses : peering.PeerServerAddresses;
@@ -41,8 +41,7 @@ internal static class PeerAddresses
         Gateways(view, watch, isWan: true);
 
     /// <summary>
-    /// The gRPC port of each server in the catalog as peers reach it, by the name of its node. A server without one is
-    /// left out.
+    /// Returns each server's node name and the gRPC address that peers use. Omits servers without a gRPC port.
     /// </summary>
     public static IReadOnlyList<(string Node, string Address)> OfServers(StateView view, WatchSet? watch) =>
         [

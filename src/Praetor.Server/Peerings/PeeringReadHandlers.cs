@@ -122,8 +122,8 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         );
 
     /// <summary>
-    /// A sidecar trusts the peers to which its service is exported, or a service whose chain leads to it. A mesh
-    /// gateway trusts all.
+    /// Returns the trust bundles for a proxy. A sidecar trusts a peer if its service is exported to that peer, directly
+    /// or through another service's discovery chain. A mesh gateway trusts all peers.
     /// </summary>
     private IndexedTrustBundles BundlesOf(StateView view, WatchSet? watch, TrustBundleQuery request)
     {

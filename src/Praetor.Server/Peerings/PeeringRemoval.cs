@@ -16,9 +16,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Peerings;
 
 /// <summary>
-/// The leader's task that removes what an inactive peering leaves: the imported nodes, then the trust bundle, and then
-/// the record if it was deleted here. Each round proposes one log entry. It keeps nothing between rounds, so the next
-/// leader continues wherever this one stops.
+/// The leader task that cleans up inactive peerings. It removes the imported nodes, then the trust bundle, and then the
+/// peering itself if this cluster deleted it. Each round proposes one log entry. The task keeps no state between
+/// rounds, so a new leader can continue at any point.
 /// </summary>
 internal sealed partial class PeeringRemoval(
     StateStore store,
@@ -87,12 +87,15 @@ internal sealed partial class PeeringRemoval(
         || view.TrustBundle(watch, peering.Name).Value is not null
         || view.Nodes(watch, peering.Name).Value.Count > 0;
 
-    /// <summary>Reads the state again: it is complete only now that the stream is known to have ended.</summary>
+    /// <summary>
+    /// Removes the next part of a peering's data. It reads the state again, because the stream could import more data
+    /// until it closed.
+    /// </summary>
     private async ValueTask<RpcError?> RemoveNextAsync(Peering peering, CancellationToken term)
     {
         var (view, name) = (store.View(), peering.Name);
 
-        // Without a name these would be the cluster's own nodes.
+        // An empty peer name would select this cluster's own nodes.
         if (name.Length > 0 && view.Nodes(null, name).Value is { Count: > 0 } nodes)
         {
             var removal = new TxnRequest { Ops = [.. FirstOf(nodes, view).Select(RemovalOf)] };
@@ -111,7 +114,7 @@ internal sealed partial class PeeringRemoval(
             : (await proposals.ProposeMessageAsync(MessageType.PeeringDelete, record, term)).Error;
     }
 
-    /// <summary>The nodes of the next entry; at least one.</summary>
+    /// <summary>Returns the nodes that the next log entry removes, always at least one.</summary>
     private static IEnumerable<Node> FirstOf(IReadOnlyList<Node> nodes, StateView view)
     {
         var instances = 0;

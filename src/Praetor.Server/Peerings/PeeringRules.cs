@@ -9,7 +9,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>What the methods for peerings check first, with Consul's error texts.</summary>
+/// <summary>The checks that the peering methods share. The error texts are Consul's.</summary>
 internal static class PeeringRules
 {
     // The limit of a DNS label, because the name appears in NAME.peer.consul.

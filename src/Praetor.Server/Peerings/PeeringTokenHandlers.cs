@@ -23,7 +23,7 @@ internal sealed partial class PeeringTokenHandlers(
     ILogger<PeeringTokenHandlers> logger
 )
 {
-    // The same for a peering that does not exist: a caller without the secret learns nothing.
+    // An unknown peering gets the same error, so that a caller without the secret learns nothing.
     private static readonly RpcError WrongSecret = new(
         RpcErrorCode.PeeringTokenRejected,
         WellKnownErrors.WrongEstablishmentSecret
@@ -131,8 +131,8 @@ internal sealed partial class PeeringTokenHandlers(
         };
 
     /// <summary>
-    /// The state compares the secret again when it applies the entry, so of two callers with the same token only one
-    /// succeeds.
+    /// Exchanges the token's secret for a stream secret. The state machine checks the secret again, so only one of two
+    /// concurrent callers with the same token succeeds.
     /// </summary>
     private async ValueTask<RpcResult<ExchangedSecret>> ExchangeAsync(
         ExchangeSecretCall request,

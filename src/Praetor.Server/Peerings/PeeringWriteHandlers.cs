@@ -11,7 +11,8 @@ using Praetor.State;
 namespace Praetor.Server.Peerings;
 
 /// <summary>
-/// Replaces the record of a peering, and marks one for deletion, which <see cref="PeeringRemoval"/> then carries out.
+/// Handles the methods that write a peering or mark it for deletion. <see cref="PeeringRemoval"/> then deletes the
+/// marked peering.
 /// </summary>
 internal sealed class PeeringWriteHandlers(
     StateStore store,

@@ -26,13 +26,13 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
     private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan FirstAttemptsFor = TimeSpan.FromSeconds(18);
 
-    // The text of an error is the peer's choice.
+    // Limits error texts, because the peer controls them.
     private const int ReasonLengthMax = 1024;
 
     // The last failure at each address.
     private readonly OrderedDictionary<string, string> _failures = new(StringComparer.Ordinal);
 
-    /// <summary>The secret for the stream, or what went wrong at each address.</summary>
+    /// <summary>Returns the stream secret, or an error that describes the failure at each address.</summary>
     /// <param name="gateways">The local mesh gateways, which are tried first.</param>
     public async ValueTask<RpcResult<string>> RunAsync(IReadOnlyList<string> gateways)
     {
@@ -86,7 +86,7 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
         var (given, status) = await peers.ExchangeSecretAsync(target, peering.PeerId, secret, ended);
         var reason = status.Text[..Math.Min(status.Text.Length, ReasonLengthMax)];
 
-        // Servers of Consul can store only a UUID.
+        // Accept only a UUID, because Consul servers cannot store a secret in another format.
         if (given is not null && Guid.TryParseExact(given, "D", out _))
         {
             return given;

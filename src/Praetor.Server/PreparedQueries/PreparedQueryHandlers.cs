@@ -225,7 +225,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
                 {
                     Index = index,
                     Queries = [.. readable.Select(query => query.For(permissions))],
-                    // No rule could show a query without a name, so leaving it out is not reported.
+                    // Omitting an unnamed query does not count as filtering, because no ACL rule could reveal it.
                     ResultsFilteredByAcls = all.Any(query => !permissions.CanRead(query)),
                 };
             },

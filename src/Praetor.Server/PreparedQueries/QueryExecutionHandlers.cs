@@ -18,7 +18,7 @@ internal sealed class QueryExecutionHandlers(
 {
     public void AddTo(MethodTable table)
     {
-        // Not on a follower: the failover depends on the server's own view of other datacenters.
+        // Only the leader executes queries, because the failover depends on a server's view of other datacenters.
         table.Add(PreparedQueryMethods.Execute, ServedBy.Leader, ExecuteAsync);
         table.Add(PreparedQueryMethods.ExecuteRemote, ServedBy.UpToDateServer, ExecuteRemoteAsync);
         table.Add(PreparedQueryMethods.Explain, ServedBy.UpToDateServer, ExplainAsync);

@@ -7,14 +7,12 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.PreparedQueries;
 
-/// <summary>
-/// Asks other datacenters and peers, one after the other, for what a prepared query did not find here.
-/// </summary>
+/// <summary>Tries other datacenters and peers in order when a prepared query finds no local instances.</summary>
 /// <param name="directory">Knows the datacenters.</param>
 /// <param name="forwarding">Calls their servers.</param>
 /// <param name="servers">The servers of all datacenters with their coordinates.</param>
 /// <param name="settings">Names this datacenter.</param>
-/// <param name="time">Limits the lines of the log.</param>
+/// <param name="time">The clock for the log's rate limit.</param>
 /// <param name="logger">Tells which target failed.</param>
 internal sealed partial class QueryFailover(
     ServerDirectory directory,
@@ -25,7 +23,8 @@ internal sealed partial class QueryFailover(
     ILogger<QueryFailover> logger
 )
 {
-    // Any client can execute a query, by DNS too, and while a datacenter is down each execution fails there.
+    // The log is rate-limited, because any client can execute a query, even through DNS. While a datacenter is down,
+    // each execution would log a failure.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromSeconds(20), burst: 20);
 
     /// <summary>
@@ -36,9 +35,7 @@ internal sealed partial class QueryFailover(
     /// <param name="query">The query.</param>
     /// <param name="request">What the client asked for.</param>
     /// <param name="token">The token for the other datacenters.</param>
-    /// <param name="executeForPeer">
-    /// Executes a query for what was imported from a peer, which is in the state of this datacenter.
-    /// </param>
+    /// <param name="executeForPeer">Executes a query locally against the data that was imported from a peer.</param>
     /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
     public async ValueTask<PreparedQueryExecuteResponse> RunAsync(
         PreparedQueryExecuteResponse own,
@@ -116,7 +113,7 @@ internal sealed partial class QueryFailover(
         );
 
     /// <summary>
-    /// The targets in their order, each datacenter and peer once, without this one and those that are not known.
+    /// Returns the failover targets in order, without duplicates, the local datacenter and unknown datacenters.
     /// </summary>
     private IEnumerable<QueryFailoverTarget> TargetsOf(QueryFailoverOptions options)
     {

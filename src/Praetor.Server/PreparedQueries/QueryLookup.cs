@@ -11,7 +11,7 @@ namespace Praetor.Server.PreparedQueries;
 
 /// <summary>Executes prepared queries on one version of the state. May be called from any thread.</summary>
 /// <param name="settings">Names the datacenter.</param>
-/// <param name="random">For the order of the instances; no one else draws from it.</param>
+/// <param name="random">Shuffles the instances. It must not be shared.</param>
 internal sealed class QueryLookup(ServerSettings settings, Random random)
 {
     private const string NearAgent = "_agent";
@@ -26,7 +26,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     // the state quota does not count.
     private const int TemplateBytesMax = 10_000_000;
 
-    // The state gives out the same object until the query is changed.
+    // The query object works as a cache key, because the state store returns the same object until the query changes.
     private readonly KeptEncodings<PreparedQuery, QueryTemplate> _templates = new(TemplateBytesMax);
 
     // Guards random: Random is not thread-safe.
@@ -127,7 +127,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
                 : view.CheckServiceNodes(null, service.Service, service.Peer);
         var readable = permissions.Readable(instances, CatalogPermissions.CanRead);
 
-        // A failover executes the query for each of its peers, most of which have no instance.
+        // Skip building the filter for an empty list. A failover runs the query for each peer, and most peers have no
+        // instances.
         CheckServiceNode[] wanted = readable.Count == 0 ? [] : [.. readable.Where(ConditionOf(service))];
         lock (_randomLock)
         {

@@ -13,7 +13,7 @@ namespace Praetor.Server.PreparedQueries;
 /// </summary>
 internal static class QueryRules
 {
-    /// <summary>What stands in place of a token's secret for those who may not see it.</summary>
+    /// <summary>The placeholder for a token secret that the caller may not see.</summary>
     public const string HiddenToken = AclToken.HiddenSecret;
 
     /// <summary>Returns the definition's validation error, or null.</summary>

@@ -93,7 +93,7 @@ internal sealed partial class BlockingQuery(
                     return End(QueryEnd.Failed, result);
                 }
 
-                // An error of the query itself, such as a deleted record, is a change like any other.
+                // An error from the query, for example for a deleted record, ends the wait like any other change.
                 if (!result.TryGet(out var reply, out _) || reply.Index > options.MinQueryIndex || isRestored)
                 {
                     // A query that did not wait is an ordinary read and is not logged.
@@ -200,11 +200,11 @@ internal sealed partial class BlockingQuery(
         return (TReply)(
             reply with
             {
-                // A client that gets 0 would ask again at once, without end.
+                // Never return index 0, because the client would then poll in a tight loop.
                 Index = Math.Max(reply.Index, 1),
-                // An anonymous client is not told that there is more.
+                // An anonymous client must not learn that ACLs have hidden some results.
                 ResultsFilteredByAcls = reply.ResultsFilteredByAcls && !permissions.IsAnonymous,
-                // A leader has confirmed a consistent read, also if an election has begun since.
+                // A consistent read was confirmed by a leader, even if an election has begun since.
                 KnownLeader = options.RequireConsistent || raft.KnowsLeader,
                 LastContact = options.AllowStale ? GoDuration.From(raft.StateAge) : GoDuration.Zero,
                 ConsistencyLevel = options.ConsistencyLevel,

@@ -8,8 +8,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Queries;
 
 /// <summary>
-/// A <see cref="StateQuery{TReply}"/> that applies the caller's filter. It removes what the caller may not read first:
-/// a filter that ran on other records would tell what is in them.
+/// A <see cref="StateQuery{TReply}"/> that applies the caller's filter. It must apply ACLs first, because a filter that
+/// ran on hidden records could reveal their content.
 /// </summary>
 internal delegate RpcResult<TReply> FilteredStateQuery<TRecord, TReply>(
     StateView view,

@@ -3,7 +3,7 @@ namespace Praetor.Server.Queries;
 /// <summary>Why a blocking query returned. The names are values of the metric's tag <c>reason</c>.</summary>
 internal enum QueryEnd
 {
-    /// <summary>Something that the query read was changed, and the index passed the one the client has.</summary>
+    /// <summary>The data that the query read has changed, and the index now exceeds the client's index.</summary>
     Changed,
 
     /// <summary>The client's wait time was over.</summary>

@@ -13,7 +13,7 @@ using Praetor.Model.Transactions;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Measures how long methods take for which Consul has a metric. The others are not measured and cost nothing.
+/// Measures the duration of the RPC methods for which Consul has a metric. Other methods have no overhead.
 /// </summary>
 internal sealed class MethodMetrics(Meter meter, TimeProvider time)
 {
@@ -79,7 +79,7 @@ internal sealed class MethodMetrics(Meter meter, TimeProvider time)
         [TxnMethods.Read.Name] = ("txn.read", "How long it took to run a read-only transaction"),
     };
 
-    /// <summary>The method's code, with a measurement around it if there is a metric for it.</summary>
+    /// <summary>Wraps the handler in a timer if the method has a metric.</summary>
     public ServerMethod<TRequest, TReply> Measure<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         ServerMethod<TRequest, TReply> run

@@ -17,7 +17,7 @@ namespace Praetor.Server.Requests;
 /// <param name="raft">Knows the leader.</param>
 /// <param name="settings">This datacenter, and how long requests are held.</param>
 /// <param name="metrics">Counts what is sent to other datacenters.</param>
-/// <param name="time">To notice that a server was replaced.</param>
+/// <param name="time">The clock for detecting that a server was replaced.</param>
 /// <param name="leaving">Cancelled when this server is about to stop.</param>
 internal sealed class RequestForwarding(
     ServerDirectory directory,
@@ -94,7 +94,8 @@ internal sealed class RequestForwarding(
             return NoPath;
         }
 
-        // An older server would drop a TTL and report success. The receiving agent knows only its own datacenter.
+        // Check the remote servers' versions, because an older server would drop a TTL and report success. The agent
+        // that received the request knows only its own datacenter.
         if (
             request is KvsRequest or TxnRequest
             && FeatureSearch.In(request)?.RejectionBy(known.Select(static it => VersionLimit.From(it.Server)))
@@ -190,8 +191,8 @@ internal sealed class RequestForwarding(
     }
 
     /// <summary>
-    /// For a follower that knows no leader: without a quorum no successor is elected, and only gossip says that the
-    /// former leader is gone.
+    /// Whether gossip no longer reports the server as alive. Without a quorum no new leader is elected, so only gossip
+    /// can tell a follower that the former leader is gone.
     /// </summary>
     private bool HasFailed(RaftServer server) => directory.Find(server) is not { IsAlive: true };
 

@@ -25,14 +25,14 @@ internal sealed partial class RequestLimiter(
     /// <summary>Replaces the limits. From any thread.</summary>
     public void Apply(RequestLimits limits)
     {
-        // The same limits again must not allow another burst.
+        // Keep the rate limiters if the limits are unchanged, because new limiters would allow another burst.
         if (limits != _rates?.Limits)
         {
             _rates = limits.Mode == RequestLimitMode.Disabled ? null : new Rates(limits, time);
         }
     }
 
-    /// <summary>The error for a request above its limit; null if it may pass. Counts the request.</summary>
+    /// <summary>Counts a request. Returns an error if the rate limit rejects the request, or null.</summary>
     public RpcError? Admit(RpcMethod method) =>
         method.Priority == CallPriority.Probe ? null : Admit(method.Name, method.IsRead);
 

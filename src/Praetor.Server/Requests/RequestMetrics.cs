@@ -30,8 +30,8 @@ internal sealed class RequestMetrics(Meter meter, TimeProvider time)
     );
 
     /// <summary>
-    /// Whether calls are measured: they cost a series for each method, and more time than all other metrics of a
-    /// request.
+    /// Whether individual calls are measured. This is optional, because it adds a series for each method and takes
+    /// longer than all other metrics of a request.
     /// </summary>
     public bool MeasuresCalls => _calls.Enabled;
 

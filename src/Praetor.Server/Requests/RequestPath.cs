@@ -46,7 +46,7 @@ internal sealed class RequestPath(
             );
         }
 
-        // 1. The datacenter.
+        // 1. Forward a request for another datacenter.
         request = entry.Redirect is { } redirect ? redirect(request) : request;
         if (request is IServerRequest { Datacenter: var datacenter } && settings.IsOtherDatacenter(datacenter))
         {
@@ -77,7 +77,7 @@ internal sealed class RequestPath(
         CancellationToken cancellationToken
     )
     {
-        // 2. The server.
+        // 2. Choose the server that runs the request.
         if (
             method.ServedBy != ServedBy.AnyServer
             && !(request is QueryOptions { AllowStale: true } && HasStaleResponse(method.ServedBy))
@@ -86,7 +86,7 @@ internal sealed class RequestPath(
         {
             if (!raft.View.IsLeader)
             {
-                // A blocking query stays with the leader, which confirms it again each time it wakes.
+                // Forward blocking queries, because the leader must confirm consistency each time they wake.
                 return
                     method.ServedBy == ServedBy.UpToDateServer
                     && request is QueryOptions { RequireConsistent: true, MinQueryIndex: 0 }
@@ -102,7 +102,7 @@ internal sealed class RequestPath(
             }
         }
 
-        // 3. The caller, and 4. the method.
+        // 3. Resolve the ACL token, and 4. run the method.
         return permissions.RunAsync(method, request, isStateConfirmed: false, cancellationToken);
     }
 
@@ -163,7 +163,8 @@ internal sealed class RequestPath(
     private static bool IsLeaderless<TReply>(RpcResult<TReply> result) =>
         result.Error is { Code: RpcErrorCode.NoLeader, IsFailureOfCalledServer: true };
 
-    // A forwarded request and its reply do not wait for memory on their way, so a burst must be retried here.
+    // Whether a forwarded request failed because of overload. Forwarded requests and replies do not queue for memory,
+    // so this server must retry them during a burst.
     private bool IsOverloaded<TReply>(RpcResult<TReply> result) =>
         result.Error?.Code == RpcErrorCode.Overloaded && !raft.View.IsLeader;
 }

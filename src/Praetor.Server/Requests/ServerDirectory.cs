@@ -38,7 +38,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         var own = _own;
         if (own.Members != members)
         {
-            // A server that restarts under another name has its ID twice until the failed member is reaped.
+            // After a server restarts under another name, two members share its ID until the failed member is reaped.
             own = new OwnServers(members, [.. Of(lan).OrderByDescending(static known => known.IsAlive)]);
             _own = own;
         }
@@ -85,7 +85,8 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             : null;
 
     /// <summary>
-    /// The names of all datacenters that have a server which did not leave; this one first, the others by name.
+    /// Returns the datacenters with at least one server that has not left. The local datacenter comes first, and the
+    /// others are sorted by name.
     /// </summary>
     public IReadOnlyList<string> Datacenters() =>
         [
@@ -106,7 +107,8 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             .. all.Where(it => it.Server.Address.Datacenter == name && (it.IsAlive || !IsTaken(it.Server.Address))),
         ];
 
-        // A server of another datacenter that now has the address would forward the request to itself without end.
+        // Skip a failed server whose address was reused. If the new owner is in another datacenter, it would forward
+        // the request to itself forever.
         bool IsTaken(ServerAddress failed) =>
             !usesGateways && all.Exists(it => it.IsAlive && it.Server.Address.Address == failed.Address);
     }

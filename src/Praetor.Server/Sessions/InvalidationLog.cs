@@ -9,7 +9,7 @@ namespace Praetor.Server.Sessions;
 /// </summary>
 internal sealed partial class InvalidationLog(TimeProvider time, ILogger<InvalidationLog> logger)
 {
-    // Enough for the locks of a failed machine. Programs that leave thousands of sessions to expire are only counted.
+    // Enough for the locks of a failed node. If thousands of sessions expire at once, the excess is only counted.
     private const int LinesPerSecondMax = 20;
 
     private readonly RateLimitedLog _lines = new(time, TimeSpan.FromSeconds(1), LinesPerSecondMax);

@@ -6,17 +6,17 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Which keys may not be locked yet, because the session that held them was invalidated and its holder may not know yet
-/// that it lost the lock. As in Consul, every server that applies the invalidation keeps them in memory, so that they
-/// outlast a change of the leader.
+/// Tracks the keys in a lock delay. After a session is invalidated, its keys cannot be locked for a while, because the
+/// old holder may not know that it lost the lock. As in Consul, every server keeps the delays in memory, so that they
+/// survive a leader change.
 /// </summary>
 /// <remarks>Written by the apply loop and read by requests, under a lock of its own.</remarks>
 internal sealed class LockDelays(TimeProvider time)
 {
-    // An entry of the table, and the free room beside it.
+    // The memory for one dictionary entry, including spare capacity.
     private const int DelayBytes = 160;
 
-    /// <summary>Longer delays are reduced to this one.</summary>
+    /// <summary>Longer lock delays are capped at this value.</summary>
     public static readonly TimeSpan DelayMax = TimeSpan.FromSeconds(60);
 
     // How far the clocks of two servers may differ without shortening a delay.
@@ -51,7 +51,7 @@ internal sealed class LockDelays(TimeProvider time)
     /// </summary>
     /// <param name="key">The key whose holder was invalidated.</param>
     /// <param name="delay">The session's lock delay.</param>
-    /// <param name="invalidatedAt">By the clock of the leader at that time; null if the entry does not say.</param>
+    /// <param name="invalidatedAt">The leader's timestamp in the log entry, or null if there is none.</param>
     public void Arm(ByteString key, TimeSpan delay, DateTimeOffset? invalidatedAt = null)
     {
         if (delay <= TimeSpan.Zero || time.GetUtcNow() - invalidatedAt > DelayMax + ClockSkewMax)
@@ -74,10 +74,10 @@ internal sealed class LockDelays(TimeProvider time)
     /// delay again.
     /// </summary>
     /// <param name="key">The key that a session has acquired.</param>
-    /// <param name="lockedAt">By the clock of the leader at that time; null if the entry does not say.</param>
+    /// <param name="lockedAt">The leader's timestamp in the log entry, or null if there is none.</param>
     /// <remarks>
-    /// An earlier lock passed the leader's check before the invalidation was applied. The old holder may still act, so
-    /// the delay stays.
+    /// A lock within the delay must have passed the leader's check before the invalidation was applied. The delay then
+    /// stays, because the old holder may still act.
     /// </remarks>
     public void Locked(ByteString key, DateTimeOffset? lockedAt)
     {
@@ -120,7 +120,7 @@ internal sealed class LockDelays(TimeProvider time)
 
         (_countAfterScan, _scannedAt) = (_delays.Count, now);
 
-        // A scan also visits the places of removed entries.
+        // Shrink the dictionary, because a scan also visits the slots of removed entries.
         _delays.TrimExcess();
     }
 

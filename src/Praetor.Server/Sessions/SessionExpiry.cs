@@ -96,7 +96,7 @@ internal sealed partial class SessionExpiry(
     {
         if (!renewals.TryBeginExpiry(id))
         {
-            // It was renewed during this round. The next one starts its timer again.
+            // The session was renewed during this round. The next round restarts its timer.
             return;
         }
 

@@ -15,7 +15,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Sessions;
 
-/// <summary>Sessions: <c>Session.*</c>.</summary>
+/// <summary>Handles the <c>Session.*</c> methods.</summary>
 internal sealed class SessionHandlers(
     Proposals proposals,
     BlockingQuery queries,
@@ -93,7 +93,7 @@ internal sealed class SessionHandlers(
 
         if (store.View().SessionGet(null, request.Session.ID).Value is not { } session)
         {
-            // It is destroyed already.
+            // The session is already destroyed.
             return "";
         }
 
@@ -177,8 +177,8 @@ internal sealed class SessionHandlers(
 
         if (!renewals.TryRenew(session.ID))
         {
-            // The leader is destroying the session, which may fail. With this error the request is held and repeated
-            // until that is known.
+            // The leader is destroying the session, but that may fail. This error makes the server retry the renewal
+            // until the outcome is known.
             return RpcError.NoLeader;
         }
 
@@ -219,7 +219,7 @@ internal sealed class SessionHandlers(
         var checksMax =
             SizeLimits.Catalog.SessionCheckBytes / (CheckKeyBytes + Encoding.UTF8.GetByteCount(session.Node));
 
-        // The leader parses the TTL of every session again when one is created or destroyed.
+        // Limit the TTL's length, because the leader parses all TTLs whenever a session is created or destroyed.
         return checks > checksMax
             ? SizeLimits.Reject($"A session of this node cannot have more than {checksMax} checks")
             : NameLength.Validate(("Session TTL", session.Ttl));
@@ -262,7 +262,7 @@ internal sealed class SessionHandlers(
         GoDuration.TryParse(session.Ttl, out var ttl, out _) && ttl > GoDuration.Zero ? ttl.ToTimeSpan() : null;
 
     private static string IdOf(SessionSpecificRequest request) =>
-        // Older clients name it by the other field.
+        // Older clients send the ID in the Session field.
         request.SessionID.Length > 0
             ? request.SessionID
             : request.Session;

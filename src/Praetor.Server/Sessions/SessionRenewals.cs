@@ -9,15 +9,14 @@ internal sealed class SessionRenewals
     // Guards the fields below.
     private readonly Lock _gate = new();
 
-    // The sessions whose destruction may be in the log and is not applied yet; one round's at most.
+    // The sessions whose destruction may be in the log but is not applied yet. The set holds at most one round's batch.
     private readonly HashSet<string> _expiring = new(StringComparer.Ordinal);
 
-    // Bounded by the number of sessions: only one that exists is renewed.
+    // The set is bounded, because only existing sessions can be renewed.
     private HashSet<string> _renewed = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Lets a session's time to live start again with the loop's next round; false if the leader is destroying the
-    /// session.
+    /// Marks a session so that the next round restarts its TTL. Returns false if the leader is destroying the session.
     /// </summary>
     public bool TryRenew(string id)
     {
@@ -67,7 +66,9 @@ internal sealed class SessionRenewals
         }
     }
 
-    /// <summary>The destruction of a session is applied, or never will be.</summary>
+    /// <summary>
+    /// Stops blocking a session's renewals, once its destruction is applied or has definitely failed.
+    /// </summary>
     public void EndExpiry(string id)
     {
         lock (_gate)
@@ -77,7 +78,8 @@ internal sealed class SessionRenewals
     }
 
     /// <summary>
-    /// A leadership begins: each destruction that an earlier one proposed is applied, or never will be.
+    /// Stops blocking all renewals at the start of a term. By then, each destruction from an earlier term is either
+    /// applied or lost.
     /// </summary>
     public void EndAllExpiries()
     {

@@ -4,8 +4,7 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// When each session with a time to live expires unless it is renewed. Pure: it is given the time, and is owned by
-/// <see cref="SessionExpiry"/>.
+/// Tracks when each session with a TTL expires. Pure: its owner <see cref="SessionExpiry"/> passes in the time.
 /// </summary>
 /// <remarks>
 /// A session expires after twice its time to live, as in Consul, so that a renewal that the network delays still
@@ -63,8 +62,8 @@ internal sealed class SessionTimers
     }
 
     /// <summary>
-    /// Takes the sessions that are due, the earliest first; those beyond the count stay due. Each keeps a timer for the
-    /// next attempt, until <see cref="Match"/> finds that the session is gone.
+    /// Returns up to <c>countMax</c> expired sessions, earliest first. Each returned session gets a retry timer, which
+    /// lasts until <see cref="Match"/> finds that the session is gone.
     /// </summary>
     public List<string> TakeExpired(TimeSpan now, int countMax)
     {

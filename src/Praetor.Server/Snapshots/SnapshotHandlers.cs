@@ -50,8 +50,8 @@ internal sealed class SnapshotHandlers(
         CancellationToken cancellationToken
     )
     {
-        // Retry if the leader did not reply, locally if this server has become the leader. The hold timeout starts at
-        // the first failure, because the leader may have worked or hung for minutes before that.
+        // Retry if the leader did not reply. If this server has become the leader, save locally. The hold timeout
+        // starts at the first failure, because the leader may have worked or hung for minutes before that.
         long? failedAt = null;
         while (!await IsForThisServerAsync(request, cancellationToken))
         {
@@ -192,8 +192,8 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>
-    /// Whether this server is confirmed as the leader, or stale state will do. Waits while there is no leader, as all
-    /// requests do.
+    /// Whether this server is the confirmed leader, or the request allows stale state. Like other requests, this call
+    /// waits while there is no leader.
     /// </summary>
     private async ValueTask<bool> IsForThisServerAsync(SnapshotRequest request, CancellationToken cancellationToken)
     {
@@ -234,7 +234,10 @@ internal sealed class SnapshotHandlers(
         return fits;
     }
 
-    /// <summary>The snapshot may have no recovery key, or a key that was replaced because it had leaked.</summary>
+    /// <summary>
+    /// Stores the current recovery key again after a restore. The snapshot may have no recovery key, or a key that was
+    /// replaced after a leak.
+    /// </summary>
     private async ValueTask<RpcError?> KeepRecoveryKeyAsync(PublicRecoveryKey? key)
     {
         if (key is null || key == identity.Key)

@@ -8,7 +8,7 @@ namespace Praetor.Server.Snapshots;
 /// </summary>
 public static class StateArchive
 {
-    // Above the largest command the log takes, so that every record that was ever applied can be read back.
+    // This limit exceeds the largest Raft command, so that every applied record can be read back.
     private const int RecordLengthMax = 128 * 1024 * 1024;
 
     /// <param name="live">The server's own store, if <paramref name="store"/> is only for a trial.</param>

@@ -27,6 +27,6 @@ internal sealed class StateSnapshotSource(
 
     public void Dispose()
     {
-        // The version is a root of the tree, which the garbage collector frees.
+        // There is nothing to release. The garbage collector frees this version of the state.
     }
 }

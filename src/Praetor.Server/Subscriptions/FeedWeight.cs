@@ -12,7 +12,7 @@ namespace Praetor.Server.Subscriptions;
 /// </remarks>
 internal static class FeedWeight
 {
-    /// <summary>An entry with its task and its lists, and a change.</summary>
+    /// <summary>The memory for a feed entry with its task, its lists and one change.</summary>
     public const int ChangeBytes = 512;
 
     // The references to a KV entry in the history and in a cached event.
@@ -26,7 +26,7 @@ internal static class FeedWeight
         var old = before.Where(part => !after.Contains(part)).SelectMany(RecordsOf).ToList();
         var present = SetOf(after.Where(part => !before.Contains(part)).SelectMany(RecordsOf));
 
-        // A new list of checks mostly has the records of the old one: then only its references count.
+        // A new list of checks shares most records with the old list. Only the references to shared records count.
         var replaced = old.Where(present.Add).Sum(record => BytesOf(record, present));
         return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + replaced;
     }

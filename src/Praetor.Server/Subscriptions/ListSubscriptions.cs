@@ -22,14 +22,16 @@ internal sealed class ListSubscriptions(
     CancellationToken stopping
 )
 {
-    // About 80 names are free, so a subscription to a single config entry is never rejected.
+    // This allowance of about 80 names is exempt from the budget, so a subscription to a single config entry is never
+    // rejected.
     private const int SeenBytesFree = 8 * 1024;
 
     private static readonly SubscriptionEnd NoRoom = new(
         new CallStatus(CallCode.ResourceExhausted, "too many subscriptions to long lists")
     );
 
-    // For what all subscribers have seen: with 1 GiB, some 80 lists of 10,000 names.
+    // Limits the memory that tracks the records sent to all subscribers. A server with 1 GiB has room for about 80
+    // lists of 10,000 names.
     private readonly ByteBudget _budget = new(MemoryShares.Ceilings.SubscribedLists.ToBytes(memoryBytes));
 
     private readonly MethodEntry<ConfigEntryQuery, IndexedConfigEntries> _entries = new(
@@ -222,7 +224,7 @@ internal sealed class ListSubscriptions(
             Func<string, T> named
         )
         {
-            // The texts count too: a subscriber that stalls keeps them after the state has replaced their records.
+            // Count the names too, because a stalled subscriber keeps them in memory after their records are replaced.
             if (!claim.TryResize(records.Sum(record => VersionBytes + HeapSize.OfText(nameOf(record)))))
             {
                 return null;

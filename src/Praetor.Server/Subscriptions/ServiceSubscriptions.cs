@@ -128,7 +128,7 @@ internal sealed partial class ServiceSubscriptions(
                 }
             }
 
-            // A dropped subscriber lacks some of the instances.
+            // Do not mark the snapshot as complete for a dropped subscriber, which has missed some instances.
             if (cursor.Position is not null)
             {
                 yield return new SnapshotEnd(index);
@@ -138,7 +138,8 @@ internal sealed partial class ServiceSubscriptions(
         using var watch = tokens.Watch(request.Token, permissions);
         while (true)
         {
-            // Declared in the loop's condition, the variable would keep the last event while the next one is awaited.
+            // Do not declare this variable in the loop's condition. It would keep the previous event in memory during
+            // the wait.
             var next = await NextAsync(cursor, version, permissions, watch, cancellationToken);
             if (next is null || !await tokens.StillHasAsync(request.Token, permissions, cancellationToken))
             {
@@ -173,9 +174,9 @@ internal sealed partial class ServiceSubscriptions(
     }
 
     /// <summary>
-    /// Moves the cursor to the next entry, and returns only the changes that the subscriber lacks and may read: one
-    /// that stalls must keep no others. Null when the subscriber is too far behind, the state was replaced, this server
-    /// stops or the token has changed.
+    /// Advances the cursor, and returns only the new changes that the subscriber may read, so that a stalled subscriber
+    /// keeps no other changes in memory. Returns null if the subscriber is too far behind, the state was replaced, this
+    /// server is stopping or the token has changed.
     /// </summary>
     private async ValueTask<InstancesChanged?> NextAsync(
         FeedCursor cursor,

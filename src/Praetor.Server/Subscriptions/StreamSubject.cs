@@ -11,7 +11,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>What a change stream follows. The permissions are those of the matching list endpoint.</summary>
+/// <summary>
+/// The records that a change stream follows. It requires the same permissions as the matching list endpoint.
+/// </summary>
 internal abstract class StreamSubject<T>(FeedSubject feed, RecordRange<T> range)
     where T : class
 {

@@ -38,7 +38,7 @@ internal static class SubscriptionRules
         };
     }
 
-    /// <summary>The kind of the config entries of a topic; null if it is about something else.</summary>
+    /// <summary>Returns a topic's config entry kind, or null if the topic is not about config entries.</summary>
     public static string? KindOf(SubscriptionTopic topic) =>
         topic switch
         {

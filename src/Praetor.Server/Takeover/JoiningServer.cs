@@ -29,7 +29,10 @@ public sealed partial class JoiningServer(
 
     private volatile bool _isReady;
 
-    /// <summary>A promotion counts once it is applied, and so committed. A read replica is never promoted.</summary>
+    /// <summary>
+    /// Whether this server's promotion to voter is applied, and therefore committed. A read replica only needs to be a
+    /// Raft peer.
+    /// </summary>
     public static bool HasJoined(RaftView raft, ServerId local, bool isReadReplica) =>
         raft.Applied >= raft.ConfigurationIndex
         && raft.Configuration.Find(local) is { } peer
@@ -53,8 +56,9 @@ public sealed partial class JoiningServer(
             await Task.Delay(Interval, time, stopping);
             if (round % RoundsPerAnnouncement == 0)
             {
-                // The old server's leave has this server's name. A Consul leader that hears that leave late lists this
-                // server as leaving, and does not promote it. Each join broadcasts a newer join intent.
+                // Join again to broadcast a newer join intent. The old server's leave message has this server's name. A
+                // Consul leader that receives the message late would list this server as leaving, and would not promote
+                // it.
                 await join.TryNextAsync(stopping);
             }
         }

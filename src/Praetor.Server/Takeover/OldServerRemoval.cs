@@ -20,7 +20,9 @@ public sealed partial class OldServerRemoval(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>Under the server's own name, the observer would keep the old server alive in gossip.</summary>
+    /// <summary>
+    /// Returns the observer's member name. Using the server's own name would keep the old server alive in gossip.
+    /// </summary>
     public static string ObserverOf(string nodeName) => $"{nodeName}-takeover";
 
     /// <summary>Completes when Consul's files may be set aside. Without a leader, it waits indefinitely.</summary>
@@ -44,7 +46,7 @@ public sealed partial class OldServerRemoval(
 
             if (step is TakeoverStep.RemoveOldServer)
             {
-                // A leader of either product removes a member that has left from the Raft peers and from the catalog.
+                // A Consul or Praetor leader removes a member that has left from the Raft peers and from the catalog.
                 await observer.ForceLeaveAsync(settings.NodeName, prune: false, cancellationToken);
             }
             else if (step is TakeoverStep.WaitForLeader)

@@ -12,7 +12,7 @@ internal sealed class RepeatedJoin(GossipPool lan)
 {
     private int _attempts;
 
-    /// <summary>Tries one member, and another member at the next call.</summary>
+    /// <summary>Tries to join through one member. Each call picks the next member.</summary>
     public async Task TryNextAsync(CancellationToken cancellationToken)
     {
         var alive =

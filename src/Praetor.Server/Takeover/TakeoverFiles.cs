@@ -27,8 +27,8 @@ public sealed class TakeoverFiles(IDisk disk)
     /// <exception cref="StorageException">The disk fails.</exception>
     public string SetAside()
     {
-        // Consul cannot open a directory as its log, and exits. Otherwise it would ignore Praetor's log, and vote under
-        // the new ID without the entries that this ID has acknowledged.
+        // Create a directory in place of Consul's log file, so that Consul fails to start. Otherwise Consul would
+        // ignore Praetor's log, and vote under the new ID without the entries that this ID has acknowledged.
         disk.CreateDirectory($"{NextRaft}/{ConsulLog}");
         disk.OpenAppend($"{NextRaft}/{Joining}").Dispose();
         disk.SyncDirectory(NextRaft);
@@ -57,7 +57,10 @@ public sealed class TakeoverFiles(IDisk disk)
         disk.SyncDirectory(Raft);
     }
 
-    /// <summary>A server that went back to Consul still has the files of its earlier takeover.</summary>
+    /// <summary>
+    /// Chooses a backup directory without conflicting files. A server that was rolled back to Consul may still have the
+    /// backup from an earlier takeover.
+    /// </summary>
     private string ChooseBackup()
     {
         for (var number = 1; ; number++)

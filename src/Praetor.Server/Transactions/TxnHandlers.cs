@@ -14,7 +14,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Transactions;
 
-/// <summary>Several operations as one: <c>Txn.*</c>.</summary>
+/// <summary>Handles the <c>Txn.*</c> methods, which run several operations atomically.</summary>
 internal sealed class TxnHandlers(
     Proposals proposals,
     BlockingQuery queries,

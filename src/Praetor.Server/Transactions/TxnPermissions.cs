@@ -21,7 +21,7 @@ internal sealed class TxnPermissions(Authorizer permissions, StateView view, Acl
     /// <param name="operation">The operation, completed by <see cref="CatalogRules"/>.</param>
     /// <param name="earlier">The allowed operations before it, which may register the service of a check.</param>
     public RpcError? Authorize(TxnOp operation, IReadOnlyList<TxnOp> earlier) =>
-        // In the order in which the state looks at the members: a request may set several.
+        // An operation may set several members, so check them in the same order as the state store.
         operation switch
         {
             _ when permissions.AllowsEverything => null,

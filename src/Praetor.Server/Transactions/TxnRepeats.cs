@@ -20,18 +20,19 @@ namespace Praetor.Server.Transactions;
 /// <param name="permissions">A catalog record counts only if these permissions allow reading it.</param>
 internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view, TxnKeys keys, Authorizer permissions)
 {
-    // The longest transaction of an agent may read a value of 8 KiB in each operation.
+    // This allowance lets an agent's largest transaction read an 8 KiB value in each operation.
     private const long FreeBytes = 1024 * 1024;
 
-    // Listing a tree takes time for its hidden keys too, so the request alone decides how often a key may be listed.
+    // Limits how often a key may be listed. The limit depends only on the request, because listing a tree also takes
+    // time for keys that ACLs hide.
     private const int ListingsMax = 4;
 
-    // What a key costs in a list beside its name and value.
+    // The overhead of a KV entry in a list, excluding its key and value.
     private const int EntryBytes = 128;
 
     private long _bytesLeft = FreeBytes;
 
-    /// <summary>The error of a transaction that repeats too much; null for any other. Called once.</summary>
+    /// <summary>Returns an error if the transaction repeats too many reads, or null. Call this only once.</summary>
     public TxnError? Excess()
     {
         if (operations.Count < 2)
@@ -74,7 +75,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
         return null;
     }
 
-    /// <summary>The reads of keys. In their order a prefix comes before all that it covers.</summary>
+    /// <summary>Returns the KV reads, sorted so that each prefix precedes the keys that it covers.</summary>
     private IEnumerable<Read> Reads() =>
         operations
             .Index()
@@ -126,8 +127,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     {
         var uses = operations.Select(UseOf).OfType<RecordUse>().ToList();
 
-        // A node that the transaction writes under its ID can be read by its name, so any written record may be the one
-        // that is read.
+        // Assume that a read can return any written record, because a node that is written by ID can be read by name.
         var writtenMax = new Lazy<int>(() =>
             LongestOf(
                 uses.Where(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas)
@@ -166,7 +166,8 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     private static int LongestOf(IEnumerable<TxnResult> records) =>
         records.Select(static it => WireRecords.Encode(it).Length).DefaultIfEmpty().Max();
 
-    // In the order in which the state looks at the members: a request may set several.
+    // Returns the catalog record that an operation uses. An operation may set several members, so they are checked in
+    // the same order as in the state store.
     private RecordUse? UseOf(TxnOp operation, int index) =>
         operation switch
         {

@@ -14,7 +14,7 @@ internal sealed class StateHashes
     // Operators request one checkpoint at a time. The newest hashes are kept for late requests.
     private const int KeptMax = 8;
 
-    // A view costs the memory of what has changed since, so only the newest waits to be hashed.
+    // Only the newest checkpoint is queued, because an old view keeps replaced records in memory.
     private readonly Channel<(ulong Index, StateView State)> _checkpoints = Channel.CreateBounded<(ulong, StateView)>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropOldest }
     );
@@ -24,8 +24,8 @@ internal sealed class StateHashes
     private readonly SortedList<ulong, TableHashes> _hashes = [];
     private TaskCompletionSource _changed = NewSignal();
 
-    /// <summary>A checkpoint was applied.</summary>
-    /// <param name="index">Its index.</param>
+    /// <summary>Queues the state at an applied checkpoint for hashing.</summary>
+    /// <param name="index">The checkpoint's log index.</param>
     /// <param name="state">The state at this index.</param>
     public void Take(ulong index, StateView state) => _checkpoints.Writer.TryWrite((index, state));
 
@@ -41,7 +41,7 @@ internal sealed class StateHashes
     }
 
     /// <summary>The hash at a checkpoint, as soon as this server has applied and hashed it.</summary>
-    /// <returns>Null if the server has hashed a later one and not this.</returns>
+    /// <returns>Null if the server has the hash of a later checkpoint, but not of this checkpoint.</returns>
     public async ValueTask<TableHashes?> WaitAsync(ulong index, CancellationToken cancellationToken)
     {
         while (true)

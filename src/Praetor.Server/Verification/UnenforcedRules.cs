@@ -12,8 +12,8 @@ using static Praetor.Mesh.Intentions.ConsulEnforcement;
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Finds the access rules that Consul 1.16 would not enforce. They do not harm a Consul server, so they must not keep
-/// one from joining.
+/// Finds the access rules that Consul 1.16 would not enforce. These rules do not harm Consul servers, so they must not
+/// prevent a Consul server from joining.
 /// </summary>
 internal static class UnenforcedRules
 {

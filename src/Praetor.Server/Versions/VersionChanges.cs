@@ -24,7 +24,7 @@ internal sealed partial class VersionChanges(
     ILogger<VersionChanges> logger
 )
 {
-    // The leader tries to admit a server again every few seconds.
+    // Limits the log rate, because the leader retries a server's admission every few seconds.
     private readonly TokenBucket _conflictLogs = new(perSecond: 1.0 / 60, burst: 1, time);
 
     /// <summary>Says why a server is too old for the stored records. Returns null if it can store them all.</summary>
@@ -53,7 +53,7 @@ internal sealed partial class VersionChanges(
             return await add();
         }
 
-        // This first search keeps a server that cannot join from closing the gate at every attempt.
+        // Validate before closing the gate, so that a server that cannot join does not block writes at every attempt.
         if (ValidatePeer(server, namesRecords: true) is { } conflict)
         {
             if (_conflictLogs.TryTake())
@@ -145,14 +145,18 @@ internal sealed partial class VersionChanges(
             : null;
 
     /// <summary>
-    /// Also stops all writes of config entries, because two splitters that use no feature can crash Consul together.
+    /// Closes the gate, and also pauses all writes of config entries. Two service splitters can crash Consul in
+    /// combination, although neither uses a gated feature.
     /// </summary>
     private ValueTask<RpcError?> CloseAsync(
         Func<Term, ValueTask<RpcError?>> change,
         CancellationToken cancellationToken
     ) => entryTurns.PauseAsync(() => gate.CloseAsync(change, cancellationToken), cancellationToken);
 
-    /// <summary>Searches the state even at a low version, because builds without the gate wrote no version.</summary>
+    /// <summary>
+    /// Lowers the version unless stored records prevent that. It checks the records even if the stored version is low,
+    /// because builds that predate the gate wrote no version.
+    /// </summary>
     private async ValueTask<RpcError?> LowerAsync(int version, bool isHeld, bool namesRecords, Term term)
     {
         if (VersionObstacles.Describe(store.View(), version, namesRecords) is { } obstacles)

@@ -128,7 +128,7 @@ internal sealed partial class VersionGate(
 
         if (features.Version > limits.Stored.Version)
         {
-            // If no limit applies, the version could not be written. The request path retries after this error.
+            // If no limit explains the low version, the write that raises it has failed. NoLeader causes a retry.
             return features.RejectionBy(limits.OfRaising()) ?? RpcError.NoLeader;
         }
 

@@ -20,7 +20,7 @@ internal sealed class VersionHandlers(
     TimeProvider time
 )
 {
-    // A server that needs longer finishes its snapshot anyway, and the operator repeats the command.
+    // A server that exceeds this timeout still finishes its snapshot, and the operator can repeat the command.
     private static readonly TimeSpan SnapshotTimeMax = TimeSpan.FromSeconds(50);
 
     public void AddTo(MethodTable table)
@@ -83,7 +83,8 @@ internal sealed class VersionHandlers(
     }
 
     /// <summary>
-    /// An older executable starts from the newest snapshot, and so replays no entry of a higher version.
+    /// Makes the servers take a Raft snapshot. An older executable then starts from that snapshot, and replays no entry
+    /// of a higher version.
     /// </summary>
     private async ValueTask<RpcError?> SnapshotEverywhereAsync(string token)
     {

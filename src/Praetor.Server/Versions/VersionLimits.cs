@@ -51,7 +51,10 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
         }
     }
 
-    /// <summary>A server that is not a peer yet counts too, so that the version stays low while it joins.</summary>
+    /// <summary>
+    /// Returns the limits for raising the version. They include servers that are not Raft peers yet, so that the
+    /// version stays low while such a server joins.
+    /// </summary>
     public IEnumerable<VersionLimit> OfRaising() => OfCluster().Concat(AliveServers().Select(VersionLimit.From));
 
     public IEnumerable<VersionLimit> OfOtherDatacenters() =>

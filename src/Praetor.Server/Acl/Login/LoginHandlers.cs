@@ -24,11 +24,11 @@ internal sealed partial class LoginHandlers(
     ILogger logger
 )
 {
-    // In characters, for a credential and its metadata together. A JWT with a thousand groups has half of this.
+    // The limit in characters for a credential and its metadata together. A JWT with a thousand groups is half as long.
     private const int InputLengthMax = 128 * 1024;
 
-    // Agents cache tens of thousands of tokens, also after their logout. The name of a pod with its namespace has 317
-    // characters at most.
+    // Descriptions are limited because agents cache tens of thousands of tokens, even after logout. A pod's name and
+    // namespace need at most 317 characters.
     private const int DescriptionLengthMax = 1024;
 
     private static readonly RpcError TooLong = RpcError.Invalid(

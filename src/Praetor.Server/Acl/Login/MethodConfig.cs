@@ -14,8 +14,8 @@ internal static class MethodConfig
     {
         var given = method.Config ?? WireMap<object?>.Empty;
         var config = WeakDecoder.Read<T>(UntypedValue.ToObject(given), out var errors);
-        // The decoder accepts underscores in keys. A server of Consul in the same cluster could not use such an auth
-        // method.
+        // Reject keys with underscores although the decoder accepts them. A Consul server in the same cluster could not
+        // use such an auth method.
         var unknown = given
             .Keys.Where(static key => key.Contains('_', StringComparison.Ordinal) || T.Shape.Find(key) is null)
             .ToList();

@@ -15,8 +15,8 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
     // without limit.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(15);
 
-    // Anyone may attempt a login, and must not use up the server's file descriptors. Further requests wait. At 50 ms
-    // for a request these are 600 requests a second.
+    // Limits concurrent requests, so that unauthenticated logins cannot use up the server's file descriptors. Further
+    // requests wait. At 50 ms per request, the limit allows 600 requests a second.
     private readonly AsyncSlots _connections = new(32);
 
     /// <summary>Whether a PEM text has certificates, and only well-formed ones.</summary>

@@ -30,7 +30,7 @@ internal sealed class Validators(LoginSeams seams)
             "kubernetes" => new KubernetesValidator(MethodConfig.Parse<KubernetesConfig>(method), seams),
             "aws-iam" => new AwsIamValidator(MethodConfig.Parse<AwsIamConfig>(method), seams),
             OidcType => new OidcValidator(MethodConfig.Parse<OidcConfig>(method), seams),
-            // The text of Consul's free edition, which has no oidc.
+            // This is the error text of Consul's free edition, so it does not list oidc.
             _ => throw new AuthMethodException("Type should be one of: [aws-iam jwt kubernetes]"),
         };
 }

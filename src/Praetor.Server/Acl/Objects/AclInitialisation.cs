@@ -92,7 +92,7 @@ internal sealed partial class AclInitialisation(
     {
         foreach (var builtin in Policies.Where(it => view.AclPolicyById(it.ID)?.Rules != it.Rules))
         {
-            // The rules of another version are replaced; a name or description that an operator gave stays.
+            // Replace the rules, which another version may have written. Keep an operator's name and description.
             var policy = (view.AclPolicyById(builtin.ID) ?? builtin) with
             {
                 Rules = builtin.Rules,

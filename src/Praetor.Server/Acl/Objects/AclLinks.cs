@@ -47,7 +47,10 @@ internal static class AclLinks
     public static AclRole[] RolesOf(AclToken token, StateView view) =>
         AclSteps.Existing(token.Roles?.Select(link => link.ID), id => view.AclRoleById(id)?.WithCurrentLinks(view));
 
-    /// <summary>The IDs of the policies that a token links to, itself or by a role. Some may be deleted.</summary>
+    /// <summary>
+    /// Returns the IDs of the policies that a token links to, directly or through a role. Some of these policies may
+    /// have been deleted.
+    /// </summary>
     public static IEnumerable<string> PolicyIdsOf(AclToken token, StateView view) =>
         (token.Policies ?? [])
             .Concat((token.Roles ?? []).SelectMany(link => view.AclRoleById(link.ID)?.Policies ?? []))

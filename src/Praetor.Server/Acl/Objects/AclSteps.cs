@@ -72,7 +72,7 @@ internal static class AclSteps
         return findStored(decided) ?? decided;
     }
 
-    /// <summary>Checks the ID of a policy or role, and that no other one has its name.</summary>
+    /// <summary>Checks that the ID of a policy or role is valid and that its name is unique.</summary>
     /// <param name="kind">"Policy" or "Role".</param>
     /// <param name="requested">The ID and the name in the request. The ID is empty for a new object.</param>
     /// <param name="foundById">The ID of the stored object with the requested ID; null if there is none.</param>

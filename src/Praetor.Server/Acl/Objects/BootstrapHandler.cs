@@ -11,8 +11,8 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Objects;
 
 /// <summary>
-/// <c>ACL.BootstrapTokens</c>: gives the first caller a management token. An operator who has lost it allows one more
-/// bootstrap by writing the index of the last one into a file in the leader's data directory.
+/// Handles <c>ACL.BootstrapTokens</c>, which gives the first caller a management token. To allow another bootstrap, an
+/// operator writes the index of the last bootstrap to a file in the leader's data directory.
 /// </summary>
 internal sealed partial class BootstrapHandler(
     Proposals proposals,
@@ -48,7 +48,7 @@ internal sealed partial class BootstrapHandler(
             return RpcError.NoLeader;
         }
 
-        // The secret is checked second: otherwise anybody could test whether a secret is in use.
+        // Check for a repeated bootstrap first. Otherwise any client could test whether a secret is in use.
         var token = writer.Management("Bootstrap Token (Global Management)", request.BootstrapSecret);
         if (
             (
@@ -117,7 +117,7 @@ internal sealed partial class BootstrapHandler(
         }
         catch (StorageException failure)
         {
-            // The index in the file is out of date now, and the caller must receive the token.
+            // Only log the failure. The file's index is no longer valid, and the caller must receive the token.
             LogResetFileFailed(logger, failure.Message);
         }
     }

@@ -24,7 +24,7 @@ internal static class IdentityValidation
             .FirstOrDefault(fault => fault is not null);
     }
 
-    /// <summary>One identity for each service, with all datacenters that were named for it.</summary>
+    /// <summary>Merges the identities of each service into one identity with the union of their datacenters.</summary>
     public static AclServiceIdentity[] Merged(IReadOnlyList<AclServiceIdentity>? identities) =>
         [
             .. (identities ?? [])

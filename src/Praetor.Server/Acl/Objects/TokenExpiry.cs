@@ -20,7 +20,10 @@ internal sealed partial class TokenExpiry(
     ILogger<TokenExpiry> logger
 )
 {
-    /// <summary>How many IDs one entry deletes, as in Consul: 160 kB. Further tokens wait for the next round.</summary>
+    /// <summary>
+    /// As in Consul, one log entry deletes at most this many tokens (160 kB of IDs). Further tokens wait for the next
+    /// round.
+    /// </summary>
     public const int BatchMax = 4096;
 
     public void AddTo(LeaderTasks tasks) => tasks.AddRounds(RoundAsync);

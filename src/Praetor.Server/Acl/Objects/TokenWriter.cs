@@ -26,8 +26,8 @@ internal sealed class TokenWriter(
     TimeProvider time
 )
 {
-    // One of the concurrent changes of a token succeeds in each attempt. More clients than this get the conflict as an
-    // error.
+    // Limits the check-and-set attempts. One concurrent writer succeeds in each attempt, so a conflict error needs more
+    // than this many concurrent changes to one token.
     private const int AttemptsMax = 64;
 
     /// <summary>Writes a new token; IDs that it lacks are chosen at random.</summary>
@@ -128,8 +128,8 @@ internal sealed class TokenWriter(
             : AclErrors.Missing("token");
 
     /// <summary>A token with the policy <c>global-management</c>, ready for the log.</summary>
-    /// <param name="description">Says where it comes from.</param>
-    /// <param name="secret">Empty for a random one.</param>
+    /// <param name="description">Describes the token's origin.</param>
+    /// <param name="secret">The secret ID, or an empty string to generate it.</param>
     public AclToken Management(string description, string secret) =>
         new AclToken
         {
@@ -140,7 +140,10 @@ internal sealed class TokenWriter(
             CreateTime = GoTime.From(time.GetUtcNow()),
         }.Hashed();
 
-    /// <summary>A token that was just written, with its indexes; without them if it has been deleted since.</summary>
+    /// <summary>
+    /// Returns the stored copy of a token, which has its Raft indexes. Returns the argument if the token has been
+    /// deleted meanwhile.
+    /// </summary>
     public AclToken Stored(AclToken token) => store.View().AclTokenByAccessor(token.AccessorID) ?? token;
 
     private static bool HasOnlyIdentity(AclToken token, string node) =>

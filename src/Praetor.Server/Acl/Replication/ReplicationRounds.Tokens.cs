@@ -29,8 +29,8 @@ internal sealed partial class ReplicationRounds
             .Where(it => !it.Local)
             .Select(it => it.AccessorID)
             .Except(remote.Select(it => it.AccessorID));
-        // A token that was deleted and created again with its accessor has the same hash. A secret cannot be changed in
-        // place.
+        // A token that was recreated with the same accessor ID has the same hash, so compare the secrets. The old token
+        // must be deleted, because an update cannot change a secret.
         var replaced = remote
             .Where(it => view.AclTokenByAccessor(it.AccessorID) is { } old && HasOtherSecret(it, old))
             .Select(it => it.AccessorID);
@@ -78,7 +78,7 @@ internal sealed partial class ReplicationRounds
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
-                // The auth methods have changed first.
+                // The local auth methods changed before the primary responded.
             }
         }
 
@@ -91,8 +91,7 @@ internal sealed partial class ReplicationRounds
         CancellationToken cancellationToken
     )
     {
-        // The anonymous token comes last: once it is there, servers no longer ask the primary for tokens that they
-        // lack.
+        // Write the anonymous token last. Once it exists, servers stop asking the primary for unknown tokens.
         foreach (var ids in accessors.OrderBy(id => id == AnonymousToken.AccessorId).Chunk(BatchMax))
         {
             var read = await RequestAsync(
@@ -105,7 +104,7 @@ internal sealed partial class ReplicationRounds
                 return error ?? Redacted;
             }
 
-            // An accessor may have gone to a local token since the list was read.
+            // Skip local tokens. A local token may have reused an accessor ID since the list was read.
             var entry = new AclTokenSetEntry
             {
                 Tokens = [.. (batch.Tokens ?? []).Where(it => !it.Local)],

@@ -32,7 +32,7 @@ internal sealed partial class ReplicationRounds(
     // Tokens of a usual size make a reply and a log entry of about 100 kB.
     private const int BatchMax = 256;
 
-    // As in Consul. An entry of policies or roles ends with the record that reaches this size.
+    // As in Consul, a log entry takes policies or roles until it has reached this size.
     private const int EntryBytes = 256 << 10;
 
     public bool HasToken => tokens[AgentTokenKind.Replication].Length > 0;
@@ -74,7 +74,7 @@ internal sealed partial class ReplicationRounds(
         var changes = new Changes<AclPolicy>
         {
             Gone = view.AclPolicies().Select(it => it.ID).Except(remote.Select(it => it.ID)),
-            // The management policy comes last: once it is there, servers no longer ask the primary for policies.
+            // Write the management policy last. Once it exists, servers stop asking the primary for policies.
             Changed = [.. changed.OrderBy(it => it.ID == BuiltinPolicies.ManagementId)],
             IsRenamed = it => view.AclPolicyById(it.ID) is { } old && old.Name != it.Name,
             WithInterimName = it => it with { Name = InterimName(it.ID) },
@@ -148,7 +148,8 @@ internal sealed partial class ReplicationRounds(
     private static bool Lacks(IReadOnlyList<AclLink>? local, IReadOnlyList<AclLink>? remote) =>
         (local?.Count ?? 0) < (remote?.Count ?? 0);
 
-    // The hash joins fields without separators, so it misses text that moved from one field to the next.
+    // Detects changes that the hash misses. The hash joins fields without separators, so it stays the same when text
+    // moves from one field to the next.
     private static bool IsNewer(ulong modified, ulong since) => since > 0 && modified > since;
 
     private static bool Differ(byte[]? remote, byte[]? local) => local is null || !local.AsSpan().SequenceEqual(remote);

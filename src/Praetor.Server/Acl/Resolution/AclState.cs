@@ -51,7 +51,8 @@ internal sealed class AclState(
             : ValueTask.CompletedTask;
     }
 
-    // Scripts wait until there is a leader and then use the token of acl.tokens.initial_management at once.
+    // Whether this server is a leader that is still initializing. Scripts use the token in
+    // acl.tokens.initial_management as soon as there is a leader, possibly before the token exists.
     private bool IsLeaderStarting() =>
         raft.ServesNewest ? settings.IsPrimary && !AclInitialisation.IsDone(store.View()) : raft.View.IsLeader;
 

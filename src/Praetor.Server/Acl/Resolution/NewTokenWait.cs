@@ -4,7 +4,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Resolution;
 
-/// <summary>Holds a request on a follower until it has applied a token that its leader already has.</summary>
+/// <summary>Delays a request on a follower until the request's token has been replicated from the leader.</summary>
 /// <remarks>
 /// A client can use a new token before the followers learn that it is committed. The leader's reply grants nothing,
 /// because the permissions still come from the local state. An unknown token costs one RPC, like a forwarded request.
@@ -40,7 +40,9 @@ internal sealed class NewTokenWait(
         }
     }
 
-    /// <summary>Zero if the leader does not have the token, or cannot be asked.</summary>
+    /// <summary>
+    /// Asks the leader for the token's creation index. Returns 0 if the token is unknown or the call fails.
+    /// </summary>
     private async ValueTask<ulong> CreateIndexAsync(string secret, CancellationToken cancellationToken)
     {
         var request = new AclTokenReadRequest
@@ -51,7 +53,7 @@ internal sealed class NewTokenWait(
             TokenIDType = AclTokenReadRequest.BySecret,
         };
         var result = await forwarding.ToLeaderAsync(AclMethods.TokenRead, request, cancellationToken);
-        // The indexes of another datacenter say nothing about this one's log.
+        // Ignore an index from another datacenter, because it belongs to a different Raft log.
         return result.TryGet(out var reply, out _) && reply.SourceDatacenter == settings.Datacenter
             ? reply.Token?.CreateIndex ?? 0
             : 0;

@@ -34,7 +34,7 @@ internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
         var changed = new HashSet<string>(NameCase.Comparer);
         foreach (var entry in raft.UnappliedEntries())
         {
-            // An entry with extensions is a part of a command, and cannot be decoded alone.
+            // An entry with extensions is a chunk of a large command, and cannot be decoded alone.
             if (entry is { Type: LogEntryType.Command, Extensions.IsEmpty: true, Data.Span: [var type, .. var record] })
             {
                 changed.UnionWith(ChangedBy((MessageType)(type & ~Command.IgnoreUnknownFlag), record) ?? []);

@@ -25,7 +25,8 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
     // Vault's error texts are truncated, because they go to clients and to the log.
     private const int ErrorLengthMax = 600;
 
-    // A Vault that hangs must not use up the server's file descriptors. At 50 ms for a request these are 600 a second.
+    // Limits concurrent requests, so that a hanging Vault cannot use up the server's file descriptors. At 50 ms per
+    // request, the limit allows 600 requests a second.
     private readonly AsyncSlots _connections = new(32);
 
     /// <summary>Parses the JSON object in a response. The result is empty if the body is empty or invalid.</summary>
@@ -37,7 +38,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         }
         catch (AuthMethodException)
         {
-            // The caller finds that the member which it needs is missing.
+            // The caller handles this like a response that lacks the expected JSON member.
             return default;
         }
     }
@@ -61,12 +62,12 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         );
     }
 
-    /// <summary>An object for a body, or for a member of one.</summary>
+    /// <summary>Builds a JSON object for use in a request body.</summary>
     public static WireMap<object?> ObjectOf(params (string Name, object? Value)[] members) =>
         WireMap.From(members.Select(static it => KeyValuePair.Create(it.Name, it.Value)));
 
-    /// <summary>The text of a file of this server, without white space at its ends.</summary>
-    /// <exception cref="CAException">It cannot be read.</exception>
+    /// <summary>Reads a file on this server, and trims the surrounding white space.</summary>
+    /// <exception cref="CAException">The file cannot be read.</exception>
     public string GetText(string path)
     {
         var reason = "this server has no file access";

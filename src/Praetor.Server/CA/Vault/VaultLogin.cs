@@ -26,7 +26,7 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
 
     private readonly ForeignJson _given = new(method.Params ?? WireMap<object?>.Empty);
 
-    /// <summary>The request, with the credential as it is now.</summary>
+    /// <summary>Builds the login request with the current credential.</summary>
     /// <exception cref="CAException">A parameter is missing, or the credential cannot be read.</exception>
     public async ValueTask<VaultCall> CallAsync(string space, CancellationToken cancellationToken)
     {

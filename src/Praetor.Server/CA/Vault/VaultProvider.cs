@@ -66,7 +66,7 @@ internal sealed class VaultProvider : ICAProvider
         return true;
     }
 
-    /// <summary>The ID of the root that Vault has; empty if it has none.</summary>
+    /// <summary>Returns the ID of the root certificate in Vault, or an empty string if Vault has none.</summary>
     public async ValueTask<string> RootIdAsync(CancellationToken cancellationToken) =>
         await _root.CertificateAsync(Own, cancellationToken) is { Length: > 0 } pem ? GetDetails(pem).Fingerprint : "";
 
@@ -90,7 +90,7 @@ internal sealed class VaultProvider : ICAProvider
         }
 
         var chain = await _root.CertificateAsync("ca_chain", cancellationToken) ?? "";
-        // Before 1.11 the chain may lack the mount's own certificate.
+        // Before Vault 1.11, the chain may lack the mount's own certificate.
         return chain.StartsWith(root.Trim(), StringComparison.Ordinal) ? chain : $"{root}\n{chain}";
     }
 

@@ -15,12 +15,13 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
 {
     private const int Forbidden = 403;
 
-    // A policy that lacks a path, or a wrong credential, must not cause a login for each leaf.
+    // The minimum time between logins. Otherwise an incomplete Vault policy or a wrong credential would cause a login
+    // for each leaf certificate.
     private static readonly TimeSpan LoginPause = TimeSpan.FromSeconds(5);
 
     private readonly VaultApi _api = new(config, seams);
 
-    // Held during a login. Its holder alone writes the field below.
+    // Held during a login. Guards writes to _login.
     private readonly AsyncSlots _turn = new(1);
     private volatile Login? _login;
 

@@ -5,8 +5,8 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 namespace Praetor.Server.Acl.Login.Aws;
 
 /// <summary>
-/// The type <c>aws-iam</c>: STS says who has signed the request in the bearer token. The server needs no AWS
-/// credentials.
+/// Validates logins of the auth method type <c>aws-iam</c>. The bearer token contains a signed request, and AWS STS
+/// identifies the signer. The server needs no AWS credentials.
 /// </summary>
 internal sealed class AwsIamValidator : IValidator
 {
@@ -65,7 +65,7 @@ internal sealed class AwsIamValidator : IValidator
             entity = (
                 await _iam.ForwardAsync(request.EntityRequest(), $"Get{principal.Kind}", cancellationToken)
             ).Child(principal.Kind);
-            // The caller chooses which role the second request asks for.
+            // The client chooses which role or user the IAM request describes, so check that it is the signer.
             AuthMethodException.ThrowIf(
                 id.Length == 0 || entity?.Text($"{principal.Kind}Id") != id,
                 "unique id mismatch in login token"

@@ -24,7 +24,7 @@ internal sealed record AwsIdentity : LoginIdentity<AwsIdentity>, IFilterRecord<A
     /// <summary>Null unless the auth method has entity details.</summary>
     public string? Path { get; init; }
 
-    /// <summary>The tags that the auth method names. Binding rules see no others.</summary>
+    /// <summary>The names of the IAM tags that the auth method lists. Binding rules see only these tags.</summary>
     public required IReadOnlyList<string> TagNames { get; init; }
 
     /// <summary>All tags of the entity.</summary>

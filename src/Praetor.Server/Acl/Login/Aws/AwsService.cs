@@ -35,7 +35,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
         AwsLoginFormat.EntityBodyHeader,
     ];
 
-    // These frame and route the request, so not even AllowedSTSHeaderValues lets a caller set them.
+    // These headers frame and route the request, so not even AllowedSTSHeaderValues lets a caller set them.
     private static readonly string[] OwnHeaders = ["Host", "Content-Length", "Transfer-Encoding", "Connection"];
 
     private readonly ProviderClient _client = new(seams, "");
@@ -85,8 +85,8 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
     }
 
     /// <summary>
-    /// The signature covers the host. Where the endpoint is private or a proxy, callers may sign for the public name of
-    /// the service.
+    /// Returns the host that the client has signed. If the endpoint is private or a proxy, the client may also sign the
+    /// public host name of the AWS service.
     /// </summary>
     private string HostOf(SignedRequest request)
     {
@@ -143,7 +143,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
             }
             catch (AuthMethodException)
             {
-                // The last attempt reports the failure, if it lasts.
+                // Retry. If the failure persists, the last attempt reports it.
             }
 
             await Task.Delay(Retries.After(retry + 1), seams.Time, cancellationToken);

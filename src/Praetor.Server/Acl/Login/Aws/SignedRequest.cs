@@ -10,7 +10,7 @@ namespace Praetor.Server.Acl.Login.Aws;
 /// </summary>
 internal sealed class SignedRequest
 {
-    // The SDKs send a dozen.
+    // The AWS SDKs send about a dozen headers.
     private const int HeadersMax = 64;
 
     public required string Method { get; init; }

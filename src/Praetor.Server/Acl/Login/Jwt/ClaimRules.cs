@@ -34,7 +34,7 @@ internal static class ClaimRules
         AuthMethodException.ThrowIf(!allowed.Contains(token.Algorithm, StringComparer.Ordinal), BadSignature);
     }
 
-    /// <summary>An empty issuer accepts any.</summary>
+    /// <summary>Checks the <c>iss</c> claim, unless the expected issuer is empty.</summary>
     public static void CheckIssuer(ForeignJson claims, string issuer) =>
         AuthMethodException.ThrowIf(
             issuer.Length > 0 && claims["iss"].Text != issuer,
@@ -52,7 +52,10 @@ internal static class ClaimRules
             "error validating claims: aud claim does not match any bound audience"
         );
 
-    /// <summary>A missing start or end of the validity is derived from the times that the token has.</summary>
+    /// <summary>
+    /// Checks the token's validity period. A missing <c>nbf</c> or <c>exp</c> claim is derived from the other time
+    /// claims.
+    /// </summary>
     public static void CheckTimes(ForeignJson claims, Leeways leeways, DateTimeOffset time)
     {
         var (issued, start, end) = (SecondsOf(claims["iat"]), SecondsOf(claims["nbf"]), SecondsOf(claims["exp"]));

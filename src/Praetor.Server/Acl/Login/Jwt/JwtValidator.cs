@@ -4,7 +4,8 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 namespace Praetor.Server.Acl.Login.Jwt;
 
 /// <summary>
-/// The type <c>jwt</c>: the bearer token is signed by a configured key, or by one that the provider publishes.
+/// Validates logins of the auth method type <c>jwt</c>. The bearer token must be signed with a configured key or with a
+/// key that the provider publishes.
 /// </summary>
 internal sealed class JwtValidator : IValidator
 {

@@ -40,7 +40,7 @@ internal sealed class OpenIdProvider
     private async Task<ProviderMetadata> DiscoverAsync()
     {
         var document = await Client.JsonAsync(new WebCall(_metadataUrl), CancellationToken.None);
-        // Section 4.3.
+        // OpenID Connect Discovery 1.0, section 4.3: the issuer must match the configured URL.
         return document["issuer"].Text == _issuer
             ? new ProviderMetadata(document, _metadataUrl.Scheme == "https")
             : throw new AuthMethodException(

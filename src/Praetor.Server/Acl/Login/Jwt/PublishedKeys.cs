@@ -17,8 +17,8 @@ internal sealed class PublishedKeys
             seams.Logger
         );
 
-    /// <summary>Fetches the keys to check the setting of this name.</summary>
-    /// <exception cref="AuthMethodException">They cannot be fetched.</exception>
+    /// <summary>Checks that the keys can be fetched. An error message names the given setting.</summary>
+    /// <exception cref="AuthMethodException">The keys cannot be fetched.</exception>
     public async Task CheckAsync(string setting, CancellationToken cancellationToken)
     {
         try

@@ -6,8 +6,8 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 namespace Praetor.Server.Acl.Login.Kubernetes;
 
 /// <summary>
-/// The type <c>kubernetes</c>: the API server reviews the token of a service account, and an annotation of the account
-/// may replace its name.
+/// Validates logins of the auth method type <c>kubernetes</c>. The API server reviews the service account's token. An
+/// annotation on the account can override the account's name.
 /// </summary>
 internal sealed class KubernetesValidator : IValidator
 {

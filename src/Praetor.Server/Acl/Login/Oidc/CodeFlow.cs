@@ -68,7 +68,7 @@ internal sealed class CodeFlow(OidcConfig config, ProviderMetadata provider)
     }
 
     /// <summary>
-    /// Asks for further claims of the user (section 5.3); null if the provider has no endpoint for that.
+    /// Builds the UserInfo request (section 5.3). Returns null if the provider has no UserInfo endpoint.
     /// </summary>
     public WebCall? UserRequest(string accessToken) =>
         provider.Document["userinfo_endpoint"].Text.Length == 0

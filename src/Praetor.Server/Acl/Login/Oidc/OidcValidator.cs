@@ -69,7 +69,7 @@ internal sealed partial class OidcValidator : IValidator
             Request = request,
             State = _seams.Ids.NewUuid(),
             Nonce = _seams.Ids.NewUuid(),
-            // A verifier has at least 43 characters.
+            // A PKCE verifier needs at least 43 characters, so one UUID is too short.
             Verifier = _config.OidcClientUsePkce is false ? "" : _seams.Ids.NewUuid() + _seams.Ids.NewUuid(),
         };
         var url = new CodeFlow(_config, await _provider.Metadata.GetAsync(cancellationToken)).AuthorizationUrl(login);
@@ -78,7 +78,8 @@ internal sealed partial class OidcValidator : IValidator
     }
 
     /// <summary>
-    /// The user who has signed in, the provider's ID of the user, and the metadata that the login was begun with.
+    /// Completes a login. Returns the user's identity, the provider's ID for the user, and the metadata from the start
+    /// of the login.
     /// </summary>
     /// <exception cref="AuthMethodException">The callback proves no identity.</exception>
     public async Task<(LoginIdentity Identity, string Subject, IReadOnlyDictionary<string, string>? Meta)> FinishAsync(

@@ -3,7 +3,8 @@ using Praetor.Model.Acl;
 namespace Praetor.Server.Acl.Login.Oidc;
 
 /// <summary>
-/// The logins of one auth method whose users are at the provider's pages. They are only in the leader's memory.
+/// Holds one auth method's OIDC logins that await the provider's callback. The logins are kept only in the leader's
+/// memory.
 /// </summary>
 internal sealed class PendingLogins(TimeProvider time)
 {
@@ -13,7 +14,7 @@ internal sealed class PendingLogins(TimeProvider time)
     /// </summary>
     public const int CountMax = 4096;
 
-    // Enough for a password and a second factor.
+    // Gives the user enough time to enter a password and a second factor.
     private static readonly TimeSpan AgeMax = TimeSpan.FromMinutes(10);
 
     // Guards the list, which is in the order of age.
@@ -58,7 +59,7 @@ internal sealed class PendingLogins(TimeProvider time)
         _logins.RemoveRange(0, _logins.TakeWhile(entry => time.GetElapsedTime(entry.BegunAt) >= AgeMax).Count());
 }
 
-/// <summary>A login between its two requests.</summary>
+/// <summary>An OIDC login that has begun and awaits the provider's callback.</summary>
 internal sealed class PendingLogin
 {
     public required OidcAuthUrlParameters Request { get; init; }
