@@ -33,7 +33,7 @@ public sealed class BackupBuildTests
     }
 
     [Fact]
-    public void Access_key_alone_leaves_the_plan_to_the_cluster()
+    public void S3_credentials_alone_do_not_define_a_local_backup_plan()
     {
         var config = Load("""{"s3": {"access_key_id": "i", "secret_access_key": "hush"}}""").Config;
 

@@ -12,7 +12,7 @@ public sealed class GossipKeyPrecedenceTests
     [Theory]
     [InlineData("{}", Initial)]
     [InlineData($$"""{"encrypt": "{{Rotated}}"}""", Rotated)]
-    public void Initial_key_is_only_the_default_for_encrypt(string own, string key)
+    public void Initial_gossip_key_applies_only_if_encrypt_is_not_set(string own, string key)
     {
         var outcome = new ScriptedMachine()
             .With("a.json", own)

@@ -19,7 +19,7 @@ public sealed class RequestHoldTests
     private readonly Jitter _jitter = new(new Random(1));
 
     [Fact]
-    public void Request_that_a_server_has_held_already_is_not_repeated()
+    public void Request_is_not_retried_after_the_hold_timeout_has_passed()
     {
         var hold = new RequestHold(new KeyRequest(), _clock, _jitter, Timeout);
         _clock.Advance(Timeout * 1.03);
@@ -43,7 +43,7 @@ public sealed class RequestHoldTests
     }
 
     [Fact]
-    public void Blocking_query_is_held_from_the_loss_of_its_leader_and_then_ends()
+    public void Hold_timeout_of_a_blocking_query_starts_when_the_leader_is_lost()
     {
         var request = new KeyRequest { MinQueryIndex = 5, MaxQueryTime = GoDuration.FromSeconds(300) };
         var hold = new RequestHold(request, _clock, _jitter, Timeout);

@@ -21,7 +21,7 @@ public sealed class ExternalProberTests
     [InlineData("[::ffff:127.0.0.1]")]
     [InlineData("192.0.2.7")]
     [InlineData(OtherServer)]
-    public async Task Servers_are_denied_under_every_name(string host)
+    public async Task Probe_of_a_server_address_is_denied_however_the_host_is_written(string host)
     {
         await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
         var target = $"{host}:{server.Address.Split(':')[1]}";

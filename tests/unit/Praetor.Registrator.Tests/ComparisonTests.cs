@@ -84,7 +84,7 @@ public sealed class ComparisonTests
     [InlineData("0123456789ab", "192.0.2.10")]
     [InlineData("dock-1", "172.17.0.2")]
     [InlineData("dock-1", "")]
-    public void Node_address_replaces_a_doubtful_address_of_the_host_name_issue_228(string hostName, string resolved)
+    public void Node_address_is_used_if_the_host_name_resolves_badly_issue_228(string hostName, string resolved)
     {
         var scene = new Scene();
         scene.Machine = scene.Machine with { HostName = hostName, ResolvedAddress = resolved };
@@ -113,7 +113,7 @@ public sealed class ComparisonTests
     }
 
     [Fact]
-    public void Container_in_the_network_of_another_has_its_address()
+    public void Container_that_shares_the_network_of_another_container_uses_its_address()
     {
         var scene = Running(Plain with { NetworkMode = "container:not-published", Addresses = [] });
 
@@ -131,7 +131,7 @@ public sealed class ComparisonTests
     [InlineData("on-stop", "", 1, false)]
     [InlineData("on-stop", "", 3, false)]
     [InlineData("always", "", 15, false)]
-    public void Stop_signal_removes_the_service_until_the_container_has_survived_the_signal_issues_127_and_248(
+    public void Stop_signal_deregisters_the_service_and_it_returns_if_the_container_keeps_running_issues_127_and_248(
         string when,
         string stopSignal,
         int signal,
@@ -250,7 +250,7 @@ public sealed class ComparisonTests
     [InlineData("a//b")]
     [InlineData("a/../b")]
     [InlineData("a\nb")]
-    public void Id_that_could_not_be_deregistered_is_rejected(string id) =>
+    public void Service_ID_is_rejected_if_it_would_be_impossible_to_deregister(string id) =>
         Assert.Empty(Running(With(("id", id))).Services);
 
     [Fact]

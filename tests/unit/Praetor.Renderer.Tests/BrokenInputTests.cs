@@ -47,7 +47,7 @@ public sealed class BrokenInputTests
 
     [Fact]
     [FuzzTarget(typeof(SharedResponses))]
-    public void Damaged_shared_responses_are_treated_as_empty()
+    public void Decoding_damaged_shared_responses_throws_no_exception()
     {
         var query = new FileQuery("a", sandbox: "");
 

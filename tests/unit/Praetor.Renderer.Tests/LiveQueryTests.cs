@@ -69,7 +69,7 @@ public sealed class LiveQueryTests
     }
 
     [Fact]
-    public void Query_that_needs_final_arguments_starts_after_the_earlier_responses_and_keeps_running()
+    public void Dependent_query_starts_only_after_earlier_queries_respond_and_then_keeps_running()
     {
         (List<Query> Started, List<Query> Stopped) PassAfter(string earlier)
         {

@@ -31,7 +31,7 @@ public sealed class PemBundleTests
 
     /// <summary>Bug: a lone certificate of an authority was taken for the leaf.</summary>
     [Fact]
-    public void Only_a_single_leaf_of_the_requested_name_is_used_again()
+    public void Bundle_is_reusable_only_if_it_has_exactly_one_leaf_certificate_with_the_requested_name()
     {
         Assert.True(PemBundle.Parse(CA + Leaf).IsIssuedTo("A.test"));
         Assert.True(PemBundle.Parse(Leaf).IsIssuedTo(commonName: null));

@@ -109,7 +109,7 @@ public sealed partial class RepositoryRules
     }
 
     [Fact]
-    public void Nothing_refers_to_the_workplace()
+    public void Code_contains_no_absolute_path_into_the_work_directory()
     {
         var wrong =
             from line in Repository

@@ -6,7 +6,7 @@ namespace Praetor.EndToEnd.Audit;
 public sealed class AuditSinkTests
 {
     [Fact]
-    public async Task Audit_sink_on_standard_error_records_the_KV_key_of_a_request_with_a_token_while_ACLs_are_disabled()
+    public async Task Audit_log_on_stderr_does_not_redact_a_key_that_equals_the_token_while_ACLs_are_disabled()
     {
         await using var agent = new AgentProcess(_ => Sink("/dev/stderr"));
         await agent.StartAsync("sh", "-c", $"exec \"$@\" 2>{agent.DirectoryPath}/errors", "sh");

@@ -7,7 +7,7 @@ public sealed class AgentCommandTests(GuardedEstate estate)
     private const string Management = TokenRequests.Management;
 
     [Fact]
-    public async Task Agent_command_keeps_the_token_of_the_instance_and_never_stores_the_token_of_the_caller()
+    public async Task Agent_command_needs_a_service_token_to_register_and_authorizes_the_caller()
     {
         const string Kiosk = "'ServiceID':'kiosk-1','ServiceName':'kiosk'";
         const string Health = "GET /v1/health/service/kiosk";

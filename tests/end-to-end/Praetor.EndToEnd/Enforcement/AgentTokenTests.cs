@@ -37,7 +37,7 @@ public sealed class AgentTokenTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Change_stream_without_a_token_loses_the_default_token_when_the_agent_does()
+    public async Task Change_stream_that_uses_the_default_token_is_reset_when_that_token_is_cleared()
     {
         var reader = await estate.Server.IssueAsync("key:read:vault/key");
         await SetAsync(estate.Client, "default", reader.Secret);

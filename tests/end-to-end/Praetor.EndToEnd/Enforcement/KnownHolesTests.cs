@@ -14,7 +14,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     private AgentProcess Server => estate.Server;
 
     [Fact]
-    public async Task Cached_leaf_is_rejected_to_a_caller_without_the_permission()
+    public async Task Cached_leaf_certificate_is_denied_to_a_client_without_permission()
     {
         const string Call = "GET /v1/agent/connect/ca/leaf/cached";
         await estate.Client.ManageAsync(Call);
@@ -72,7 +72,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [InlineData("anonymous")]
     [InlineData("server-management-token")]
     [InlineData("00000000-0000-0000-0000-000000000001")]
-    public async Task Consul_CVE_2019_8336_and_Nacos_default_secret_no_well_known_text_is_a_token(string secret)
+    public async Task Well_known_strings_are_not_accepted_as_tokens_as_in_Consul_CVE_2019_8336_and_Nacos(string secret)
     {
         foreach (var agent in new[] { Server, estate.Client, estate.Secondary })
         {
@@ -276,7 +276,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [InlineData("/v1/kv/%76ault/key")]
     [InlineData("/v1/kv/VAULT/key")]
     [InlineData("/ui/../v1/kv/vault/key")]
-    public async Task Nacos_trailing_slash_no_spelling_of_a_path_avoids_a_rule(string path)
+    public async Task Alternative_path_spellings_do_not_bypass_ACL_rules_as_they_did_in_Nacos(string path)
     {
         var token = await Server.IssueAsync("key:read:*", "key:deny:vault/key");
 
@@ -380,7 +380,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Large_request_for_another_datacenter_is_decided_by_the_permissions_there()
+    public async Task Large_request_for_a_remote_datacenter_is_authorized_with_the_permissions_in_that_datacenter()
     {
         var none = await Server.IssueAsync();
         var there = (
@@ -411,7 +411,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [Theory]
     [InlineData(0, "")]
     [InlineData(200_000, Management)]
-    public async Task Authorized_chunked_body_arrives_whole_and_a_small_body_may_contain_its_token(
+    public async Task Chunked_request_is_accepted_with_an_ACL_token_in_the_URL_or_in_a_small_body(
         int length,
         string token
     )
@@ -443,7 +443,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         );
 
     [Fact]
-    public async Task Bootstrap_needs_no_token_and_so_takes_no_large_body() =>
+    public async Task Unauthenticated_ACL_bootstrap_rejects_a_large_body() =>
         Assert.Equal("413", await StatusAsync(Server, "PUT /v1/acl/bootstrap", "Content-Length: 400000"));
 
     [Fact]

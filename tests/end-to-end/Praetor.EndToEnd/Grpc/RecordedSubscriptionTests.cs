@@ -77,7 +77,7 @@ public sealed partial class RecordedSubscriptionTests
     }
 
     [Fact]
-    public async Task Subscription_that_resumes_where_no_event_is_kept_gets_the_recorded_snapshot()
+    public async Task Resuming_without_buffered_events_sends_the_same_snapshot_as_Consul()
     {
         await using var agent = new AgentProcess();
         await agent.StartAsync();

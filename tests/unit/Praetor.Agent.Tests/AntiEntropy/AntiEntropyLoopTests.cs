@@ -448,7 +448,7 @@ public sealed class AntiEntropyLoopTests
     [Theory]
     [InlineData(RpcErrorCode.Invalid)]
     [InlineData(RpcErrorCode.PermissionDenied)]
-    public void A_second_machine_of_the_same_name_changes_nothing_until_it_gets_the_name(RpcErrorCode rejection)
+    public void Agent_does_not_sync_while_another_node_holds_its_name(RpcErrorCode rejection)
     {
         var catalog = _simulation.Catalog;
         catalog.Node = new Node { ID = "00000000-0000-4000-8000-000000000002", Name = "n" };
@@ -477,7 +477,7 @@ public sealed class AntiEntropyLoopTests
     }
 
     [Fact]
-    public void A_copy_with_the_same_name_and_ID_changes_nothing_until_the_original_has_failed()
+    public void Cloned_agent_with_the_same_name_and_ID_does_not_sync_until_the_original_has_failed()
     {
         var catalog = _simulation.Catalog;
         catalog.Node = new Node

@@ -10,7 +10,7 @@ public sealed class IgnoredWriteTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Change_that_Consul_ignores_is_repeated_only_without_a_Consul_server(bool hasConsulServer)
+    public void Fields_that_Consul_ignores_trigger_a_sync_only_if_no_server_runs_Consul(bool hasConsulServer)
     {
         var own = AntiEntropySimulation.LocalNode with
         {

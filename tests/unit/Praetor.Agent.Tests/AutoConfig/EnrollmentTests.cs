@@ -77,7 +77,7 @@ public sealed class EnrollmentTests : IServerLink
         });
 
     [Fact]
-    public void Agent_whose_certificate_is_rejected_asks_once_without_it() =>
+    public void Agent_whose_certificate_is_rejected_retries_once_without_a_client_certificate() =>
         Run(async () =>
         {
             await StartAsync(Encrypts);
@@ -101,7 +101,7 @@ public sealed class EnrollmentTests : IServerLink
     [Theory]
     [InlineData("first", "second")]
     [InlineData("own", "own")]
-    public void Token_that_a_restore_has_lost_is_replaced_unless_it_is_the_agents_own(string before, string after) =>
+    public void Auto_config_token_lost_in_a_restore_is_replaced_but_a_local_token_is_not(string before, string after) =>
         Run(async () =>
         {
             await StartAsync(Configures);
@@ -141,7 +141,7 @@ public sealed class EnrollmentTests : IServerLink
         });
 
     [Fact]
-    public async Task File_of_Consul_is_read_and_written_with_its_names()
+    public async Task Auto_config_file_of_Consul_is_read_and_rewritten_with_the_same_field_names()
     {
         using var recorded = new MemoryStream();
         await typeof(EnrollmentTests).Assembly.GetManifestResourceStream(AutoConfigFile.Name)!.CopyToAsync(recorded);

@@ -105,7 +105,7 @@ public sealed class ClusterFindingsTests
     [Theory]
     [InlineData("critical", "critical certificate, warning not-examined")]
     [InlineData("passing", "critical server-down, warning quorum")]
-    public void Agent_with_an_invalid_certificate_does_not_call_a_server_down(string certificate, string kinds)
+    public void Server_is_not_reported_as_down_if_the_agent_certificate_is_invalid(string certificate, string kinds)
     {
         var status = Cluster(3, static (it, place) => place == 2 ? it with { Failure = "closed" } : it);
         var client = new AgentStatus { Report = new() { Certificates = [new() { Status = certificate }] } };
@@ -198,7 +198,7 @@ public sealed class ClusterFindingsTests
         );
 
     [Fact]
-    public void Two_histories_are_reported_before_the_findings_that_they_cause()
+    public void Split_brain_is_listed_before_the_findings_that_it_causes()
     {
         var status = Cluster(
             3,

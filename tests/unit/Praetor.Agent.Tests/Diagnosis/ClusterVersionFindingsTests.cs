@@ -24,7 +24,7 @@ public sealed class ClusterVersionFindingsTests
         );
 
     [Fact]
-    public void Rejected_server_and_hold_are_reported() =>
+    public void Outdated_server_and_version_hold_are_reported() =>
         Assert.Equal(
             ["server-too-old", "version-held"],
             ClusterVersionFindings.Of(new() { Held = true, Conflicts = ["s1"] }, Clients).Select(static it => it.Kind)

@@ -102,7 +102,7 @@ public sealed class StatusMetricsTests
     }
 
     [Fact]
-    public void Limit_on_pairs_keeps_the_pair_whose_calls_fail()
+    public void Series_limit_keeps_the_service_pair_with_failing_calls()
     {
         const string Labels = """{datacenter="dc1",service_name="api",source="web"}""";
         var idle = Enumerable.Range(0, 10_000).Select(static it => new EdgeTraffic { Source = $"s{it}" });

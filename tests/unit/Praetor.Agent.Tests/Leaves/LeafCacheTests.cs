@@ -72,7 +72,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         });
 
     [Fact]
-    public void Waiting_caller_gets_a_new_leaf_certificate_between_60_and_90_percent_of_the_life() =>
+    public void Blocking_query_gets_a_new_leaf_certificate_after_60_to_90_percent_of_its_lifetime() =>
         Run(async () =>
         {
             var first = await IndexAsync();

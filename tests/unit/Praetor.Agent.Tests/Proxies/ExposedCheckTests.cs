@@ -17,7 +17,7 @@ public sealed class ExposedCheckTests
     [InlineData("169.254.169.254/latest?x=", "localhost", true)]
     [InlineData("::1%x]:8200/secret#", "localhost", true)]
     [InlineData("::1%@127.0.0.1:8200#", "localhost", true)]
-    public void Proxy_address_changes_only_the_host_of_an_exposed_check(
+    public void Exposed_check_targets_the_proxy_address_and_keeps_its_path(
         string address,
         string host,
         bool followsRedirects

@@ -98,7 +98,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
 
     /// <summary>Bug: the queries of one service had one hash, so each was compared with all others.</summary>
     [Fact]
-    public void Queries_with_other_upstreams_have_other_hashes()
+    public void Hash_code_of_a_proxy_query_depends_on_its_upstreams()
     {
         var queries = "abc".Select(static it => new ProxyQuery(
             ServiceConfigRequest.For("web", new() { Upstreams = [new() { DestinationName = $"{it}" }] })
@@ -122,7 +122,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
         });
 
     [Fact]
-    public void A_proxy_whose_token_may_not_read_the_entries_is_registered_as_it_is() =>
+    public void Proxy_is_registered_without_central_config_if_its_token_cannot_read_config_entries() =>
         Run(async () =>
         {
             _error = RpcError.PermissionDenied;

@@ -80,7 +80,7 @@ public sealed class BatchTests
     }
 
     [Fact]
-    public void Failed_sync_of_a_directory_leaves_only_the_registrations_that_succeed_alone()
+    public void Failed_directory_sync_fails_only_the_registration_that_causes_it()
     {
         var world = new RegistrarWorld(_disk);
         world.Live(async registrar =>

@@ -85,7 +85,7 @@ public sealed class PersistenceTests
     }
 
     [Fact]
-    public void A_sidecar_of_a_file_does_not_take_the_port_of_a_persisted_one()
+    public void Sidecar_from_a_config_file_does_not_take_the_port_of_a_persisted_sidecar()
     {
         var disk = new MemoryDisk();
         var registered = new ServiceDefinition

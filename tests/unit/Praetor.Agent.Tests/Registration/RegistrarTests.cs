@@ -92,7 +92,7 @@ public sealed class RegistrarTests
     /// their first result.
     /// </summary>
     [Fact]
-    public void Time_until_a_critical_service_is_deregistered_counts_from_a_result() =>
+    public void DeregisterCriticalServiceAfter_counts_from_the_first_critical_result() =>
         _world.Live(async registrar =>
         {
             const string Web = """{"Name":"web","Check":{"TTL":"10m","DeregisterCriticalServiceAfter":"1m"}}""";
@@ -114,7 +114,7 @@ public sealed class RegistrarTests
 
     /// <summary>The catalog kept the old output until the next full comparison.</summary>
     [Fact]
-    public void Changed_output_still_needs_a_sync_after_the_check_is_registered_again() =>
+    public void Deferred_output_sync_stays_scheduled_after_the_check_is_registered_again() =>
         _world.Live(async registrar =>
         {
             const string Web = """{"Name":"web","Check":{"TTL":"10m"}}""";

@@ -50,7 +50,7 @@ public sealed class FeatureCheckTests : IServerLink
     }
 
     [Fact]
-    public async Task Config_entry_that_keeps_a_Consul_server_out_can_be_deleted()
+    public async Task Config_entry_that_Consul_lacks_can_be_deleted_while_a_Consul_server_is_a_member()
     {
         var entry = ConfigEntry.ForDeletion(ConfigEntryKinds.SamenessGroup, "all", 0);
 

@@ -41,7 +41,7 @@ public sealed class ServerFailoverTests
         );
 
     [Fact]
-    public void Request_is_held_once_and_not_logged_if_no_server_has_a_leader() =>
+    public void Without_a_leader_a_request_waits_at_only_one_server_and_logs_nothing() =>
         Run(
             async (link, servers, log) =>
             {

@@ -155,7 +155,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
 
     /// <summary>Bug: a client that was between two queries during a restore waited until its next timeout.</summary>
     [Fact]
-    public async Task Query_with_an_index_that_the_view_does_not_reach_spends_the_rest_of_its_wait_at_a_server()
+    public async Task Blocking_query_ahead_of_the_view_is_forwarded_to_a_server_with_its_remaining_wait_time()
     {
         var waiting = Ask(5, wait: GoDuration.FromSeconds(300));
         (await _servers.SubscribedAsync()).Send(Change(3, "n0"), new SnapshotEnd(3));

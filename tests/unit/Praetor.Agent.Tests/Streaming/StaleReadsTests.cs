@@ -29,7 +29,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     private int _subscriptions;
 
     [Fact]
-    public void Writes_that_can_outdate_a_view_are_declared_as_such()
+    public void Catalog_and_ACL_write_methods_are_flagged_as_invalidating_views()
     {
         Assert.Equal(
             ["Catalog.Register", "Catalog.Deregister"],
@@ -60,7 +60,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     [InlineData(4, 1, null)]
     [InlineData(5, 2, null)]
     [InlineData(5, 1, "ACL not found")]
-    public void View_that_is_not_confirmed_does_not_respond(ulong index, int instances, string? error) =>
+    public void View_is_bypassed_unless_a_server_confirms_its_version(ulong index, int instances, string? error) =>
         Run(async link =>
         {
             await ReadOftenAsync(link, Web);
@@ -125,7 +125,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         });
 
     [Fact]
-    public void Server_of_Consul_is_asked_once_and_gets_no_subscription() =>
+    public void Agent_probes_a_Consul_server_once_and_does_not_subscribe() =>
         Run(async link =>
         {
             _rejection = RpcError.FromReply("rpc: can't find service Praetor.ServiceVersions");

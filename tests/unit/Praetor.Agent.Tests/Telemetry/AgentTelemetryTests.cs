@@ -96,7 +96,7 @@ public sealed class AgentTelemetryTests
     [Theory]
     [InlineData(0, "consul.runtime.threads")]
     [InlineData(30, "consul.machine.runtime.threads")]
-    public void Gauges_include_the_host_name_when_they_are_sent_to_a_sink(int retention, string name) =>
+    public void Gauge_names_include_the_host_name_if_Prometheus_is_enabled(int retention, string name) =>
         Run(
             TelemetryConfig.Default with
             {

@@ -38,7 +38,7 @@ public sealed class AclCommandTests
     [InlineData("policy", "-description=", "Description:  \nDatacenters:  dc1\nRules:\nacl\n")]
     [InlineData("binding-rule", "-bind-name=n", "role\nBindName:     n\nSelector:     a == b\n")]
     [InlineData("auth-method", "-kubernetes-host=k", "1h0m0s\nConfig:\n{\n  \"CACert\": \"pem\",\n  \"Host\": \"k\"\n")]
-    public async Task An_update_keeps_what_Consuls_command_keeps(string kind, string flags, string expected)
+    public async Task Update_preserves_the_same_fields_as_the_Consul_CLI(string kind, string flags, string expected)
     {
         var run = await StoreAsync($"acl {kind} update -{(kind == "auth-method" ? "name" : "id")}={Id} {flags}");
 
@@ -172,7 +172,7 @@ public sealed class AclCommandTests
     [Theory]
     [InlineData("-local true")]
     [InlineData("-local ")]
-    public async Task A_last_argument_that_changes_nothing_is_accepted(string flags) =>
+    public async Task Redundant_trailing_argument_is_accepted(string flags) =>
         Assert.Matches("Local: +true", (await StoreAsync($"acl token create -policy-name p {flags}")).Output);
 
     [Theory]

@@ -73,7 +73,7 @@ public sealed class EnvoyCommandTests
         Assert.NotNull((await BootstrapAsync("""{"Envoy_Tracing_JSON":"{}"}"""))["tracing"]);
 
     [Fact]
-    public async Task Custom_template_gets_the_parts_that_the_config_keys_generate()
+    public async Task Custom_bootstrap_template_can_use_the_generated_clusters_and_the_token()
     {
         var config = new JsonObject
         {

@@ -72,7 +72,7 @@ public sealed class RedirectTests : IDisposable
     [InlineData("PUT", "https://a:1", "https://c:2/b", true, 2)]
     [InlineData("PUT", "https://a:1", "http://c:2/b", true, 1)]
     [InlineData("GET", "https://a:1", "https://c:2/again", true, 2)]
-    public async Task A_token_follows_only_the_redirects_that_its_server_needs(
+    public async Task Request_with_a_token_follows_only_permitted_redirects(
         string method,
         string address,
         string location,

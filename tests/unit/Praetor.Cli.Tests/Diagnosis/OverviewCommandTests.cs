@@ -21,7 +21,7 @@ public sealed class OverviewCommandTests
     }
 
     [Fact]
-    public async Task Unknown_step_does_not_change_the_exit_code()
+    public async Task Troubleshoot_exits_with_0_if_the_status_of_a_step_is_unknown()
     {
         var run = await CliRun.OfAsync(
             ["troubleshoot", "call", "web", "api"],

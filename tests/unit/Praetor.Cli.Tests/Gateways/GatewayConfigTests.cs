@@ -79,7 +79,7 @@ public sealed class GatewayConfigTests : IDisposable
     }
 
     [Fact]
-    public async Task Further_instance_must_fit_the_configuration_and_does_not_change_it()
+    public async Task Additional_gateway_instance_must_match_the_existing_configuration_and_does_not_change_it()
     {
         var egress = Edge with { Kind = "terminating-gateway", Certificate = null };
         await EnsureAsync(Edge);

@@ -13,7 +13,7 @@ public sealed class IntentionCreateTests
     [InlineData("""{"SourceName":"web","DestinationName":"api","SourcePeer":"p"}""", "config write")]
     [InlineData("""{"SourceName":"edge","DestinationName":"api","ID":"1"}""", "first error")]
     [InlineData("""{"SourceName":"edge","DestinationName":"*"}""", "first error")]
-    public async Task New_intention_is_written_by_its_names_if_the_others_have_no_IDs(string stored, string printed)
+    public async Task Create_falls_back_to_an_upsert_if_existing_intentions_have_no_IDs(string stored, string printed)
     {
         var run = await CliRun.OfAsync(
             ["intention", "create", "web", "api"],

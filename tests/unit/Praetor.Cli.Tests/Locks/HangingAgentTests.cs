@@ -42,7 +42,7 @@ public sealed class HangingAgentTests
     }
 
     [Fact]
-    public async Task An_attempt_that_hangs_for_longer_than_the_session_lives_is_a_failure()
+    public async Task Lock_acquisition_fails_if_the_agent_hangs_for_longer_than_the_session_TTL()
     {
         var clock = new TimerClock();
         using var agent = new HangingAgent { GivesLock = false };

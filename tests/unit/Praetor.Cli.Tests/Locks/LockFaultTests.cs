@@ -16,7 +16,7 @@ public sealed class LockFaultTests
     [Theory]
     [InlineData(1, HttpStatusCode.TooManyRequests)]
     [InlineData(2, null)]
-    public async Task The_connection_limit_fails_only_a_new_contender(int rejectedRead, HttpStatusCode? expected)
+    public async Task Status_429_fails_a_contender_only_on_its_first_read(int rejectedRead, HttpStatusCode? expected)
     {
         var reads = 0;
         using var agent = new FaultyAgent(request =>

@@ -151,7 +151,7 @@ public sealed class ServiceSetupTests : IDisposable
     [InlineData("systemctl enable")]
     [InlineData("GET /v1/agent/checks")]
     [InlineData("sidecar")]
-    public async Task Step_that_fails_after_its_effect_leaves_nothing(string step)
+    public async Task Setup_is_fully_rolled_back_even_if_the_failed_step_took_effect(string step)
     {
         _agent.Failing = step;
         _host.Failing.Add(step);

@@ -149,7 +149,7 @@ public sealed class SnapshotCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Save_leaves_nothing_behind_when_the_agent_rejects()
+    public async Task Save_leaves_no_file_when_the_agent_returns_an_error()
     {
         var run = await CliRun.OfAsync(
             ["snapshot", "save", Path.Combine(_directory.FullName, "a.snap")],

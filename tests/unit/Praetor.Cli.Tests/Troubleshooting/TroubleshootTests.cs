@@ -58,7 +58,7 @@ public sealed class TroubleshootTests
         "\"error_state\":{\"details\":\"in use\"},\"a\"",
         "! Envoy has rejected a listener: in use"
     )]
-    public async Task Broken_link_is_named(string before, string after, string expected)
+    public async Task Output_names_the_broken_part_of_the_upstream_path(string before, string after, string expected)
     {
         string Changed(string path) =>
             Answer("transparent-proxy-http", path).Replace(before, after, StringComparison.Ordinal);

@@ -52,7 +52,7 @@ public sealed class CommitRuleTests
     }
 
     [Fact]
-    public void Majority_has_reached_the_majority_index_and_no_higher_one() =>
+    public void Majority_index_is_correct_for_random_clusters() =>
         Gen.ULong[0, 20]
             .Array[1, 20]
             .Sample(values =>

@@ -62,7 +62,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact] // Two servers of three that campaign at once refuse each other. Waiting for the third cost an election timeout, though it had ended.
-    public void Candidate_does_not_wait_for_the_vote_of_a_leader_that_has_ended()
+    public void Candidate_retries_the_pre_vote_without_waiting_for_a_leader_that_has_exited()
     {
         var bench = new CoreBench().Receive(Entries("b", term: 1, previous: 1, previousTerm: 1, commit: 1));
         bench.Step(new RaftInput.LeaderEnded(new ServerId("b"), new Term(1))).Tick(0.1);
@@ -189,7 +189,7 @@ public sealed class ElectionPaperTests
     [InlineData(true, false, true)]
     [InlineData(false, false, false)] // c leads, follows, is a server of Consul, or cannot be reached.
     [InlineData(true, true, false)]
-    public void Server_that_has_just_started_votes_and_campaigns_once_all_others_have_no_leader(
+    public void Starting_server_skips_its_election_delay_once_all_other_servers_report_no_leader(
         bool isLastLeaderless,
         bool hearsLeader,
         bool isFree
@@ -210,7 +210,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Leader_does_not_say_that_there_is_no_leader() =>
+    public void Vote_reply_of_a_leader_does_not_set_HasNoLeader() =>
         Assert.False(
             new CoreBench()
                 .Lead()
@@ -249,7 +249,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Reloaded_lease_timeout_applies_and_a_shorter_timeout_starts_at_the_reload()
+    public void Reload_changes_the_leader_lease_and_a_shorter_lease_counts_from_the_reload()
     {
         var bench = new CoreBench().Lead();
         var usual = bench.Core.Options;
@@ -301,7 +301,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Server_outside_the_cluster_does_not_campaign()
+    public void Server_outside_the_Raft_configuration_does_not_campaign()
     {
         var bench = new CoreBench(voters: "bc").Tick(60);
         Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);
@@ -323,7 +323,7 @@ public sealed class ElectionPaperTests
     }
 
     [Fact]
-    public void Server_without_a_log_says_so_when_it_votes()
+    public void Vote_reply_of_a_server_without_a_log_sets_HasNoLog()
     {
         var bench = new CoreBench(term: 0, entryTerms: [])
             .Receive(AskedBy("b", term: 2, lastLog: 1, lastTerm: 1))

@@ -23,7 +23,7 @@ public sealed class FollowerAgeTests
     private double? KeptUpAt => Assert.IsType<FollowerRole>(_bench.Core.Role).KeptUpAt?.TotalSeconds;
 
     [Fact]
-    public void Follower_is_behind_from_the_start_of_a_write_until_its_disk_completes_it()
+    public void Follower_counts_as_lagging_while_its_disk_write_is_pending()
     {
         _bench.Tick(0.5).Receive(Entries("b", term: 1, previous: 1, previousTerm: 1, commit: 1, 1));
         ReceiveForFiveSeconds(Probe);
@@ -45,7 +45,7 @@ public sealed class FollowerAgeTests
     }
 
     [Fact]
-    public void Age_of_a_slow_follower_is_the_age_of_the_last_commit_index_that_it_has_reached()
+    public void Staleness_of_a_slow_follower_is_measured_from_the_last_commit_index_that_it_reached()
     {
         _bench.Tick(1).Receive(Entries("b", term: 1, previous: 1, previousTerm: 1, commit: 3, 1)).Persist();
         ReceiveForFiveSeconds(Entries("b", term: 1, previous: 2, previousTerm: 1, commit: 50));

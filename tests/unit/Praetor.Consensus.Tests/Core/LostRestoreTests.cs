@@ -19,7 +19,7 @@ public sealed class LostRestoreTests
     [InlineData(7, 3, new ulong[0])]
     [InlineData(500, 3, new ulong[] { 3, 3 })]
     [InlineData(501, 3, new ulong[] { 3 })]
-    public void Entries_of_a_later_term_below_the_snapshot_are_rejected(ulong previous, ulong term, ulong[] entries)
+    public void Newer_term_entries_below_the_restored_index_are_rejected(ulong previous, ulong term, ulong[] entries)
     {
         var reply = Restored().Receive(Entries("b", 3, previous, term, 0, entries)).Only<RaftMessage.AppendReply>();
 
@@ -46,7 +46,7 @@ public sealed class LostRestoreTests
     }
 
     [Fact]
-    public void Snapshot_whose_bytes_were_dropped_is_not_confirmed()
+    public void InstallSnapshot_is_rejected_if_its_data_was_discarded()
     {
         var bench = Restored();
         bench.Step(Snapshot(bench, leaderTerm: 3, index: 7, term: 3) with { Snapshot = null }).Persist();

@@ -47,7 +47,7 @@ public sealed class MessageCheckTests
 
     /// <summary>This server may lack the entry that added the new leader (thesis, 4.1).</summary>
     [Fact]
-    public void Leader_that_is_not_in_the_configuration_yet_is_followed_when_the_old_one_is_silent()
+    public void Follower_accepts_an_unknown_leader_only_after_its_current_leader_times_out()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, 1)).Receive(Entries("d", 2, 1, 1, 1, 2));
         Assert.Equal("b", bench.Core.Role.Leader?.Value);

@@ -176,7 +176,7 @@ public sealed class RegressionTests
     /// sent.
     /// </summary>
     [Fact]
-    public void Follower_that_responds_its_first_batch_late_is_sent_the_commit_index()
+    public void Follower_that_acknowledges_its_first_batch_late_is_sent_the_commit_index()
     {
         var bench = new CoreBench().Lead().Match("c", 2).Tick(0.11).Match("b", 2);
 
@@ -206,7 +206,7 @@ public sealed class RegressionTests
     /// The process of a removed leader lives on: the others waited for an election timeout until they elected another.
     /// </summary>
     [Fact]
-    public void Leader_that_was_removed_has_another_server_campaign()
+    public void Removed_leader_steps_down_and_sends_TimeoutNow_to_a_follower()
     {
         var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2);
         bench.Step(new MembershipRequest(new MembershipChange.Remove(Me))).Persist();

@@ -23,7 +23,7 @@ public sealed class ReplayFloorTests
         select entry.Index.Value;
 
     [Fact]
-    public void Follower_below_the_floor_gets_only_a_snapshot_that_covers_the_floor()
+    public void Follower_behind_the_replay_floor_gets_no_entries_and_waits_for_a_recent_enough_snapshot()
     {
         _bench.Core.ReplayLimit = new(Applied: new LogIndex(4), Floor: new LogIndex(4));
         TakeSnapshot(3);
@@ -41,7 +41,7 @@ public sealed class ReplayFloorTests
     }
 
     [Fact]
-    public void Non_voter_gets_no_entry_until_a_new_leader_knows_the_floor()
+    public void New_leader_sends_no_entries_to_a_non_voter_until_it_knows_the_replay_floor()
     {
         _bench.Core.ReplayLimit = new(Applied: new LogIndex(1), Floor: default);
         _bench.Reject("d", previous: 5, lastLog: 3);

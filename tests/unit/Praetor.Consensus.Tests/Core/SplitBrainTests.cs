@@ -14,7 +14,7 @@ public sealed class SplitBrainTests
     private ulong ContradictedIndex => Assert.IsType<FollowerRole>(_bench.Core.Role).ContradictedIndex.Value;
 
     [Fact]
-    public void Follower_reports_two_histories_until_a_leader_has_the_contradicted_entry()
+    public void Follower_reports_a_split_brain_until_the_leaders_log_matches_its_committed_entry()
     {
         _bench.Receive(Entries("c", term: 2, previous: 1, previousTerm: 1, commit: 2, 2));
         Assert.Equal(2UL, ContradictedIndex);

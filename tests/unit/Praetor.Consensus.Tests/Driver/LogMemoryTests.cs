@@ -51,7 +51,7 @@ public sealed class LogMemoryTests
         );
 
     [Fact]
-    public void Long_and_slow_queue_rejects_all_parts_of_a_large_write_but_no_small_write() =>
+    public void Backlog_on_a_slow_disk_rejects_large_writes_but_accepts_small_writes() =>
         RunWithSlowDisk(
             async (node, _) =>
             {
@@ -84,7 +84,7 @@ public sealed class LogMemoryTests
         );
 
     [Fact]
-    public async Task Received_entries_wait_for_memory_but_a_commit_index_does_not()
+    public async Task AppendEntries_waits_for_free_memory_only_if_it_carries_entries()
     {
         var inbox = new CoreInbox(new LogMemory(1024, _world));
         var entries = new RaftInput.Received(CoreBench.Entries("b", 1, 1, 1, commit: 1, 1));

@@ -249,7 +249,7 @@ public sealed class RaftNodeFaultTests
     }
 
     [Fact]
-    public void A_server_that_is_not_in_its_cluster_starts_and_says_so()
+    public void Server_that_is_missing_from_its_Raft_configuration_starts_with_a_warning()
     {
         var world = new SimWorld(1);
         using var log = new LogRecorder();

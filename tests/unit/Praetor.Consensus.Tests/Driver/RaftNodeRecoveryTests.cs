@@ -90,7 +90,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Log_without_any_segment_is_rejected_and_bootstraps_again_when_the_operator_says_that_the_server_is_alone()
+    public void Server_that_lost_all_log_segments_starts_only_after_the_operator_accepts_and_writes_a_peers_file()
     {
         Live(Commands(1, 10));
         foreach (var name in _disk.List("raft/log"))
@@ -112,7 +112,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     [Theory]
     [InlineData(true, "the log is missing")]
     [InlineData(false, "entries 1 to 12 are missing")]
-    public void Only_segment_whose_head_is_damaged_is_named(bool isMarkLost, string what)
+    public void Start_error_names_the_only_segment_if_its_header_is_damaged(bool isMarkLost, string what)
     {
         Live(Commands(1, 10));
         Assert.Single(_disk.List("raft/log"));
@@ -172,7 +172,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Stored_term_reveals_that_the_segments_and_the_durable_index_are_missing()
+    public void Start_fails_if_the_term_file_exists_but_the_log_and_the_durable_index_are_missing()
     {
         Live(Commands(1, 10));
         _disk.Delete("raft/durable");
@@ -312,7 +312,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     }
 
     [Fact]
-    public void Damaged_newest_snapshot_is_skipped_where_the_log_still_has_what_it_covers()
+    public void Damaged_newest_snapshot_is_skipped_if_the_log_still_has_its_entries()
     {
         Live(["a", "b"], takeSnapshot: true);
         var newest = _disk.List("raft/snapshots")[^1];

@@ -49,7 +49,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void A_read_index_is_reached_only_by_an_entry_of_the_leaders_term()
+    public void Wait_for_a_read_index_completes_only_when_an_entry_of_the_requested_term_is_applied()
     {
         Run(async node =>
         {
@@ -70,7 +70,7 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
-    public void A_traced_proposal_shows_its_way_through_the_log()
+    public void Traced_proposal_has_spans_for_append_commit_and_apply()
     {
         Run(async node =>
         {
@@ -200,7 +200,7 @@ public sealed class RaftNodeTests
     /// small.
     /// </summary>
     [Fact]
-    public void Few_large_entries_cause_a_snapshot_and_are_compacted_at_the_next_snapshot()
+    public void Large_entries_trigger_snapshots_and_compaction_below_the_entry_count_threshold()
     {
         Run(
             async node =>

@@ -36,7 +36,7 @@ public sealed class RequestReceiverTests
     /// adopting.
     /// </summary>
     [Fact]
-    public void Staged_snapshot_outlasts_its_connection_until_the_core_has_decided()
+    public void Received_snapshot_can_still_be_installed_after_its_connection_closes()
     {
         var world = new SimWorld(1);
         var inbox = new CoreInbox(new LogMemory(1 << 20, world));

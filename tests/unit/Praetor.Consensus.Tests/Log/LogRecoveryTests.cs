@@ -150,7 +150,7 @@ public sealed class LogRecoveryTests
     }
 
     [Fact]
-    public async Task A_damaged_head_with_confirmed_records_behind_it_loses_nothing()
+    public async Task Damaged_segment_header_loses_no_acknowledged_entries()
     {
         var disk = await WrittenAsync(segmentBytes: 1 << 20, entries: 3);
         disk.Corrupt(First, 10);

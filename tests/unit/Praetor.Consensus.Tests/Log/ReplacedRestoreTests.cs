@@ -21,7 +21,7 @@ public sealed class ReplacedRestoreTests
     [InlineData(7)]
     [InlineData(500)]
     [InlineData(510)]
-    public async Task Log_continues_behind_the_new_snapshot_after_a_crash_at_any_step(ulong index)
+    public async Task Log_resumes_after_the_new_snapshot_despite_a_crash_at_any_step(ulong index)
     {
         for (var run = 0; run < 80; run++)
         {
@@ -52,7 +52,7 @@ public sealed class ReplacedRestoreTests
 
     /// <summary>A start would fall back on it if the newer one were damaged.</summary>
     [Fact]
-    public async Task Snapshot_of_the_restore_is_deleted()
+    public async Task Snapshot_of_a_later_term_replaces_a_restored_snapshot_with_a_higher_index()
     {
         using var open = await OpenAsync(new MemoryDisk());
         await StoreAsync(open, 500, term: 2);

@@ -129,7 +129,7 @@ public sealed class SegmentedLogTests
     }
 
     [Fact]
-    public async Task Log_with_a_gap_after_the_newest_snapshot_is_rejected()
+    public async Task Log_that_lacks_its_first_segment_and_has_no_snapshot_is_rejected()
     {
         using (var open = await OpenAsync(_disk))
         {

@@ -24,7 +24,7 @@ public sealed class SnapshotStoreTests
     }
 
     [Fact]
-    public void The_checksum_is_the_one_of_Gos_ECMA_table()
+    public void Checksum_matches_CRC64_ECMA_in_Go()
     {
         // The check value of CRC-64/XZ, which is the same.
         var checksum = new Crc64();

@@ -24,7 +24,7 @@ public sealed class RaftTransportTests
     private readonly List<RaftMessage.VoteReply> _granted = [];
 
     [Fact]
-    public void Unexpected_exception_in_one_connection_ends_the_transport_with_it()
+    public void Unexpected_exception_in_one_connection_stops_the_whole_transport()
     {
         var group = new ServerConfiguration([Server("b"), Server("c")]);
         var transport = NewTransport(new BrokenDialer(), new MemoryDisk());
@@ -90,7 +90,7 @@ public sealed class RaftTransportTests
     /// election.
     /// </summary>
     [Fact]
-    public void Leader_keeps_an_idle_connection_that_carries_one_heartbeat_in_each_term()
+    public void Leader_keeps_a_spare_connection_and_sends_one_heartbeat_per_term_on_it()
     {
         var group = new ServerConfiguration([Server("b")]);
         var follower = new AcknowledgingFollower();

@@ -21,7 +21,7 @@ public sealed class ReplySenderTests
     [InlineData("heartbeat")]
     [InlineData("vote")]
     [InlineData("pre-vote")]
-    public void Reply_counts_only_from_the_server_that_was_asked_or_its_successor(string kind)
+    public void Reply_is_accepted_only_from_the_addressed_server_or_a_new_server_at_its_address(string kind)
     {
         Assert.Equal(Asked, ReplyFrom("b", "moved:8300", kind)?.From);
         // HashiCorp Raft before 1.3 sends no ID.

@@ -294,7 +294,7 @@ public sealed class ResponderTests
 
     /// <summary>A service that has only IPv4 addresses is answered by a loop of its own.</summary>
     [Fact]
-    public void An_IPv4_address_that_two_instances_share_gets_a_response_once()
+    public void IPv4_address_shared_by_two_instances_appears_once_in_the_response()
     {
         _catalog.Add("a", "10.1.0.1", "web", 80);
         _catalog.Add("b", "10.1.0.2", "web", 80);
@@ -535,7 +535,7 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Domain_gets_a_response_in_lower_case()
+    public void Configured_domain_is_lower_cased_in_responses()
     {
         _catalog.AddNode("foo", "10.1.0.1");
         var client = new Client(_catalog, Client.Settings with { Domain = "Corp.EXAMPLE." });

@@ -144,7 +144,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_query_in_pieces_gets_a_response_when_it_is_whole()
+    public async Task TCP_query_that_arrives_in_fragments_gets_a_response()
     {
         using var client = Connect(SocketType.Stream);
         foreach (var piece in Prefixed(Client.Query("web.service.consul", RecordType.A)).Chunk(5))

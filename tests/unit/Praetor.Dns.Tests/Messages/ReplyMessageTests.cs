@@ -77,7 +77,7 @@ public sealed class ReplyMessageTests
     /// Goal: no recursor can make the reader fail or run without end. Method: change and cut a good answer.
     /// </summary>
     [Fact]
-    public void Damaged_responses_are_read_up_to_the_damage()
+    public void Parsing_a_damaged_response_throws_no_exception()
     {
         var good = Reply.ToHosts(Question);
         Gen.Select(

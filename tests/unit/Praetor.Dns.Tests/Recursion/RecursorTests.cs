@@ -38,7 +38,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task The_next_recursor_is_asked_where_one_rejects_fails_or_is_silent()
+    public async Task Next_recursor_is_tried_after_a_refusal_a_failure_or_a_timeout()
     {
         await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
         await using var silent = new StubRecursor(_ =>
@@ -64,7 +64,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task Query_gets_SERVFAIL_when_every_recursor_rejects()
+    public async Task Query_gets_SERVFAIL_when_every_recursor_returns_REFUSED()
     {
         await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
 
@@ -151,7 +151,7 @@ public sealed class RecursorTests
     }
 
     [Fact]
-    public async Task Queries_above_the_concurrency_limit_fail_at_once_and_delay_no_others()
+    public async Task Queries_above_the_concurrency_limit_fail_at_once()
     {
         await using var silent = new StubRecursor(static _ => []);
         var settings = Client.Settings with

@@ -117,7 +117,7 @@ public sealed class RecordFilterTests
     /// A caller that found the yield completed would apply the filter on the thread of its connection.
     /// </summary>
     [Fact]
-    public async Task Yield_to_the_connection_suspends_its_caller_however_late_it_is_awaited()
+    public async Task YieldToConnectionAsync_completes_synchronously_only_for_an_empty_filter()
     {
         var yielding = Read("Size == 5").YieldToConnectionAsync();
         await yielding;

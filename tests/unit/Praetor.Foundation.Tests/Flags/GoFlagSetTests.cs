@@ -141,7 +141,7 @@ public sealed class GoFlagSetTests
     [InlineData("-h")]
     [InlineData("-help")]
     [InlineData("--help")]
-    public void Help_flag_requests_help_unless_the_command_declares_that_flag(string argument)
+    public void Help_flag_stops_parsing_and_requests_help(string argument)
     {
         Assert.Equal(FlagOutcome.Help, _set.Parse(["-stale", argument, "-bogus"]));
     }

@@ -44,7 +44,7 @@ public sealed class ByteBudgetTests
 
     /// <summary>Bug: two datacenters each held the memory that the other's requests waited for.</summary>
     [Fact]
-    public async Task Claim_that_holds_memory_never_waits_and_new_work_leaves_room_for_it()
+    public async Task Running_request_grows_without_waiting_and_new_requests_leave_memory_for_it()
     {
         using var begun = ClaimOf("a");
         Assert.True(begun.TryResize(200));

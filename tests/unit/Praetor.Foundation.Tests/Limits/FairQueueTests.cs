@@ -33,7 +33,7 @@ public sealed class FairQueueTests
 
     /// <summary>Bug: the reads of 1,000 tokens filled the thread pool's queue, and sessions expired.</summary>
     [Fact]
-    public void Ordinary_reads_of_all_clients_share_a_few_seats_that_vital_reads_do_not_need()
+    public void Ordinary_reads_share_a_concurrency_limit_that_small_reads_and_lock_queries_bypass()
     {
         var seated = Enumerable.Range(0, 1000).Count(n => AdmitAsync(Token($"{n}")).IsCompleted);
 
@@ -43,7 +43,7 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public void Costly_work_is_queued_although_seats_are_free()
+    public void Expensive_work_is_queued_even_below_the_concurrency_limit()
     {
         var seats = new Seats(2);
         for (var run = 0; run < 3; run++)
@@ -56,7 +56,7 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public async Task Anonymous_clients_share_their_seats_and_the_one_that_has_used_least_goes_first()
+    public async Task Anonymous_clients_share_one_concurrency_limit_and_the_least_active_client_goes_first()
     {
         Assert.Null(await AdmitAsync(Anonymous(1)));
         var busy = AdmitAsync(Anonymous(1));
@@ -86,7 +86,7 @@ public sealed class FairQueueTests
 
     /// <summary>One write can wake thousands of blocking queries.</summary>
     [Fact]
-    public async Task Waiting_requests_hold_no_seat_and_need_one_to_continue()
+    public async Task Blocked_requests_count_toward_the_concurrency_limit_only_when_they_resume()
     {
         var client = Anonymous(1);
         var change = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

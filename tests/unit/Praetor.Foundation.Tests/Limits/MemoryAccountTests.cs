@@ -51,7 +51,7 @@ public sealed class MemoryAccountTests
     }
 
     [Fact]
-    public void Lock_queries_are_closed_only_at_a_client_that_has_very_many()
+    public void Memory_pressure_closes_lock_queries_only_for_a_client_with_more_than_100()
     {
         using var held = Token("holder").Open(static () => Assert.Fail("The query was closed."), isLockQuery: true);
         Fill(Token("watcher"), RequestKind.LockQuery);
@@ -77,7 +77,7 @@ public sealed class MemoryAccountTests
     }
 
     [Fact]
-    public void Session_renewal_has_memory_despite_invented_tokens_lock_queries_and_a_greedy_client()
+    public void Session_renewal_gets_memory_even_when_other_clients_flood_the_agent()
     {
         for (var number = 0; number < 100; number++)
         {
@@ -108,7 +108,7 @@ public sealed class MemoryAccountTests
 
     /// <summary>Bug: an idle client agent rejected a response that needed a third of its memory.</summary>
     [Fact]
-    public void Large_response_may_use_what_open_requests_leave_free()
+    public void Large_response_may_use_the_memory_that_open_requests_do_not_use()
     {
         using var response = Token("reader").NewClaim(bytesFree: 0);
         Assert.True(response.TryResize(HeapBytes / 2));

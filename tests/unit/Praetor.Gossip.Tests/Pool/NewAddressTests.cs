@@ -31,7 +31,7 @@ public sealed class NewAddressTests
     [InlineData(4, 3, OldAddress.Refuses, 0)]
     [InlineData(4, 3, OldAddress.IsVacantOnlyForNewHosts, 0)]
     [InlineData(12, 1, OldAddress.IsVacantOnlyForNewHosts, 0)]
-    public void Member_whose_old_address_is_vacant_gets_its_name_within_seconds(
+    public void Moved_member_reclaims_its_name_within_seconds_if_its_old_address_is_unused(
         int size,
         int moved,
         OldAddress old,
@@ -83,7 +83,7 @@ public sealed class NewAddressTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Copy_does_not_replace_an_original_that_stalls_and_restarts(bool hasFirewall) =>
+    public void Cloned_member_does_not_take_the_name_of_an_original_that_stalls_and_restarts(bool hasFirewall) =>
         new PoolWorld().Run(async world =>
         {
             var (members, disks) = await StartAsync(world, 4);
@@ -105,7 +105,7 @@ public sealed class NewAddressTests
         });
 
     [Fact]
-    public void Original_that_returns_after_a_move_gets_its_name_only_when_the_successor_has_ended() =>
+    public void Returning_original_member_reclaims_its_name_only_after_its_replacement_stops() =>
         new PoolWorld().Run(static async world =>
         {
             var (members, disks) = await StartAsync(world, 4);

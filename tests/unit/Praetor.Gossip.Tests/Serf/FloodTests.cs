@@ -24,7 +24,7 @@ public sealed class FloodTests
     }
 
     [Fact]
-    public void Old_events_are_evicted_when_the_recent_events_reach_their_byte_limit()
+    public void Buffer_of_recent_events_rejects_events_at_its_byte_limit_until_old_events_expire()
     {
         const int EventBytes = 8 * 1024;
         var ring = new RecentRing<byte[]>(static it => it.Length);

@@ -75,7 +75,7 @@ public sealed class MemberClaimsTests
     }
 
     [Fact]
-    public void Claim_of_this_node_from_before_its_restart_is_refuted()
+    public void Node_refutes_its_own_alive_message_from_before_a_restart()
     {
         var bench = WithNodes(2);
         bench.Hear(new SwimMessage.Alive(1, "n1", At(1)) { Meta = [44], Versions = ProtocolVersions.Serf });

@@ -39,7 +39,7 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void A_plain_packet_is_rejected_where_incoming_is_verified_and_read_where_it_is_not()
+    public void Unencrypted_packet_is_rejected_only_if_incoming_verification_is_on()
     {
         var packet = Codec(new LayerOptions()).Seal([Message], withChecksum: false);
 

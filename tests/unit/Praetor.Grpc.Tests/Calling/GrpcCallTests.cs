@@ -129,7 +129,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
     }
 
     [Fact]
-    public async Task Call_to_a_stopped_server_is_reported_as_not_sent()
+    public async Task Call_to_a_stopped_server_fails_as_unavailable()
     {
         _address = _address with { Address = "127.0.0.1:1" };
         var end = Assert.IsType<SubscriptionEnd>(await FirstAsync("web"));

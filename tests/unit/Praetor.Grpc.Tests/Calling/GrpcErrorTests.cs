@@ -13,7 +13,7 @@ public sealed class GrpcErrorTests
     [InlineData(true, false, true)]
     [InlineData(false, true, true)]
     [InlineData(false, false, false)]
-    public void Overload_lets_a_write_be_resent_only_if_the_handler_has_reported_it(
+    public void Write_is_retried_after_ResourceExhausted_only_if_the_trailer_has_the_Overloaded_code(
         bool isRead,
         bool hasCode,
         bool isResent

@@ -14,7 +14,7 @@ public sealed class KeepaliveTests
     private static readonly byte[] EmptySettingsFrame = [0, 0, 0, 4, 0, 0, 0, 0, 0];
 
     [Fact]
-    public async Task Subscription_ends_when_the_server_does_not_respond_a_keepalive()
+    public async Task Subscription_ends_when_the_server_does_not_respond_to_a_keepalive()
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         using var listener = new TcpListener(IPAddress.Loopback, 0);

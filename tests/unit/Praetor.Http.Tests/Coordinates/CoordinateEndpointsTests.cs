@@ -32,7 +32,7 @@ public sealed class CoordinateEndpointsTests
     [InlineData("GET", "/v1/coordinate/nodes")]
     [InlineData("GET", "/v1/coordinate/node/n1")]
     [InlineData("PUT", "/v1/coordinate/update")]
-    public async Task Every_coordinate_route_rejects_when_coordinates_are_disabled(string method, string path)
+    public async Task Every_coordinate_route_returns_401_when_coordinates_are_disabled(string method, string path)
     {
         await using var agent = await ScriptedAgent.StartAsync("disable_coordinates = true", Unasked);
         using var request = new HttpRequestMessage(new HttpMethod(method), path);

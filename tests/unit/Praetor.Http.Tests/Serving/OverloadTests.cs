@@ -96,7 +96,7 @@ public sealed class OverloadTests
     [InlineData("?recurse", RpcErrorCode.Overloaded, 500)]
     [InlineData("?index=5", RpcErrorCode.Overloaded, 429)]
     [InlineData("?recurse", RpcErrorCode.RateLimited, 429)]
-    public async Task Overload_fails_a_lock_holder_with_500_but_an_operators_limit_keeps_its_status(
+    public async Task Lock_request_gets_500_on_overload_but_the_usual_status_for_a_configured_rate_limit(
         string query,
         RpcErrorCode code,
         int status
@@ -111,7 +111,7 @@ public sealed class OverloadTests
     }
 
     [Fact]
-    public async Task Full_account_rejects_a_blocking_query_closes_its_connection_and_serves_a_small_read()
+    public async Task Without_free_memory_a_blocking_query_gets_429_and_is_disconnected_but_a_small_read_succeeds()
     {
         var route = new Route("/v1/kv/", ["GET"], static it => it.RespondAsync(200));
         await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });

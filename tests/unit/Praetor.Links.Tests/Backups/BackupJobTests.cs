@@ -67,7 +67,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     }
 
     [Fact]
-    public void Rotation_triggers_one_backup()
+    public void Key_rotation_triggers_one_extra_backup()
     {
         _hashKeys = () => _world.Now < TimeSpan.FromMinutes(10) ? "old" : "new";
 
@@ -155,7 +155,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     [InlineData("/backups/", 0, 60)]
     [InlineData("/elsewhere/", 0, 0)]
     [InlineData("/backups/", 600, 0)]
-    public void Next_leader_waits_only_after_an_earlier_backup_in_the_same_place(
+    public void New_leader_delays_its_first_backup_only_if_the_same_location_has_a_recent_backup(
         string directory,
         int takenAtMinute,
         double first

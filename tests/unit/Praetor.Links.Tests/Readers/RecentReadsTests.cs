@@ -9,7 +9,7 @@ namespace Praetor.Links.Tests.Readers;
 public sealed class RecentReadsTests
 {
     [Fact]
-    public void Full_table_says_so_and_makes_room_for_new_reads()
+    public void Full_table_is_reported_as_incomplete_and_still_records_new_reads()
     {
         var clock = new ManualClock();
         var reads = new RecentReads(2048, clock);

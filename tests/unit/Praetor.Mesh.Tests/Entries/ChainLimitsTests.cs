@@ -16,7 +16,7 @@ public sealed class ChainLimitsTests
     );
 
     [Fact]
-    public void Leader_with_limits_sees_a_proposed_entry_under_every_spelling()
+    public void Validation_with_limits_matches_a_proposed_config_entry_regardless_of_case()
     {
         var stored = SetOf(
             AllHttp,
@@ -36,7 +36,7 @@ public sealed class ChainLimitsTests
     /// Bug: only the result of a merge counted, so 50 KB of entries took every server seconds at each write.
     /// </summary>
     [Fact]
-    public void Headers_that_a_merge_drops_count_for_the_size_of_a_chain()
+    public void Headers_dropped_when_splitters_merge_still_count_toward_the_chain_size()
     {
         var inner = Entry(
             "service-splitter",
@@ -87,7 +87,7 @@ public sealed class ChainLimitsTests
     /// s.
     /// </summary>
     [Fact]
-    public void Deletion_that_uncovers_a_costly_failover_is_rejected()
+    public void Deleting_a_splitter_needs_mesh_write_if_it_activates_an_oversized_failover()
     {
         var splitter = Entry("service-splitter", "a", "'Splits':[{'Weight':100,'Service':'b'}]");
         var stored = SetOf(
@@ -188,7 +188,7 @@ public sealed class ChainLimitsTests
     }
 
     [Fact]
-    public void Splitters_that_crash_Consul_are_rejected_beside_a_Consul_server_and_reported()
+    public void Splitters_that_crash_Consul_are_reported_and_are_rejected_in_a_mixed_cluster()
     {
         var inner = Entry("service-splitter", "b", "'Splits':[{'Weight':100,'RequestHeaders':{'Add':{'h':'1'}}}]");
         var outer = Entry(

@@ -30,7 +30,7 @@ public sealed class EntryChecksTests
 
     /// <summary>Bug: Praetor found a cycle, and dropped config entries that a Consul leader had acknowledged.</summary>
     [Fact]
-    public void Splitter_with_two_spellings_of_its_service_does_not_block_other_entries()
+    public void Splitter_whose_targets_differ_only_in_case_does_not_block_other_config_entries()
     {
         var intentions = Entry("service-intentions", "web", "'Sources':[{'Name':'db','Action':'allow'}]");
         var splitter = Entry(

@@ -52,7 +52,7 @@ public sealed class SamenessGroupTests
     [InlineData("'Members':[{}]", "Members[0]: must have exactly one of Partition and Peer")]
     [InlineData("'Members':[{'Partition':'other'}]", "Members[0]: the only Partition is \"default\", this cluster")]
     [InlineData("'Members':[{'Peer':'a'},{'Peer':'a'}]", "Members[1]: is listed more than once")]
-    public void Invalid_cluster_is_rejected(string fields, string fault) =>
+    public void Invalid_sameness_group_is_rejected(string fields, string fault) =>
         Assert.Equal(fault, Group("g", fields).As<SamenessGroup>().Fault());
 
     [Theory]
@@ -68,7 +68,7 @@ public sealed class SamenessGroupTests
     )]
     [InlineData("h", "'Members':[{'Peer':'north'}],'IncludeLocal':true", null)]
     [InlineData("G", "'Members':[{'Peer':'west'}],'DefaultForFailover':true", null)]
-    public void Group_is_checked_against_the_others(string name, string fields, string? fault) =>
+    public void Sameness_group_is_validated_against_existing_groups(string name, string fields, string? fault) =>
         Assert.Equal(
             fault,
             EntryChecks.ValidateWrite(
@@ -96,7 +96,7 @@ public sealed class SamenessGroupTests
         "'Services':[{'Name':'db','Consumers':[{'SamenessGroup':'g'}]}]",
         "sameness group \"g\" does not exist"
     )]
-    public void Entry_needs_the_cluster_that_it_names(string kind, string name, string fields, string fault)
+    public void Referenced_sameness_group_must_exist(string kind, string name, string fields, string fault)
     {
         var (group, entry) = (Group("g", LocalEastWest), Entry(kind, name, fields));
 

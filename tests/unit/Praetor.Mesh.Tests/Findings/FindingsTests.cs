@@ -83,7 +83,7 @@ public sealed class FindingsTests
     [InlineData(ProxyStatus.Current, 6, "note")]
     [InlineData(ProxyStatus.Current, 4, null)]
     [InlineData(ProxyStatus.Disconnected, 6, null)]
-    public void Running_mesh_without_recent_calls_is_a_note(string state, int idleMinutes, string? severity)
+    public void Running_mesh_without_recent_calls_is_reported_as_a_note(string state, int idleMinutes, string? severity)
     {
         var now = DateTimeOffset.UnixEpoch.AddYears(60);
         var edge = new EdgeTraffic { Allowed = new() { Last = GoTime.From(now.AddMinutes(-idleMinutes)) } };
@@ -201,7 +201,7 @@ public sealed class FindingsTests
     [InlineData("builtin/lua", "envoy 1.36.2", true, false)]
     [InlineData("builtin/lua", "envoy 1.36.2", false, true)]
     [InlineData("builtin/ext-authz", "praetor 0.1.0", false, false)]
-    public void Extension_warns_only_if_a_built_in_proxy_may_reject_it(
+    public void Extension_causes_a_warning_only_if_a_built_in_proxy_may_reject_it(
         string name,
         string build,
         bool isComplete,

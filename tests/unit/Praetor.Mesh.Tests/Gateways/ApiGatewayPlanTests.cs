@@ -23,7 +23,7 @@ public sealed class ApiGatewayPlanTests
         "{'Services':[{'Name':'web','Filters':{'JWT':{'Providers':[{'Name':'p'}]}}}]}",
         "Accepted JWTProvidersNotFound"
     )]
-    public void Route_binds_only_if_all_its_services_and_providers_fit(string rule, string reasons)
+    public void Route_binds_only_if_all_its_services_and_JWT_providers_are_valid(string rule, string reasons)
     {
         var settled = Settle(AllHttp, Entry("service-defaults", "raw"), Gateway, Route(rule));
 
@@ -35,7 +35,7 @@ public sealed class ApiGatewayPlanTests
     }
 
     [Fact]
-    public void Gateway_without_the_provider_of_its_policy_takes_no_route()
+    public void Gateway_whose_JWT_provider_is_missing_binds_no_route()
     {
         var guarded = Entry(
             "api-gateway",

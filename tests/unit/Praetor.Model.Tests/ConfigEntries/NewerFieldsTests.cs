@@ -83,7 +83,7 @@ public sealed class NewerFieldsTests
         ""
     )]
     [InlineData("tcp-route", "'Services':[{'Name':'b','TLS':null,'Limits':{'MaxConnections':0}}]", "")]
-    public void Valid_entry_names_what_Consul_1_16_lacks(string kind, string fields, string newer)
+    public void Fields_that_Consul_1_16_lacks_are_accepted_and_detected(string kind, string fields, string newer)
     {
         var (entry, fault) = Read(kind, fields);
 

@@ -17,7 +17,7 @@ public sealed class EncodedRecordTests
 
     /// <summary>Bug: entries full of such maps took several times the quota that they were counted for.</summary>
     [Fact]
-    public void Map_of_short_texts_counts_for_its_decoded_size()
+    public void Heap_size_estimate_of_an_encoded_map_is_close_to_its_decoded_size()
     {
         var pairs = Enumerable
             .Range(10, 64)

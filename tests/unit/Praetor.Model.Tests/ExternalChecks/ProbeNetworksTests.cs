@@ -33,7 +33,7 @@ public sealed class ProbeNetworksTests
     [InlineData("10.0.0.1/32", "10.0.0.1", true)]
     [InlineData("fd00::/64", "fd00::1%3", false)]
     [InlineData("fd00::/64", "fd00::2", true)]
-    public void Address_needs_an_entry_that_is_narrow_enough(string entries, string address, bool isAllowed)
+    public void Address_is_allowed_only_by_a_specific_enough_CIDR(string entries, string address, bool isAllowed)
     {
         var networks = new ProbeNetworks(
             [.. entries.Split(',').Select(static it => IPNetwork.Parse(it))],

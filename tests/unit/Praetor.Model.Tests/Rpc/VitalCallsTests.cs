@@ -13,7 +13,7 @@ public sealed class VitalCallsTests
     [InlineData("patroni/", "session", 10, RequestKind.SmallRead, RequestKind.LockQuery)]
     [InlineData("config/", "", 10, RequestKind.Read, RequestKind.BlockingQuery)]
     [InlineData("vault/", "session", 100_000, RequestKind.Read, RequestKind.BlockingQuery)]
-    public void Small_list_with_a_locked_key_is_vital(
+    public void Small_KV_list_with_a_locked_key_is_classified_as_vital(
         string prefix,
         string session,
         int length,

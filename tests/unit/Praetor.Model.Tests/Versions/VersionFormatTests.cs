@@ -19,7 +19,7 @@ public sealed class VersionFormatTests
     [InlineData("0 held here", 0, true, 70)]
     [InlineData("2 auto 31 later-word", 2, false, 31)]
     [InlineData("-1 auto 0", int.MaxValue, false, 0)]
-    public void Record_has_the_version_the_hold_and_the_last_lowering(
+    public void Version_record_is_parsed_into_version_hold_flag_and_downgrade_index(
         string value,
         int version,
         bool isHeld,
@@ -34,6 +34,6 @@ public sealed class VersionFormatTests
     [InlineData(0, true, "0 held here")]
     [InlineData(1, true, "1 held 31")]
     [InlineData(2, false, "2 auto 31")]
-    public void Only_a_lowering_changes_the_stored_index(int version, bool isHeld, string value) =>
+    public void Stored_downgrade_index_changes_only_when_the_version_drops(int version, bool isHeld, string value) =>
         Assert.Equal(value, new VersionRecord(1, IsHeld: false, LoweredAt: 31).ChangeTo(version, isHeld).Entry?.Value);
 }

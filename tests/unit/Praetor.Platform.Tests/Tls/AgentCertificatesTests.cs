@@ -30,7 +30,7 @@ public sealed class AgentCertificatesTests : IDisposable
     }
 
     [Fact]
-    public void Changed_files_are_loaded_when_they_stay_the_same_for_a_round()
+    public void Changed_files_are_loaded_once_they_are_stable_for_two_polls()
     {
         var before = _certificates.Current;
         _certificates.CheckFiles();

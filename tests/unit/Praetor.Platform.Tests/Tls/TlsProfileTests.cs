@@ -28,7 +28,7 @@ public sealed class TlsProfileTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Mesh_CA_authenticates_a_client_but_never_as_a_server(bool isOfMesh)
+    public async Task Client_certificate_from_the_mesh_CA_is_accepted_and_marked_as_a_mesh_certificate(bool isOfMesh)
     {
         using var mesh = TestCA.Root("CN=mesh");
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);

@@ -23,7 +23,7 @@ public sealed class ListeningPortTests : IAsyncDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Only_a_successor_with_the_same_ID_shares_an_address(bool isUnixSocket)
+    public void Only_a_new_process_with_the_same_proxy_ID_can_share_a_listen_address(bool isUnixSocket)
     {
         EndPoint address = isUnixSocket ? new UnixDomainSocketEndPoint(Path.Combine(_directory, "s")) : ReservePort();
 

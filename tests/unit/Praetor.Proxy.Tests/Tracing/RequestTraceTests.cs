@@ -75,7 +75,7 @@ public sealed class RequestTraceTests : IDisposable
     [Theory]
     [InlineData(Sampled, Sampled)]
     [InlineData("", "traceparent: 00-[0-9a-f]{32}-[0-9a-f]{16}-00")]
-    public async Task Request_that_is_not_sampled_keeps_its_parent_or_gets_the_decision(string sent, string expected)
+    public async Task Unsampled_request_propagates_a_traceparent_but_records_no_span(string sent, string expected)
     {
         _sampling = ActivitySamplingResult.PropagationData;
 
@@ -147,7 +147,7 @@ public sealed class RequestTraceTests : IDisposable
     }
 
     [Fact]
-    public async Task Without_tracing_the_headers_pass_unchanged_and_a_tracer_gets_advice()
+    public async Task Without_tracing_the_trace_headers_pass_unchanged_and_Envoy_tracer_settings_are_logged()
     {
         await using var proxy = await TestProxy.StartAsync(new ProxyConfig("escape-hatch-tracing"));
 

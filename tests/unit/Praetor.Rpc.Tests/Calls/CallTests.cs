@@ -170,7 +170,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
-    public async Task Rejected_query_has_the_text_of_a_rate_limit_unless_it_may_watch_a_lock(
+    public async Task Overload_error_has_the_rate_limit_text_unless_the_query_may_be_watching_a_lock(
         bool isConsistent,
         bool hasText
     )
@@ -191,7 +191,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     /// <summary>Bug: the lookup waited behind costly anonymous requests, and the token kept working meanwhile.</summary>
     [Fact]
-    public void Lookup_of_a_deleted_token_waits_for_no_seat()
+    public void Token_lookup_bypasses_the_concurrency_limit_even_for_an_anonymous_client()
     {
         var client = _queue.GetClient("anonymous", IPAddress.Loopback);
 
@@ -287,7 +287,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [Theory]
     [InlineData(10_000)]
     [InlineData(1_000_000)]
-    public async Task Request_that_finds_no_memory_gets_a_rate_limit_error(int length)
+    public async Task Large_request_gets_a_rate_limit_error_when_the_memory_budget_is_used_up(int length)
     {
         using var others = Admission.NewClaim();
         Assert.True(others.TryResize(BudgetBytes));
@@ -391,7 +391,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [Theory]
     [InlineData(0x80)]
     [InlineData(0xc0)]
-    public async Task Records_of_one_byte_are_charged_with_their_decoded_size(byte record)
+    public async Task Unauthorized_request_with_many_tiny_records_is_denied(byte record)
     {
         var message = new ArrayBufferWriter<byte>();
         var writer = new MsgPackWriter(message);

@@ -123,7 +123,7 @@ public sealed class ServerConnectionsTests
     [InlineData(ServerConnections.BacklogMin, 0, 2)]
     [InlineData(ServerConnections.BacklogMin - 1, 0, 1)]
     [InlineData(ServerConnections.BacklogMin, 1, 1)]
-    public async Task Confirmation_of_views_gets_its_own_connection_only_behind_a_backlog_of_reads(
+    public async Task ServiceVersions_call_gets_its_own_connection_only_if_many_reads_are_pending(
         int reads,
         ulong index,
         int expectedConnections

@@ -23,7 +23,7 @@ public sealed class ServerPortTests : IServerLink
 {
     /// <summary>Anyone can open such a connection, without a certificate, and must not be able to keep it.</summary>
     [Fact]
-    public async Task Connection_with_first_byte_7_is_closed_when_it_is_idle_after_its_handshake()
+    public async Task Insecure_TLS_RPC_connection_is_closed_when_it_is_idle_after_its_handshake()
     {
         using var certificate = SelfSigned();
         var accepted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

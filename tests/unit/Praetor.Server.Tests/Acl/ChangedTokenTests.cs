@@ -133,7 +133,7 @@ public sealed class ChangedTokenTests : IAsyncLifetime
     /// Bug: after each login or other write of a token, the tokens of all waiting requests were looked up again.
     /// </summary>
     [Fact]
-    public async Task Cached_permissions_outlast_the_write_of_another_token_but_not_of_their_own()
+    public async Task Cached_permissions_are_invalidated_by_a_write_to_their_own_token_but_not_to_another_token()
     {
         var write = new AclTokenSetRequest { Token = Management, AclToken = AclToken.Empty };
         Assert.True((await _server.Tokens.ResolveAsync(_token.SecretID, default)).TryGet(out var before, out _));
@@ -152,7 +152,7 @@ public sealed class ChangedTokenTests : IAsyncLifetime
     /// the secret.
     /// </summary>
     [Fact]
-    public async Task Reason_why_a_query_returned_does_not_name_a_secret()
+    public async Task Wake_up_reason_of_a_blocking_query_does_not_contain_the_token_secret()
     {
         var store = new StateStore();
         using var watch = new WatchSet();

@@ -121,7 +121,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Unnamed_queries_need_no_permission_until_their_session_exceeds_a_size_limit()
+    public async Task Unnamed_prepared_queries_need_no_permission_up_to_a_size_limit_per_session()
     {
         var session = await _server.CallAsync(
             SessionMethods.Apply,
@@ -316,7 +316,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Permission_for_another_spelling_of_a_name_does_not_apply_to_the_stored_record()
+    public async Task Permission_for_a_name_in_different_case_does_not_apply_to_the_stored_record()
     {
         var token = await TokenAsync(
             """
@@ -407,7 +407,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 
     /// <summary>Bug: the check was listed among those of the service.</summary>
     [Fact]
-    public async Task Check_of_a_node_needs_the_permission_to_the_service_that_it_names()
+    public async Task Node_check_that_sets_ServiceName_needs_permission_for_that_service()
     {
         var request = Hidden with { Token = await TokenAsync("""node "hidden" { policy = "write" }""") };
         var check = new HealthCheck { CheckID = "x", ServiceName = "db" };
@@ -422,7 +422,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     [Theory]
     [InlineData(double.NaN)]
     [InlineData(double.NegativeInfinity)]
-    public async Task Number_that_JSON_cannot_represent_is_rejected_and_breaks_no_response_if_Consul_has_stored_it(
+    public async Task NaN_and_infinity_are_rejected_in_requests_and_written_as_null_in_JSON_if_already_stored(
         double number
     )
     {
@@ -472,7 +472,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 
     /// <summary>Bug: rights were checked against a state that did not have the registration yet.</summary>
     [Fact]
-    public async Task Token_cannot_change_the_instance_of_another_service_while_that_is_registered()
+    public async Task Transaction_that_races_with_a_registration_cannot_change_an_instance_of_another_service()
     {
         var web = await TokenAsync("""service "web" { policy = "write" }""");
         for (var i = 0; i < 20; i++)

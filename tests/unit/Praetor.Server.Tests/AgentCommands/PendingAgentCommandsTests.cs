@@ -16,7 +16,7 @@ public sealed class PendingAgentCommandsTests
     }
 
     [Fact]
-    public async Task Command_is_taken_once_and_finished_only_by_its_own_node()
+    public async Task Command_is_delivered_once_and_only_its_target_node_can_complete_it()
     {
         var command = new AgentCommand { ID = "1", Node = "a" };
         var result = _pending.TryAdd(command, "caller");

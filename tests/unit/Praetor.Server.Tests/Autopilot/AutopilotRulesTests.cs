@@ -49,7 +49,7 @@ public sealed class AutopilotRulesTests
     [Theory]
     [InlineData(435, true)]
     [InlineData(1201, false)]
-    public void Follower_of_the_only_voter_may_wait_for_a_regular_heartbeat(int contact, bool expected)
+    public void Follower_of_a_single_voter_stays_healthy_between_regular_heartbeats(int contact, bool expected)
     {
         var progress = new RaftProgress(GoDuration.FromMilliseconds(contact), 2, 100);
         var health = AutopilotRules.Health(Input(3, voters: 1, change: it => it[Id(2)] = progress), before: null);
@@ -58,7 +58,7 @@ public sealed class AutopilotRulesTests
     }
 
     [Fact]
-    public void A_server_that_does_not_respond_is_not_healthy_and_keeps_what_was_known()
+    public void Unresponsive_server_is_unhealthy_and_keeps_its_last_known_progress()
     {
         var before = AutopilotRules.Health(Input(3), before: null);
         var now = AutopilotRules.Health(Input(3, seconds: 2, change: static it => it.Remove(Id(3))), before);
@@ -72,7 +72,7 @@ public sealed class AutopilotRulesTests
     [Theory]
     [InlineData(50, 1)]
     [InlineData(51, 0)]
-    public void A_new_server_votes_only_when_it_has_the_entry_that_lowered_the_version(ulong floor, int promoted)
+    public void New_server_is_promoted_only_after_it_has_replicated_the_version_downgrade(ulong floor, int promoted)
     {
         var input = Input(3, seconds: 0, voters: 2, last: 50) with { ReplayFloor = floor };
 
@@ -140,7 +140,7 @@ public sealed class AutopilotRulesTests
     /// write any more.
     /// </summary>
     [Fact]
-    public void No_server_is_removed_while_another_one_cannot_confirm_it()
+    public void Dead_server_is_not_removed_while_a_lagging_voter_could_not_commit_the_removal()
     {
         // The second one answers, and has stored nothing for long: its disk is full.
         var input = Input(3, failed: [3], change: static it => it[Id(2)] = it[Id(2)] with { LastIndex = 1 }) with

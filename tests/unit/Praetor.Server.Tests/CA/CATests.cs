@@ -65,7 +65,7 @@ public sealed class CATests
     [Theory]
     [InlineData("vault", "RootPKIPath")]
     [InlineData("consul", "your own root certificate")]
-    public void Requested_rotation_names_the_remedy_if_the_root_comes_from_elsewhere(string provider, string advice)
+    public void Rotation_of_an_externally_supplied_root_is_rejected_with_advice(string provider, string advice)
     {
         var stored = Config(("PrivateKey", "key"), ("RootCert", "root")) with { Provider = provider };
 
@@ -105,7 +105,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Root_for_another_key_is_rejected_and_changes_nothing()
+    public async Task Root_certificate_that_does_not_match_the_private_key_is_rejected()
     {
         await using var server = await StartAsync(Config());
         var old = await ActiveAsync(server);
@@ -134,7 +134,7 @@ public sealed class CATests
     }
 
     [Fact]
-    public async Task Leaf_certificates_above_the_rate_are_rejected_with_the_text_that_agents_know()
+    public async Task Signing_above_the_rate_limit_gets_the_error_text_of_Consul()
     {
         await using var server = await StartAsync(Config(("CSRMaxPerSecond", 0.001)));
 

@@ -33,7 +33,7 @@ public sealed class SigningFuzzTests
 
     [Fact]
     [FuzzTarget(typeof(X509Issuer))]
-    public void Broken_signing_request_is_rejected_or_gives_names_that_can_be_written()
+    public void Malformed_CSR_is_rejected_or_yields_names_that_can_be_encoded()
     {
         var (rules, key) = (new LeafRules("a.consul", "dc1", "consul"), Issuer.NewKey("ec", 256));
         var seen = new HashSet<string>(StringComparer.Ordinal);

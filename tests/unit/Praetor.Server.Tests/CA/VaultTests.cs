@@ -92,7 +92,7 @@ public sealed class VaultTests
         });
 
     [Fact]
-    public void Lost_intermediate_is_replaced_and_a_lost_root_is_left_to_the_operator() =>
+    public void Lost_intermediate_is_replaced_automatically_but_a_lost_root_needs_a_forced_rotation() =>
         Run(async server =>
         {
             var root = await ChangeAsync(server, Vault(Token));
@@ -112,7 +112,7 @@ public sealed class VaultTests
         });
 
     [Fact]
-    public void Leaf_certificate_with_other_names_than_the_checked_ones_is_not_handed_out() =>
+    public void Leaf_certificate_is_rejected_if_Vault_signs_names_other_than_the_validated_names() =>
         Run(async server =>
         {
             var root = await ChangeAsync(server, Vault(Token));
@@ -156,7 +156,7 @@ public sealed class VaultTests
     [InlineData("kubernetes")]
     [InlineData("gcp")]
     [InlineData("aws")]
-    public void Credential_of_the_machine_is_not_used_for_a_configuration_from_the_API(string type) =>
+    public void Vault_config_set_through_the_API_cannot_use_the_credentials_of_the_host(string type) =>
         Run(async server =>
         {
             var rejected = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Method(type, ("role", "r")))));
@@ -170,7 +170,7 @@ public sealed class VaultTests
         "azure",
         """auth/azure/login {"jwt":"of-azure","resource_group_name":"g","role":"r","subscription_id":"s","vm_name":"vm","vmss_name":""}"""
     )]
-    public void Identity_of_the_machine_logs_in_where_the_files_of_the_server_say_so(string type, string login)
+    public void Vault_login_uses_the_cloud_identity_if_the_server_config_file_allows_it(string type, string login)
     {
         var vault = Vault(Method(type, ("role", "r"), ("resource", "https://vault")));
         Run(

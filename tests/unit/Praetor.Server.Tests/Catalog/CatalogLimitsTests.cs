@@ -67,7 +67,7 @@ public sealed class CatalogLimitsTests
     [Theory]
     [InlineData(10, false)]
     [InlineData(500, true)]
-    public void Instances_of_a_terminating_gateway_count_with_their_addresses(int count, bool isRejected)
+    public void Size_limit_counts_the_virtual_IPs_of_each_terminating_gateway_instance(int count, bool isRejected)
     {
         var entry = new TerminatingGateway
         {

@@ -20,7 +20,7 @@ public sealed class CatalogPermissionsTests
         Assert.Equal(isReadable, PermissionsOf(policy).CanRead(new NodeService { Service = "web", PeerName = "east" }));
 
     [Fact]
-    public void List_from_which_nothing_is_removed_keeps_its_identity()
+    public void ACL_filter_returns_the_same_list_object_if_it_removes_nothing()
     {
         Node[] nodes = [new() { Name = "a" }];
 

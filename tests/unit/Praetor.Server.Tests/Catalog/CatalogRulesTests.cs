@@ -67,7 +67,7 @@ public sealed class CatalogRulesTests
     )]
     [InlineData("""{"Connect":{"Native":true}}""", "must be set for a Connect native service")]
     [InlineData("""{"Connect":{"SidecarService":{"ID":"side"}}}""", "A SidecarService cannot specify an ID")]
-    public void Rules_of_every_service_kind_apply_before_the_proposal(string json, string error)
+    public void Register_and_Txn_both_validate_the_rules_of_each_service_kind(string json, string error)
     {
         var service = GoJson.Decode<NodeService>(Encoding.UTF8.GetBytes(json)) with { Service = "web" };
         var request = new RegisterRequest

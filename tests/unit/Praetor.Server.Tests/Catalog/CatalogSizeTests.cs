@@ -119,7 +119,7 @@ public sealed class CatalogSizeTests
     }
 
     [Fact]
-    public async Task Copies_of_service_tags_in_checks_are_limited()
+    public async Task Size_limit_counts_the_service_tags_once_for_each_check()
     {
         await using var server = await RunningServer.StartAsync();
         var request = OnNode with { Service = Web with { Tags = [new string('t', 450_000)] } };
@@ -134,7 +134,7 @@ public sealed class CatalogSizeTests
     }
 
     [Fact]
-    public async Task Copies_of_the_node_name_in_checks_are_limited()
+    public async Task Size_limit_counts_the_node_name_once_for_each_check()
     {
         await using var server = await RunningServer.StartAsync();
         var node = new string('n', 1000);
@@ -151,7 +151,7 @@ public sealed class CatalogSizeTests
 
     /// <summary>Bug: fifty sessions of 30 KB took 500 MB, for the keys of their checks.</summary>
     [Fact]
-    public async Task Copies_of_the_node_name_in_sessions_are_limited()
+    public async Task Long_node_name_lowers_the_number_of_checks_that_a_session_may_have()
     {
         await using var server = await RunningServer.StartAsync();
         var session = new Session { Node = new string('n', 960), NodeChecks = [.. Enumerable.Repeat("c", 32)] };

@@ -34,7 +34,7 @@ public sealed class LargeNodeTests
     }
 
     [Fact]
-    public void One_node_check_of_each_kind_is_enough_to_decide_the_health()
+    public void Health_evaluation_keeps_only_one_node_check_of_each_severity()
     {
         HealthCheck[] failing =
         [

@@ -75,7 +75,7 @@ public sealed class NewerCatalogFieldsTests
     }
 
     [Fact]
-    public async Task Stored_fields_are_obstacles_to_a_downgrade()
+    public async Task Downgrade_report_lists_stored_fields_that_Consul_lacks()
     {
         await using var server = await RunningServer.StartAsync();
         await server.CallAsync(CatalogMethods.Register, OnNode);

@@ -12,7 +12,7 @@ public sealed class ReadableCatalogTests
     ]);
 
     [Fact]
-    public void Service_that_is_down_ranks_above_one_that_is_degraded_and_a_failed_agent_is_the_cause()
+    public void Summary_lists_critical_services_first_and_names_the_check_that_causes_each_failure()
     {
         var summary = Shop.Summarize(new() { Services = 3, Nodes = 1 });
 

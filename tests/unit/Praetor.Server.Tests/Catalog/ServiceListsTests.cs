@@ -77,7 +77,7 @@ public sealed class ServiceListsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Changed_node_renews_a_filtered_list_but_not_the_whole_list()
+    public async Task Node_change_refreshes_the_cached_filtered_list_but_not_the_unfiltered_list()
     {
         var all = new DCSpecificRequest { Token = Management };
         var inRack = all with { NodeMetaFilters = Rack("r1") };

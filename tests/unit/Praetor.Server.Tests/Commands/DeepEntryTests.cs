@@ -34,7 +34,7 @@ public sealed class DeepEntryTests
     /// The only record that contains itself; its codec has larger stack frames than that of free configuration.
     /// </summary>
     [Fact]
-    public void Sidecars_within_sidecars_fit_the_stack() =>
+    public void Deeply_nested_sidecar_definitions_do_not_overflow_the_stack() =>
         OnSmallStack(static () =>
         {
             var connect = Enumerable
@@ -65,7 +65,7 @@ public sealed class DeepEntryTests
         });
 
     [Fact]
-    public void Requests_on_the_server_port_keep_their_lower_limit()
+    public void RPC_requests_nested_deeper_than_64_levels_are_rejected()
     {
         AssertRejected(CatalogMethods.Register, WireRecords.Encode(Registration(65)));
         AssertRejected(ConfigEntryMethods.Apply, WireRecords.Encode(Entry("mesh", 65)));

@@ -20,7 +20,7 @@ public sealed class MeshRecordTests
     private static readonly string[] Logs = ["raft-log.jsonl", "raft-log-whole.jsonl", "raft-log-secondary.jsonl"];
 
     [Fact]
-    public void Entries_of_every_kind_have_no_unknown_field()
+    public void Config_entries_captured_from_Consul_have_no_unknown_fields()
     {
         var store = new StateStore();
         var restore = store.BeginRestore();

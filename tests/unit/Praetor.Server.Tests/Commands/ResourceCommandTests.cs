@@ -112,7 +112,7 @@ public sealed class ResourceCommandTests
     }
 
     [Fact]
-    public void Snapshot_records_that_seem_to_be_one_resource_are_all_kept()
+    public void Snapshot_keeps_resources_whose_IDs_differ_only_in_the_group_version()
     {
         byte[][] records = [Resource(Id(), "7", "a"), Resource(Id(groupVersion: "v2"), "8", "b")];
         Restore(_store, records);

@@ -75,7 +75,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Full_state_accepts_overwrites_and_deletions_that_free_space()
+    public async Task At_the_quota_overwrites_succeed_and_a_deletion_makes_room_for_a_new_key()
     {
         await FillAsync("a", _token);
 
@@ -106,7 +106,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sessions_locks_tokens_and_check_results_use_the_reserve()
+    public async Task Sessions_locks_tokens_and_check_results_are_still_written_at_the_quota()
     {
         var check = new HealthCheck { CheckID = "c", Status = HealthStatus.Passing };
         Assert.Null(await RegisterAsync(OnNode with { Check = check }));
@@ -137,7 +137,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Deletion_whose_condition_fails_gets_its_usual_response()
+    public async Task Above_the_quota_a_failed_CAS_delete_returns_false_instead_of_a_quota_error()
     {
         await OverfillAsync();
 
@@ -213,7 +213,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Theory]
     [InlineData("acl")]
     [InlineData("operator")]
-    public async Task Last_part_of_the_reserve_is_for_revocations_by_operators(string resource)
+    public async Task Only_operators_may_use_the_last_quota_reserve_to_revoke_access(string resource)
     {
         const string Intentions = "service \"bank\" {\npolicy = \"read\"\nintentions = \"write\"\n}\n";
         var ofOwner = await TokenWithAsync(Intentions);
@@ -258,7 +258,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     /// <summary>Many such transactions at once would each be credited with the same deletion.</summary>
     [Fact]
-    public async Task Deletion_does_not_pay_for_a_new_key_in_the_same_transaction()
+    public async Task At_the_quota_a_transaction_cannot_add_a_key_by_deleting_another_key()
     {
         await FillAsync("a", _token);
 
@@ -270,7 +270,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     /// <summary>A concurrent write could make the condition hold.</summary>
     [Fact]
-    public async Task Write_whose_condition_fails_needs_room_too()
+    public async Task Above_the_quota_a_transaction_gets_a_quota_error_even_if_its_condition_would_fail()
     {
         await OverfillAsync();
 
@@ -302,7 +302,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Theory]
     [InlineData("a2", "a-d1")]
     [InlineData("a1", "a-d2")]
-    public async Task Full_state_rejects_a_rename_but_accepts_a_deletion(string name, string destination)
+    public async Task Above_the_quota_a_rename_is_rejected_but_a_deletion_succeeds(string name, string destination)
     {
         Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
         await OverfillAsync();
@@ -327,7 +327,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     /// <summary>Bug: each write could add eight bytes, without end.</summary>
     [Fact]
-    public async Task Full_state_rejects_growth_by_one_byte()
+    public async Task Above_the_quota_a_value_cannot_grow_by_even_one_byte()
     {
         await OverfillAsync();
         var longer = EntryOf("a0") with { Value = new byte[RecordBytes + 1] };
@@ -361,7 +361,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     /// <summary>Bug: the leader wrote all coordinates in its own name, so they had no quota.</summary>
     [Fact]
-    public async Task Full_state_takes_no_coordinate_in_a_new_segment()
+    public async Task Above_the_quota_a_coordinate_for_a_new_segment_is_rejected()
     {
         var request = new CoordinateUpdateRequest
         {

@@ -70,7 +70,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
-    public async Task A_write_that_changes_nothing_moves_no_index_even_with_a_wrong_condition()
+    public async Task Unchanged_config_entry_keeps_its_index_and_succeeds_even_with_a_wrong_CAS_index()
     {
         await using var server = await RunningServer.StartAsync();
         var write = Write("""{"Kind":"service-defaults","Name":"web","Protocol":"http"}""");
@@ -105,7 +105,7 @@ public sealed class ConfigEntryHandlersTests
     [InlineData("")]
     [InlineData(ConfigEntryOp.Delete)]
     [InlineData(ConfigEntryOp.UpsertWithStatusCas)]
-    public async Task A_write_with_another_operation_is_an_upsert(string op)
+    public async Task Apply_treats_an_unexpected_operation_as_an_upsert(string op)
     {
         await using var server = await RunningServer.StartAsync();
         var write = At(Write("""{"Kind":"service-defaults","Name":"web"}""", op), 7);
@@ -128,7 +128,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
-    public async Task Deletion_under_another_spelling_is_checked_against_other_entries()
+    public async Task Deletion_is_validated_against_dependent_config_entries_even_if_the_name_differs_in_case()
     {
         await using var server = await RunningServer.StartAsync();
         await server.WriteAsync("service-defaults", "web", "'Protocol':'http'");
@@ -174,7 +174,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
-    public async Task Limits_that_are_not_set_are_omitted_of_an_upstream()
+    public async Task Unset_limits_are_omitted_from_the_resolved_upstream_config()
     {
         await using var server = await RunningServer.StartAsync();
         var write = Write(
@@ -210,7 +210,7 @@ public sealed class ConfigEntryHandlersTests
     [Theory]
     [InlineData("bound-api-gateway", "Permission denied: only writeable by controller")]
     [InlineData("nope", "invalid config entry kind: nope")]
-    public async Task A_kind_that_cannot_be_written_is_named(string kind, string rejection)
+    public async Task Unknown_or_controller_only_kind_is_rejected(string kind, string rejection)
     {
         await using var server = await RunningServer.StartAsync();
         var request = new ConfigEntryRequest(new ConfigEntry(kind, EncodedRecord.Empty), ConfigEntryOp.Upsert);

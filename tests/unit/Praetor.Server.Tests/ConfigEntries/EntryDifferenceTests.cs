@@ -47,7 +47,7 @@ public sealed class EntryDifferenceTests
     /// Consul 1.16 servers in this datacenter would otherwise check the config entry as if its protocol were TCP.
     /// </summary>
     [Fact]
-    public void Proxy_defaults_of_an_older_primary_datacenter_are_logged_with_the_protocol_field()
+    public void Proxy_defaults_replicated_from_an_older_primary_get_their_Protocol_field_filled_in()
     {
         var config = EncodedRecord.Empty.With("protocol"u8, "http");
         var entry = new ConfigEntry(

@@ -105,7 +105,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     /// <summary>Bug: these two ways passed the count of records, and cost the leader seconds.</summary>
     [Fact]
-    public async Task Empty_records_are_also_counted_in_a_map_and_in_one_intention()
+    public async Task Record_count_limit_also_applies_to_map_values_and_intention_permissions()
     {
         var keys = Enumerable
             .Range(0, 0x7000)
@@ -201,7 +201,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     /// <summary>Bug: 450 KB of an entry became 2 GB in a list of intentions.</summary>
     [Fact]
-    public async Task Data_that_each_intention_source_repeats_is_limited_in_a_config_entry_and_in_a_reply()
+    public async Task Size_limit_counts_intention_metadata_once_for_each_source()
     {
         var meta = string.Join(',', Enumerable.Range(0, 64).Select(static n => $"'{n}':'{new string('v', 500)}'"));
         var sources = string.Join(
@@ -313,7 +313,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData("Service.ID == a", 0, 128)]
     [InlineData("Service.ID == a", 1024, 16)]
     [InlineData("Service.ID matches a", 0, 16)]
-    public async Task Filters_of_a_resolver_are_limited_together(string filter, int padding, int max)
+    public async Task Subset_filters_of_a_resolver_share_one_total_limit(string filter, int padding, int max)
     {
         Assert.Null(await WriteAsync(max, _web));
         Assert.StartsWith("The resolver would have", (await WriteAsync(max + 1, _web))?.Text, StringComparison.Ordinal);
@@ -380,7 +380,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [Theory]
     [InlineData("Terminating-Gateway")]
     [InlineData("Connect-Proxy")]
-    public async Task Every_service_kind_that_gets_the_defaults_of_a_destination_needs_permission_for_it(string kind)
+    public async Task Any_service_kind_with_a_proxy_destination_needs_permission_for_that_destination(string kind)
     {
         Assert.Null(await RegisterAsync(ProxyOf("web") with { Kind = kind }));
         Assert.Contains(
@@ -420,7 +420,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [Theory]
     [InlineData(Lua)]
     [InlineData("'upstream_config':{'defaults':{'ENVOY_CLUSTER_JSON':'{}'}}")]
-    public async Task Code_in_an_entry_needs_mesh_write(string fields)
+    public async Task Custom_Envoy_code_in_a_config_entry_needs_mesh_write(string fields)
     {
         var entry = Entry("service-defaults", "web", fields);
 
@@ -431,7 +431,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [Theory]
     [InlineData("envoy_public_listener_json")]
     [InlineData("Envoy_Local_Cluster_J\u017fON")]
-    public async Task Code_in_a_registration_needs_mesh_write_on_every_path(string key)
+    public async Task Envoy_escape_hatch_needs_mesh_write_in_both_Register_and_Txn(string key)
     {
         var config = new SortedList<string, object?> { [key] = "{}" };
         var proxy = ProxyOf("web");
@@ -479,7 +479,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Agent_may_register_the_code_that_it_has_merged_from_entries_and_no_other()
+    public async Task Service_token_may_register_an_Envoy_extension_only_if_it_comes_from_a_config_entry()
     {
         await _server.WriteAsync("service-defaults", "web", Lua, Root);
         var proxy = ProxyOf("web");
@@ -501,7 +501,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Fields_that_Consul_lacks_are_rejected_beside_its_servers()
+    public async Task Fields_that_Consul_lacks_are_rejected_while_the_cluster_has_a_Consul_server()
     {
         await _server.WriteAsync("service-defaults", "web", "'Protocol':'http'", _web);
         PermissionRule[] contains =

@@ -27,7 +27,7 @@ public sealed class OversizedChainTests
     [Theory]
     [InlineData(101, 1, "nests more than 100 splitters")]
     [InlineData(60, 2, "is larger than 8388608 bytes")]
-    public void Nested_splitters_are_rejected_before_the_proposal_and_stored_once_committed(
+    public void Oversized_nested_splitters_fail_leader_validation_but_are_applied_if_already_committed(
         int depth,
         int width,
         string error
@@ -50,7 +50,7 @@ public sealed class OversizedChainTests
     [Theory]
     [InlineData(1000, null)]
     [InlineData(12_000, "discovery chain \"web\" is larger than 8388608 bytes")]
-    public void Committed_router_is_stored_whether_or_not_the_leader_would_propose_it(int routes, string? error)
+    public void Committed_router_is_applied_even_if_leader_validation_would_reject_it(int routes, string? error)
     {
         Assert.Equal(error, Leader.Validate(Router(routes))?.Text);
         Assert.True(Apply(Router(routes)));

@@ -10,7 +10,7 @@ public sealed class FindingHandlersTests
     [InlineData("connect-proxy", "web", true)]
     [InlineData("connect-proxy", "payments", false)]
     [InlineData("api-gateway", "web", false)]
-    public void Reported_proxy_counts_only_for_its_registered_service(string kind, string service, bool counts)
+    public void Proxy_report_must_match_the_registered_kind_and_service(string kind, string service, bool counts)
     {
         var registered = new NodeService
         {

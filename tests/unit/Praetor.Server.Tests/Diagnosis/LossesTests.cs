@@ -61,7 +61,7 @@ public sealed class LossesTests
     [Theory]
     [InlineData(2, "2 of 3 servers remain: one more failure will cause an outage of dc1")]
     [InlineData(4, "4 of 5 servers remain: dc1 can survive 1 more failure")]
-    public void Lost_server_comes_with_the_failures_that_the_cluster_can_survive(int voters, string detail) =>
+    public void Lost_server_finding_states_the_remaining_failure_tolerance(int voters, string detail) =>
         Assert.Equal(
             detail,
             Assert
@@ -80,7 +80,7 @@ public sealed class LossesTests
     [InlineData("deregisters c1", "web", 0, "")]
     [InlineData("leaves s1", "consul", 0, "")]
     [InlineData("leaves c1", "secret", 0, "")]
-    public void Node_that_left_with_services_is_noted_for_three_days(
+    public void Node_that_left_with_registered_services_is_reported_for_three_days(
         string history,
         string service,
         int hours,

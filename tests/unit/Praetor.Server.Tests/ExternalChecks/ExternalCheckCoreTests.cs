@@ -104,7 +104,7 @@ public sealed class ExternalCheckCoreTests
     [InlineData(HealthStatus.Critical, true, false)]
     [InlineData(HealthStatus.Passing, false, false)]
     [InlineData(HealthStatus.Critical, false, false, 3600)]
-    public void Service_is_deregistered_only_after_real_failures_for_its_limit_and_at_least_a_minute(
+    public void Service_is_deregistered_only_after_its_probes_fail_for_the_configured_time_and_at_least_a_minute(
         string status,
         bool isDenied,
         bool isRemoved,

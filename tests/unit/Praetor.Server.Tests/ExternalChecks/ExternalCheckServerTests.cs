@@ -96,7 +96,7 @@ public sealed class ExternalCheckServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task New_networks_cancel_the_running_probe_and_apply_to_the_next_one()
+    public async Task Changing_the_allowed_networks_cancels_the_running_probe_and_applies_to_the_next_probe()
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         await AllowAsync("10.0.0.0/8");
@@ -134,7 +134,7 @@ public sealed class ExternalCheckServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Feature_and_Consuls_cluster_version_exclude_each_other()
+    public async Task External_checks_and_a_cluster_version_held_for_Consul_are_mutually_exclusive()
     {
         var hold = new VersionHoldRequest
         {

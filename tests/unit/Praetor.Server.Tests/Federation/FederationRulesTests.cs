@@ -32,7 +32,7 @@ public sealed class FederationRulesTests
     }
 
     [Fact]
-    public void Own_write_counts_as_current_even_if_the_primary_has_normalized_it_but_not_after_another_write()
+    public void State_that_the_primary_has_normalized_is_not_rewritten_unless_another_write_changed_it()
     {
         var written = States[0] with { UpdatedAt = Later };
         var changed = StateOf("dc1", Of("a") with { Checks = null });
@@ -83,7 +83,7 @@ public sealed class FederationRulesTests
     }
 
     [Fact]
-    public void New_secondary_reaches_only_the_primary_by_the_configured_gateways()
+    public void New_secondary_uses_the_configured_primary_gateways_only_to_reach_the_primary()
     {
         var locator = LocatorIn("dc2", []);
         locator.UsePrimaryGateways([new DnsEndPoint("given", 3)]);

@@ -62,7 +62,7 @@ public sealed class FederationStateTests
         });
 
     [Fact]
-    public void Requests_are_checked_and_nothing_is_written_while_a_server_is_too_old() =>
+    public void Write_is_rejected_if_it_is_invalid_or_a_server_is_too_old_for_federation_states() =>
         Run(async server =>
         {
             Assert.Equal(

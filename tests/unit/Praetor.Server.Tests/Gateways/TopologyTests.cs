@@ -86,7 +86,7 @@ public sealed class TopologyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Downstreams_are_the_callers_of_every_chain_that_leads_to_the_service_and_transparent_proxies()
+    public async Task Downstreams_include_clients_of_redirects_and_transparent_proxies_that_an_intention_allows()
     {
         var (caller, transparent) = (ProxyOf("caller"), ProxyOf("free"));
         await _server.AddAsync(
@@ -180,7 +180,7 @@ public sealed class TopologyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Query_for_a_kind_returns_when_its_last_instance_gets_another_kind()
+    public async Task Blocking_service_dump_by_kind_returns_when_the_last_instance_changes_its_kind()
     {
         await _server.AddAsync(Gateway);
         var request = new ServiceDumpRequest { ServiceKind = Gateway.Kind, UseServiceKind = true };

@@ -114,7 +114,7 @@ public sealed class KeyringEndpointTests
     [Theory]
     [InlineData(true, "dc2 (LAN) " + Second)]
     [InlineData(false, "dc2 (LAN) ")]
-    public async Task A_server_of_each_other_datacenter_changes_the_keys_there(bool isReachable, string shown)
+    public async Task Keyring_request_is_forwarded_to_each_remote_datacenter(bool isReachable, string shown)
     {
         var network = new SilentTransport(new IPEndPoint(IPAddress.Loopback, 8302));
         var wan = PoolOf("alpha.dc1", network, keys: null);

@@ -57,7 +57,7 @@ public sealed class JournalTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Values_are_kept_by_the_longest_prefix_and_a_write_without_effect_is_no_event()
+    public async Task Longest_matching_prefix_decides_whether_values_are_recorded_and_unchanged_writes_are_skipped()
     {
         await PutAsync("a=1", "a=1", "a=2", "vault/core=s", "vault/open/b=3");
         await _server.CallAsync(KvMethods.Apply, new() { Token = Root, Op = KvOp.DeleteTree });
@@ -111,7 +111,7 @@ public sealed class JournalTests : IAsyncLifetime
     [InlineData("""mesh = "read" """, false)]
     [InlineData("""mesh = "write" """, true)]
     [InlineData("""operator = "write" """, true)]
-    public async Task Old_proxy_defaults_need_the_permission_to_write_them(string rules, bool isShown)
+    public async Task Reading_past_values_of_proxy_defaults_needs_write_permission(string rules, bool isShown)
     {
         await _server.WriteAsync("proxy-defaults", "global", "'Config':{'key':'secret'}", Root);
         await _server.WriteAsync("proxy-defaults", "global", token: Root);
@@ -154,7 +154,7 @@ public sealed class JournalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Command_of_several_log_entries_has_its_author()
+    public async Task Write_that_spans_several_log_entries_records_its_author()
     {
         var token = await TokenAsync("""key "a" { policy = "write" }""");
         await _server.CallAsync(

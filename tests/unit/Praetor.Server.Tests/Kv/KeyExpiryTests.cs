@@ -33,7 +33,7 @@ public sealed class KeyExpiryTests
         });
 
     [Fact]
-    public void Lock_removes_the_ttl_and_the_end_of_a_session_keeps_a_later_one() =>
+    public void Acquiring_a_lock_clears_the_TTL_and_destroying_the_session_keeps_a_TTL_that_was_set_later() =>
         Run(async () =>
         {
             await _server.RegisterAsync("n", "web");
@@ -104,7 +104,7 @@ public sealed class KeyExpiryTests
 
     /// <summary>Some write is always on its way to the disk, so each batch contains a stale deletion.</summary>
     [Fact]
-    public void Late_renewals_keep_their_keys_and_do_not_starve_the_batch() =>
+    public void Last_moment_renewals_keep_their_keys_and_do_not_block_the_expiry_of_other_keys() =>
         Run(async () =>
         {
             await PutManyAsync("a", 500);
@@ -135,7 +135,7 @@ public sealed class KeyExpiryTests
         });
 
     [Fact]
-    public void Key_with_a_ttl_and_the_lowest_cluster_version_exclude_each_other() =>
+    public void Key_TTLs_and_a_cluster_version_held_for_Consul_are_mutually_exclusive() =>
         Run(async () =>
         {
             var hold = new VersionHoldRequest { IsHeld = true, Version = ClusterVersions.Consul };

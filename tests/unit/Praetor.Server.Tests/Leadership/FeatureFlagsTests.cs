@@ -56,7 +56,7 @@ public sealed class FeatureFlagsTests
     /// Bug: with access control on, the leader still wrote one such entry, and a server of Consul 1.7 stopped at it.
     /// </summary>
     [Fact]
-    public async Task Secret_of_the_servers_is_not_written_until_the_last_old_server_is_upgraded()
+    public async Task Server_management_token_is_not_written_until_the_last_old_server_is_upgraded()
     {
         const string Token = "11111111-2222-3333-4444-555555555555";
         var tags = RunningServer.Tags("dc1");

@@ -68,7 +68,7 @@ public sealed class LeaderTasksTests
     }
 
     [Fact]
-    public void Tasks_that_hang_do_not_delay_a_round_that_is_due_like_the_expiry_of_a_session()
+    public void Hanging_leader_tasks_do_not_delay_another_scheduled_task()
     {
         TimeSpan? due = TimeSpan.FromSeconds(2.25);
         _tasks.Add("upload", term => PauseAsync(100, term));

@@ -223,7 +223,7 @@ public sealed class JwtValidatorTests : IDisposable
     }
 
     [Fact]
-    public async Task While_the_provider_fails_one_login_a_minute_waits_for_it()
+    public async Task During_a_provider_outage_only_one_login_per_minute_waits_for_a_key_fetch()
     {
         var (validator, token) = (await FailingAsync(), _signer.Sign(Claims));
         var responded = new TaskCompletionSource();

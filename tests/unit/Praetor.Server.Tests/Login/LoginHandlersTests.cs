@@ -159,7 +159,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
         );
 
     [Fact]
-    public async Task An_oidc_login_says_that_it_needs_a_binding_rule_and_logs_whose_token_it_makes()
+    public async Task OIDC_login_is_denied_without_a_binding_rule_and_logs_the_subject_on_success()
     {
         const string Url = "https://idp.test";
         var nonce = "";

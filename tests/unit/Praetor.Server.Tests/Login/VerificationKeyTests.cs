@@ -35,7 +35,7 @@ public sealed class VerificationKeyTests
     [InlineData("ES256", false)]
     [InlineData("RSA-OAEP", false)]
     [InlineData("http://www.w3.org/2001/04/xmldsig-more#rsa-sha256", false)]
-    public void An_rsa_signature_verifies_only_under_its_own_name(string alg, bool isSigned)
+    public void RSA_signature_verifies_only_if_the_alg_header_matches(string alg, bool isSigned)
     {
         using var signer = new TokenSigner("RS256");
 

@@ -172,7 +172,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Leader_follows_no_plan_until_the_backups_are_resumed()
+    public async Task Leader_starts_no_backup_while_backups_are_paused()
     {
         Assert.Null(await SetPausedAsync(true));
         Assert.Null(await SetPlanAsync(PlanAt("production")));
@@ -219,7 +219,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
 
     /// <summary>Bug: any token that could write the KV entry could hide that the servers' backups failed.</summary>
     [Fact]
-    public async Task KV_entry_counts_as_a_backup_only_while_the_servers_have_no_plan()
+    public async Task Last_backup_time_is_read_from_the_KV_store_only_if_no_backup_plan_is_set()
     {
         var failing = PlanAt("file");
         await File.WriteAllTextAsync(failing.Location, "", TestContext.Current.CancellationToken);
@@ -232,7 +232,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Leader_writes_the_KV_entry_but_reports_its_own_record()
+    public async Task Leader_records_its_backup_in_the_KV_store_but_ignores_later_changes_to_that_entry()
     {
         await ClaimBackupAsync();
         var read = new KeyRequest { Token = Management, Key = GoodBackup.Key };
@@ -247,7 +247,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Configuration_takes_precedence()
+    public async Task Local_configuration_overrides_the_cluster_settings()
     {
         var local = PlanAt("local");
         var prefixes = new JournalPrefixes { Except = ["secret/"] };

@@ -63,7 +63,7 @@ public sealed class MachineTests : IAsyncLifetime
     [InlineData(Management, false)]
     [InlineData("anonymous", false)]
     [InlineData("", false)]
-    public async Task Other_token_is_denied_and_learns_no_name(string token, bool isServer) =>
+    public async Task Wrong_join_token_is_denied_without_revealing_that_a_name_is_taken(string token, bool isServer) =>
         Assert.StartsWith(
             "Permission denied",
             (await JoinAsync(token, "alpha", isServer)).Error?.Text,
@@ -151,7 +151,7 @@ public sealed class MachineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Name_in_a_templated_policy_or_in_rules_of_JSON_is_rejected()
+    public async Task Join_is_rejected_if_a_templated_policy_or_JSON_policy_already_uses_the_node_name()
     {
         var role = new AclRole
         {
@@ -182,7 +182,7 @@ public sealed class MachineTests : IAsyncLifetime
         );
 
     [Fact]
-    public async Task Token_admits_a_thousand_machines()
+    public async Task Client_join_token_is_limited_to_1000_joins()
     {
         foreach (var batch in Enumerable.Range(0, 1000).Chunk(50))
         {
@@ -203,7 +203,7 @@ public sealed class MachineTests : IAsyncLifetime
     /// Bug: a join token for servers handed out the CA's private key up to 1,000 times, and without a log line.
     /// </summary>
     [Fact]
-    public async Task Token_for_servers_admits_two_even_at_the_same_time_and_each_is_logged()
+    public async Task Server_join_token_admits_only_two_of_many_concurrent_joins_and_logs_both()
     {
         var results = await Task.WhenAll(Enumerable.Range(0, 10).Select(it => JoinAsync(ForServers, $"s{it}", true)));
 
@@ -218,7 +218,7 @@ public sealed class MachineTests : IAsyncLifetime
     [InlineData(true, null, 2)]
     [InlineData(false, null, 1000)]
     [InlineData(true, 4, 4)]
-    public void Stored_token_has_the_count_that_it_was_created_with(bool isServer, int? count, int expected) =>
+    public void Join_token_stores_its_maximum_number_of_joins(bool isServer, int? count, int expected) =>
         Assert.Equal(
             expected,
             MachineTokens.CountOf(MachineTokens.OfJoin(ForServers, isServer, default, count), isServer)

@@ -52,7 +52,7 @@ public sealed class TrafficSumsTests
     }
 
     [Fact]
-    public void Cancelled_request_uses_its_intention_but_is_not_a_success()
+    public void Cancelled_request_counts_as_allowed_but_not_toward_the_request_rate()
     {
         var edge = Assert.Single(SumsOf("", Received with { Outcome = CallCount.Cancelled }));
 
@@ -131,7 +131,7 @@ public sealed class TrafficSumsTests
     [InlineData("""service "web" { policy = "deny" }""")]
     [InlineData("""service "api" { policy = "deny", intentions = "read" }""")]
     [InlineData("""service "api" { policy = "read", intentions = "deny" }""")]
-    public void A_reader_needs_both_services_and_the_intentions_of_the_destination(string policy) =>
+    public void Reading_traffic_needs_read_permission_on_both_services_and_on_the_intentions(string policy) =>
         Assert.Empty(SumsOf(policy, Sent, Received));
 
     [Theory]

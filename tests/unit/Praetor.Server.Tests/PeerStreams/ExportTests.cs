@@ -39,7 +39,7 @@ public sealed class ExportTests
         });
 
     [Fact]
-    public void Change_that_a_peer_cannot_see_is_not_sent_and_maintenance_is_a_status() =>
+    public void Peer_gets_no_update_for_a_new_passing_check_but_sees_maintenance_mode() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.Server.RegisterAsync("n1", "web");
@@ -76,7 +76,7 @@ public sealed class ExportTests
         });
 
     [Fact]
-    public void Proxy_of_a_TCP_chain_names_its_targets_and_none_leads_to_the_servers() =>
+    public void Exported_TCP_chain_lists_the_SPIFFE_IDs_of_its_targets_and_cannot_redirect_to_the_consul_service() =>
         PlayedPeer.Run(
             static async peer =>
             {
@@ -111,7 +111,7 @@ public sealed class ExportTests
 
     /// <summary>An importer removes them with each list, which does not name them.</summary>
     [Fact]
-    public void Proxies_of_a_service_that_is_exported_only_for_the_mesh_are_sent_after_each_service_list() =>
+    public void Proxies_of_a_mesh_only_service_are_resent_after_each_exported_service_list() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.Server.AddAsync(Gateway);
@@ -132,7 +132,7 @@ public sealed class ExportTests
         });
 
     [Fact]
-    public void New_stream_empties_the_proxies_that_an_earlier_one_may_have_left() =>
+    public void New_stream_sends_an_empty_proxy_list_to_clear_stale_imports() =>
         PlayedPeer.Run(static async peer =>
         {
             await ExportAsync(peer, ("web", "b"));

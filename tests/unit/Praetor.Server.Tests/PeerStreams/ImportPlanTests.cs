@@ -89,7 +89,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Long_node_of_one_instance_is_not_repeated_for_the_others()
+    public void Large_node_data_of_one_instance_is_not_copied_to_other_instances()
     {
         var rewritten = ImportRules.Rewritten("b", [OnLongNode("web"), Instance("n1", "web", id: "other")]);
 
@@ -97,7 +97,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Growth_of_a_node_is_charged_for_the_instances_of_all_its_services()
+    public void Import_quota_counts_node_growth_once_for_each_instance_on_the_node()
     {
         Import("web", [.. Enumerable.Range(0, 20).Select(static it => Instance("n1", "web", id: $"web{it}"))]);
 
@@ -162,7 +162,7 @@ public sealed class ImportPlanTests
     }
 
     [Fact]
-    public void Peer_that_has_used_its_virtual_addresses_keeps_them_and_gets_no_more()
+    public void Peer_at_its_virtual_IP_limit_keeps_its_addresses_and_gets_no_new_ones()
     {
         using (var transaction = _store.Begin(1))
         {

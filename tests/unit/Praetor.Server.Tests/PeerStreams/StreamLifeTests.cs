@@ -97,7 +97,7 @@ public sealed class StreamLifeTests
         });
 
     [Fact]
-    public void Failing_dialer_reports_the_start_time_and_address_and_backs_off() =>
+    public void Failing_dialer_backs_off_and_reports_the_address_and_the_time_of_the_first_failure() =>
         PlayedPeer.Run(static async peer =>
         {
             peer.Rejection = static address => new(CallCode.Unavailable, $"dial tcp {address}: connection refused");

@@ -58,7 +58,7 @@ public sealed class UntrustedPeerTests
 
     /// <summary>Bug: a peer could store 256 MiB, however little memory the servers had.</summary>
     [Fact]
-    public void Imports_are_held_to_the_quota_of_the_state() =>
+    public void Import_is_rejected_when_the_state_quota_is_reached() =>
         PlayedPeer.Run(async peer =>
         {
             await peer.ConnectAsync();
@@ -179,7 +179,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Peer_may_repeat_the_roots_of_another_peer_but_add_none_to_its_trust_domain() =>
+    public void Peer_may_share_the_trust_domain_of_another_peer_only_if_it_adds_no_root_certificate() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -215,7 +215,7 @@ public sealed class UntrustedPeerTests
         });
 
     [Fact]
-    public void Response_that_would_need_an_oversized_acknowledgement_closes_the_stream_with_a_logged_reason() =>
+    public void Response_with_an_overlong_nonce_closes_the_stream_with_a_logged_reason() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.ConnectAsync();
@@ -241,7 +241,7 @@ public sealed class UntrustedPeerTests
     [InlineData(ResourceUrls.Names)]
     [InlineData(ResourceUrls.Roots)]
     [InlineData(ResourceUrls.Addresses)]
-    public void Longest_resource_of_empty_elements_is_rejected_before_it_takes_much_memory(string url)
+    public void Maximum_size_resource_full_of_empty_elements_is_rejected_with_bounded_allocation(string url)
     {
         var bytes = new byte[SizeLimits.Peers.MessageBytes];
         for (var at = 0; at < bytes.Length; at += 2)

@@ -57,7 +57,7 @@ public sealed class PeerLookupTests
     }
 
     [Fact]
-    public void Intention_that_denies_a_peer_wins_over_a_group_that_spells_the_peer_in_upper_case()
+    public void Deny_intention_for_a_peer_overrides_a_sameness_group_even_if_the_peer_name_differs_in_case()
     {
         var group = new SamenessGroup { Name = "all", Members = [new() { Peer = "B" }] };
         var between = new Intention { SourceName = "web", DestinationName = "db" };

@@ -44,7 +44,7 @@ public sealed class SecretExchangeTests : IPeerDialer
     }
 
     [Fact]
-    public void Many_silent_addresses_end_before_an_agent_gives_up_on_its_call()
+    public void Exchange_with_many_unresponsive_addresses_fails_within_a_minute()
     {
         string[] silent = [.. Enumerable.Repeat("silent", 100)];
 

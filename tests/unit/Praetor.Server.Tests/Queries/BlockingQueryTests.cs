@@ -32,7 +32,7 @@ public sealed class BlockingQueryTests
     }
 
     [Fact]
-    public async Task Blocking_query_without_a_change_returns_the_present_state_when_its_time_is_over()
+    public async Task Blocking_query_returns_the_current_state_when_it_times_out()
     {
         var log = new LogRecorder();
         await using var server = await RunningServer.StartAsync(log);
@@ -58,7 +58,7 @@ public sealed class BlockingQueryTests
     [Theory]
     [InlineData(true, 1, 1.1)]
     [InlineData(false, 60, 64)]
-    public void Query_with_an_index_from_before_a_rebuild_can_ask_to_return_after_one_second(
+    public void Query_with_a_future_index_returns_early_only_if_it_sets_ReturnIfIndexIsLower(
         bool returnIfIndexIsLower,
         double secondsMin,
         double secondsMax

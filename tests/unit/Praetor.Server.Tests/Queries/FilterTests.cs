@@ -121,7 +121,7 @@ public sealed class FilterTests
     [Theory]
     [InlineData("^(.*)-(.*)$", 4096)]
     [InlineData("a{1000}b{24}", 256)]
-    public void Larger_regular_expression_of_a_template_allows_only_shorter_names(string regexp, int lengthMax)
+    public void Name_length_limit_of_a_query_template_shrinks_as_its_regexp_grows(string regexp, int lengthMax)
     {
         var options = new QueryTemplateOptions { Type = QueryTemplateOptions.NamePrefixMatch, Regexp = regexp };
         Assert.True(QueryTemplate.TryRead(new PreparedQuery { Template = options }, out var template, out _));

@@ -23,7 +23,7 @@ public sealed class RepeatedContentTests
     [Theory]
     [InlineData("keys")]
     [InlineData("records")]
-    public async Task Transaction_reads_something_large_twice_but_not_many_times(string kind)
+    public async Task Transaction_that_reads_the_same_large_record_many_times_is_rejected(string kind)
     {
         await using var server = await RunningServer.StartAsync();
         await server.CallAsync(CatalogMethods.Register, OnNode);
@@ -45,7 +45,7 @@ public sealed class RepeatedContentTests
     [Theory]
     [InlineData(TxnVerb.Set)]
     [InlineData(TxnVerb.Get)]
-    public async Task Transaction_does_not_return_the_tags_of_a_service_with_one_check_many_times(string verb)
+    public async Task Transaction_that_returns_a_check_with_large_service_tags_many_times_is_rejected(string verb)
     {
         await using var server = await RunningServer.StartAsync();
         await server.CallAsync(CatalogMethods.Register, OnNode with { Service = Web });
@@ -69,7 +69,7 @@ public sealed class RepeatedContentTests
     [Theory]
     [InlineData(100)]
     [InlineData(1)]
-    public async Task Copies_of_the_settings_in_upstreams_are_limited(int services)
+    public async Task Total_size_of_the_resolved_upstream_settings_is_limited(int services)
     {
         await using var server = await RunningServer.StartAsync();
         var names = Enumerable

@@ -37,7 +37,7 @@ public sealed class RequestLimitTests
     }
 
     [Fact]
-    public async Task A_write_that_only_the_leader_can_do_is_rejected_with_a_text_that_says_so()
+    public async Task Rate_limited_write_on_the_leader_gets_the_leader_specific_error()
     {
         await using var server = await RunningServer.StartAsync();
         Assert.True(await server.CallAsync(KvMethods.Apply, Write));

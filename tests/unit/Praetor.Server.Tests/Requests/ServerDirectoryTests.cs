@@ -70,7 +70,7 @@ public sealed class ServerDirectoryTests
         });
 
     [Fact]
-    public void Failed_server_of_another_datacenter_is_offered_until_a_live_one_has_its_address() =>
+    public void Failed_remote_server_stays_listed_until_a_live_server_takes_over_its_address() =>
         new PoolWorld().Run(async pools =>
         {
             var own = pools.Start(3, options => AsServer(options, ConsulBuild));

@@ -45,7 +45,7 @@ public sealed class LockDelaysTests
     [Theory]
     [InlineData(70, true)]
     [InlineData(3600, false)]
-    public void Entry_that_is_applied_late_arms_a_delay_unless_it_is_long_past(int secondsLate, bool isDelayed)
+    public void Late_log_entry_starts_a_lock_delay_unless_the_entry_is_very_old(int secondsLate, bool isDelayed)
     {
         var delays = new LockDelays(_clock);
         delays.Arm("k", TimeSpan.FromSeconds(15), _clock.GetUtcNow().AddSeconds(-secondsLate));
@@ -67,7 +67,7 @@ public sealed class LockDelaysTests
 
     /// <summary>Bug: when long delays had all but filled the table, it was scanned for each short one.</summary>
     [Fact]
-    public void Past_delays_are_removed_in_few_scans()
+    public void Cleanup_of_expired_lock_delays_is_amortized()
     {
         var (delays, scans) = (new LockDelays(_clock), 0);
         for (var key = 0; key < 4000; key++)

@@ -35,7 +35,7 @@ public sealed class SnapshotHandlersTests
     }
 
     [Fact]
-    public async Task An_archive_of_Consul_is_restored_and_the_log_continues_behind_it()
+    public async Task Consul_snapshot_is_restored_and_later_writes_get_higher_indexes()
     {
         await using var server = await RunningServer.StartAsync();
         await PutAsync(server, "lost", "1");
@@ -84,7 +84,7 @@ public sealed class SnapshotHandlersTests
     }
 
     [Fact]
-    public async Task Restore_rejects_the_stale_option_and_an_unknown_datacenter()
+    public async Task Restore_rejects_the_stale_option_and_save_rejects_an_unknown_datacenter()
     {
         await using var server = await RunningServer.StartAsync();
         var stale = await server.Snapshots.RestoreAsync(Restore with { AllowStale = true }, Stream.Null, default);
@@ -95,7 +95,7 @@ public sealed class SnapshotHandlersTests
 
     /// <summary>Bug: the last server of three, restarted alone, saved an empty state and reported success.</summary>
     [Fact]
-    public async Task Server_that_has_applied_nothing_rejects_to_save_an_empty_state()
+    public async Task Save_is_rejected_on_a_server_that_has_applied_nothing()
     {
         await using var group = new ServerGroup();
         var server = await group.StartAsync(new GroupServerOptions("a", 8411));
@@ -113,7 +113,7 @@ public sealed class SnapshotHandlersTests
     /// becomes the leader and saves its own state, and the other one forwards its request again.
     /// </summary>
     [Fact]
-    public async Task Successor_of_a_hanging_leader_responds_to_a_save_and_is_not_sent_a_restore()
+    public async Task Save_is_retried_at_the_new_leader_after_the_old_leader_hangs_but_a_restore_is_not()
     {
         await using var group = new ServerGroup();
         await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });

@@ -61,7 +61,7 @@ public sealed class ChangeStreamTests
         });
 
     [Fact]
-    public void Writes_to_other_keys_reset_an_absent_client_but_not_a_waiting_one() =>
+    public void History_overflow_from_unrelated_writes_resets_a_client_only_if_it_is_not_waiting() =>
         Run(async server =>
         {
             var request = await ContinueAsync(server, First);
@@ -123,7 +123,7 @@ public sealed class ChangeStreamTests
         });
 
     [Fact]
-    public void Change_above_the_limit_is_replaced_by_the_state() =>
+    public void Oversized_change_resets_the_stream() =>
         Run(async server =>
         {
             var request = await ContinueAsync(server, First);
@@ -133,7 +133,7 @@ public sealed class ChangeStreamTests
         });
 
     [Fact]
-    public void Cursor_does_not_resume_another_subject_or_at_a_server_that_lags() =>
+    public void Cursor_is_reset_for_another_prefix_and_rejected_by_a_lagging_server() =>
         Run(async server =>
         {
             var request = await ContinueAsync(server, First);

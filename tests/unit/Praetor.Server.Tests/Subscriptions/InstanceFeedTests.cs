@@ -16,7 +16,7 @@ public sealed class InstanceFeedTests
     /// Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.
     /// </summary>
     [Fact]
-    public async Task Feed_drops_a_stalled_subscriber_by_the_size_of_the_missed_checks_and_keeps_a_current_subscriber()
+    public async Task Stalled_subscriber_is_dropped_when_its_missed_check_updates_exceed_the_size_limit()
     {
         var (stalled, current) = (Enter("web"), Enter("web"));
         var before = new CheckServiceNode { Service = Web, Checks = [.. Enumerable.Repeat(new HealthCheck(), 48_000)] };
@@ -30,7 +30,7 @@ public sealed class InstanceFeedTests
 
     /// <summary>Bug: changes were counted whatever their size, and for each feed alone.</summary>
     [Fact]
-    public async Task Replaced_records_of_all_feeds_count_toward_the_limit_but_an_idle_subscriber_is_kept()
+    public async Task Memory_limit_spans_all_feeds_and_drops_stalled_subscribers_but_not_idle_subscribers()
     {
         var (stalled, idle, current) = (Enter("db"), Enter("cache"), Enter("web"));
         _feeds.Changed(
@@ -126,7 +126,7 @@ public sealed class InstanceFeedTests
     /// Bug: its checks did not count, since they were replaced only later, under a name that had no feed.
     /// </summary>
     [Fact]
-    public async Task Removed_instance_is_charged_with_the_records_that_it_references()
+    public async Task Checks_of_a_removed_instance_count_toward_the_backlog_of_a_stalled_subscriber()
     {
         var (stalled, current) = (Enter("web"), Enter("web"));
         var before = new CheckServiceNode { Service = Web, Checks = [new() { Output = new string('x', 1 << 20) }] };

@@ -42,7 +42,7 @@ public sealed class SubscriptionTests
     }
 
     [Fact]
-    public async Task Proxy_belongs_to_the_service_whose_traffic_it_takes()
+    public async Task Connect_subscription_removes_a_proxy_when_its_destination_service_changes()
     {
         await using var server = await RunningServer.StartAsync();
         await using var events = Subscribe(server, "web", SubscriptionTopic.ServiceHealthConnect);
@@ -57,7 +57,7 @@ public sealed class SubscriptionTests
     }
 
     [Fact]
-    public async Task Subscriber_continues_where_it_was_while_another_one_follows_the_service()
+    public async Task Subscription_resumes_at_the_latest_index_without_a_snapshot_if_the_service_has_a_subscriber()
     {
         await using var server = await RunningServer.StartAsync();
         await using var other = Subscribe(server, "web");
@@ -115,7 +115,7 @@ public sealed class SubscriptionTests
 
     /// <summary>Bug: each subscriber kept the names of its list outside of any budget.</summary>
     [Fact]
-    public async Task Address_that_fills_the_memory_for_lists_does_not_lock_out_others()
+    public async Task Client_that_exhausts_the_memory_for_service_lists_does_not_block_other_clients()
     {
         await using var server = await RunningServer.StartAsync(RunningServer.Settings with { MemoryBytes = 64 << 20 });
         for (var i = 0; i < 100; i++)

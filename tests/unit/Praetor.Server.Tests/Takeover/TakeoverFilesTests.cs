@@ -54,7 +54,7 @@ public sealed class TakeoverFilesTests
     }
 
     [Fact]
-    public void Finished_takeover_leaves_only_the_directory_that_stops_Consul()
+    public void Finished_takeover_leaves_only_the_raft_db_marker_that_keeps_Consul_from_starting()
     {
         var disk = new SimDisk(new Random(1));
         Create(disk, "node-id", "raft/raft.db");

@@ -72,7 +72,7 @@ public sealed class TxnHandlersTests
     }
 
     [Fact]
-    public void Error_that_repeats_a_name_without_quotes_is_cut() =>
+    public void Long_transaction_error_is_truncated() =>
         Assert.Equal(
             16_384,
             new TxnError { What = new string('n', 100_000) }

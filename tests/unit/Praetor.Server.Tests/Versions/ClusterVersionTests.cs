@@ -37,7 +37,7 @@ public sealed class ClusterVersionTests
 
     /// <summary>Bug: a token had other permissions on a Praetor server than on a Consul server.</summary>
     [Fact]
-    public async Task Templated_policies_are_rejected_beside_a_Consul_server()
+    public async Task Templated_policies_are_rejected_while_the_cluster_has_a_Consul_server()
     {
         await using var server = await RunningServer.StartAsConsulAsync(
             RunningServer.Settings with
@@ -72,7 +72,7 @@ public sealed class ClusterVersionTests
 
     /// <summary>Bug: the leader added such a server, and kept sending it a snapshot that it could not load.</summary>
     [Fact]
-    public async Task Consul_without_system_metadata_conflicts_with_a_stored_version()
+    public async Task Consul_server_too_old_for_system_metadata_is_not_added_once_a_cluster_version_is_stored()
     {
         await using var group = new ServerGroup();
         var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
@@ -88,7 +88,7 @@ public sealed class ClusterVersionTests
     }
 
     [Fact]
-    public async Task Hold_needs_a_state_without_newer_features_and_lasts_until_its_release()
+    public async Task Version_hold_is_rejected_while_newer_features_are_in_use_and_blocks_them_until_released()
     {
         await using var server = await RunningServer.StartAsync();
         await server.CallAsync(CatalogMethods.Register, WithPorts);
@@ -117,7 +117,7 @@ public sealed class ClusterVersionTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Only_the_first_of_a_concurrent_write_and_hold_succeeds(bool isWriteFirst)
+    public void If_a_version_hold_races_with_a_write_of_a_newer_feature_only_the_first_succeeds(bool isWriteFirst)
     {
         var world = new SimWorld(1);
         world.Run(
@@ -140,7 +140,7 @@ public sealed class ClusterVersionTests
     }
 
     [Fact]
-    public async Task Restore_neither_exceeds_nor_releases_a_hold()
+    public async Task Version_hold_rejects_newer_snapshots_and_survives_a_restore()
     {
         await using var consul = await RunningServer.StartAsConsulAsync(RunningServer.Settings);
         await using var server = await RunningServer.StartAsync();

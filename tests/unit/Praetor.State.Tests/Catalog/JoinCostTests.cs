@@ -22,7 +22,7 @@ public sealed class JoinCostTests
     [Theory]
     [InlineData("")]
     [InlineData("web")]
-    public void Transaction_joins_an_instance_once(string owner)
+    public void Many_operations_on_one_instance_in_a_transaction_allocate_bounded_memory(string owner)
     {
         Register("web", Enumerable.Range(0, Checks).Select(it => Check($"c{it}", owner)));
         TxnOp[] operations =

@@ -45,7 +45,7 @@ public sealed class NodeTests
     [InlineData("i", "\u0130", "\u0130")]
     [InlineData("I", "i", "I")]
     [InlineData("\u212a", "k", "\u212a")]
-    public void Another_spelling_of_a_node_is_a_change_unless_it_differs_only_in_case(
+    public void Node_name_is_updated_only_if_the_new_spelling_differs_under_Unicode_case_folding(
         string first,
         string second,
         string stored

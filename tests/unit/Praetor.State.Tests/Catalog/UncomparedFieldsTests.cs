@@ -10,7 +10,7 @@ public sealed class UncomparedFieldsTests
     [Theory]
     [InlineData("0 auto here", 2)]
     [InlineData("1 auto 0", 3)]
-    public void Change_that_Consul_ignores_is_ignored_only_at_its_version(string version, ulong modifyIndex)
+    public void Fields_that_Consul_ignores_count_as_changes_only_above_version_0(string version, ulong modifyIndex)
     {
         var state = new StateStoreTesting();
         var service = new NodeService { ID = "web", Service = "web" };

@@ -165,7 +165,7 @@ public sealed class KvTests
     [InlineData("a/")]
     [InlineData("a/b/")]
     [InlineData("a/b/y")]
-    public void List_below_a_deleted_tree_moves_on_although_an_older_tombstone_is_there(string prefix)
+    public void Tree_deletion_advances_the_list_index_despite_an_older_tombstone(string prefix)
     {
         _state.Set("a/b/x");
         _state.Set("a/b/y");

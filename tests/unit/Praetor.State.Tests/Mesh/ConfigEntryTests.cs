@@ -40,7 +40,7 @@ public sealed class ConfigEntryTests
     }
 
     [Fact]
-    public void Newer_interface_of_intentions_does_not_remove_the_metadata_of_the_older()
+    public void Intention_upsert_by_name_is_rejected_if_another_source_has_LegacyMeta()
     {
         _state.Apply(it =>
             it.CreateIntention(
@@ -63,7 +63,7 @@ public sealed class ConfigEntryTests
     }
 
     [Fact]
-    public void Deleting_an_intention_by_name_takes_the_IDs_from_the_others()
+    public void Deleting_an_intention_by_name_clears_the_legacy_IDs_of_the_other_sources()
     {
         _state.Apply(it =>
             it.CreateIntention(

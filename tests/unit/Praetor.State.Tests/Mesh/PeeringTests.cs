@@ -17,7 +17,7 @@ public sealed class PeeringTests
     private readonly StateStoreTesting _state = new();
 
     [Fact]
-    public void Active_peering_keeps_its_ID_and_its_side_and_is_not_removed()
+    public void Active_peering_cannot_change_its_ID_or_dialing_mode_or_be_deleted_directly()
     {
         Assert.True(Set(Accepting).IsDone);
         Assert.Equal(
@@ -45,7 +45,7 @@ public sealed class PeeringTests
     }
 
     [Fact]
-    public void Write_without_state_and_remote_side_keeps_the_stored_ones()
+    public void Write_that_omits_State_and_Remote_keeps_their_stored_values()
     {
         var whole = new Peering(Accepting)
         {

@@ -64,7 +64,7 @@ public sealed class VirtualIPTests
     }
 
     [Fact]
-    public void Instances_of_a_gateway_that_lists_nothing_carry_no_address()
+    public void Gateway_instances_lose_their_virtual_IPs_when_the_gateway_has_no_linked_services()
     {
         SetGateway("out", "a");
         Register(

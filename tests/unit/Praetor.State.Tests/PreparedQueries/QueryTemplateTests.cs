@@ -62,7 +62,7 @@ public sealed class QueryTemplateTests
     [InlineData("v${1.5}", true)]
     [InlineData("v${1.5 +}", false)]
     [InlineData("v${1.5}${unknown}", false)]
-    public void Template_with_a_fraction_is_stored_unless_it_has_another_fault(string service, bool isStored)
+    public void Template_with_a_decimal_number_is_stored_unless_it_is_otherwise_invalid(string service, bool isStored)
     {
         var query = Query(service) with { Template = new() { Type = QueryTemplateOptions.NamePrefixMatch } };
 
@@ -149,7 +149,7 @@ public sealed class QueryTemplateTests
     [InlineData("nested", true)]
     [InlineData("names", true)]
     [InlineData("faults", false)]
-    public void A_costly_template_is_decided_cheaply_and_as_in_Consul(string shape, bool isStored)
+    public void Expensive_template_is_validated_as_in_Consul_with_bounded_allocation(string shape, bool isStored)
     {
         string[] tags = shape switch
         {

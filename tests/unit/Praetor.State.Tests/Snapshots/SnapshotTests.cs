@@ -166,7 +166,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void A_version_is_saved_as_it_was_while_writes_continue()
+    public void Snapshot_is_unaffected_by_writes_made_while_it_is_saved()
     {
         var store = Restore(Consul);
         var version = store.View();

@@ -97,7 +97,7 @@ public sealed class TxnTests
     }
 
     [Fact]
-    public void Catalog_verbs_read_and_write_what_they_name()
+    public void Transaction_reads_writes_and_deletes_catalog_records()
     {
         Assert.Equal("n", Assert.Single(Run(Node(TxnVerb.Get, "N")).Results!).Node!.Name);
         Assert.Equal(6UL, Assert.Single(Run(Node(TxnVerb.Cas, "n", 1)).Results!).Node!.ModifyIndex);
@@ -114,7 +114,7 @@ public sealed class TxnTests
     }
 
     [Fact]
-    public void A_transaction_on_a_snapshot_reads_and_rejects_to_write()
+    public void Read_only_transaction_rejects_write_verbs()
     {
         var now = _state.Now;
         Assert.Equal("1", ValueOf(Assert.Single(now.Txn([Kv(KvOp.Get, "a")]).Results!).KV!));

@@ -72,7 +72,7 @@ public sealed class LibraryTests
     [InlineData("\n")]
     [InlineData("")]
     [InlineData(" it's\n\n")]
-    public void String_is_the_same_after_YAML(string text) =>
+    public void String_survives_a_YAML_round_trip(string text) =>
         Assert.Equal(text, SampleLibrary.Render("{{sprig_list . 1 | toYAML | parseYAML | sprig_first}}", text));
 
     [Theory]
@@ -134,7 +134,7 @@ public sealed class LibraryTests
     [InlineData("""{{cancel | regexReplaceAll "a+b" ""}}""")]
     [InlineData("{{cancel | parseYAML}}")]
     [InlineData("{{cancel | sprig_list 1 2 | sprig_uniq}}")]
-    public void Long_function_ends_with_the_execution(string text)
+    public void Cancellation_stops_a_long_running_function(string text)
     {
         using var stop = new CancellationTokenSource();
         var functions = SampleLibrary

@@ -33,7 +33,7 @@ public sealed class AclLoginTests : IDisposable
         );
 
     [Fact]
-    public void Secondary_that_deletes_an_auth_method_replicates_the_global_tokens_of_the_same_name_again() =>
+    public void Global_token_is_replicated_again_after_a_secondary_deletes_its_own_auth_method_of_the_same_name() =>
         AclDatacenter.Run(
             async (primary, secondary) =>
             {

@@ -15,7 +15,7 @@ public sealed class AclObjectTests
     private const string Chosen = "aaaaaaaa-0000-4000-8000-000000000001";
 
     [Fact]
-    public void One_of_concurrent_creations_gets_a_name_accessor_or_secret() =>
+    public void Only_one_concurrent_create_with_the_same_name_accessor_or_secret_succeeds() =>
         AclDatacenter.Run(async servers =>
         {
             await OneSucceedsAsync(

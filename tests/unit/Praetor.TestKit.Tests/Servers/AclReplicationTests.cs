@@ -79,7 +79,7 @@ public sealed class AclReplicationTests
         );
 
     [Fact]
-    public void New_secondary_copies_policies_in_batches_with_management_last_and_roles_at_once() =>
+    public void New_secondary_replicates_roles_in_one_batch_and_policies_in_several_with_global_management_last() =>
         AclDatacenter.Run(
             async (primary, secondary) =>
             {

@@ -64,7 +64,7 @@ public sealed class CAFailoverTests
     /// The leader is cut off from Vault at its first request, at its second and so on, and then crashes.
     /// </summary>
     [Fact]
-    public void Leader_may_be_lost_at_each_request_of_a_rotation_in_Vault() =>
+    public void Vault_CA_rotation_survives_a_leader_crash_at_any_Vault_request() =>
         _world.Run(async () =>
         {
             var vault = new SimulatedVault(_world.Issuer, _world.Time);
@@ -98,7 +98,7 @@ public sealed class CAFailoverTests
         });
 
     [Fact]
-    public void Secondary_datacenter_renews_its_intermediate_after_half_its_life_and_reports_its_end() =>
+    public void Secondary_renews_its_intermediate_after_half_its_lifetime_and_reports_the_expiry_metric() =>
         _world.Run(async () =>
         {
             foreach (var slot in _world.Slots)

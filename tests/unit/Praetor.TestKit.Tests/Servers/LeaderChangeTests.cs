@@ -73,7 +73,7 @@ public sealed class LeaderChangeTests
     /// Bug: the follower waited for a successor that it could not learn of, while gossip found the leader alive.
     /// </summary>
     [Fact]
-    public void Forwarded_write_ends_when_the_leader_is_silent_on_the_server_port_alone() =>
+    public void Forwarded_write_fails_when_the_leader_hangs_on_RPC_but_is_alive_in_gossip() =>
         AclDatacenter.Run(
             async servers =>
             {

@@ -103,7 +103,7 @@ public sealed class ConfigurationFindingsTests : IDisposable
         );
 
     [Fact]
-    public async Task Vault_with_a_token_only_behaves_differently()
+    public async Task Vault_CA_with_a_token_is_reported_as_a_difference_and_not_as_breaking()
     {
         _consul.WithCA("vault", $$"""{{{VaultPaths}},"Token":"{{Secret}}"}""");
 

@@ -32,7 +32,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Another_nonce_acknowledges_nothing()
+    public void ACK_with_a_wrong_nonce_is_ignored()
     {
         _session.Offer(SetOf("db"), isPartial: false);
 
@@ -96,7 +96,7 @@ public sealed class DeltaSessionTests
 
     /// <summary>Bug: the correction was not sent before a further change.</summary>
     [Fact]
-    public void Change_that_happens_before_a_rejection_arrives_is_sent()
+    public void Update_made_while_a_response_is_pending_is_still_sent_after_a_NACK()
     {
         Settle(SetOf("db"));
         _session.Offer(SetOf("wrong"), isPartial: false);
@@ -109,7 +109,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void A_listener_of_a_rejected_response_is_removed_when_it_is_gone()
+    public void Removal_is_sent_for_a_deleted_listener_even_if_Envoy_had_rejected_its_response()
     {
         Settle(SetOf("db"));
         var more = SetOf("db");
@@ -123,7 +123,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void No_resource_is_removed_while_a_graph_node_has_no_value()
+    public void Partial_configuration_removes_no_resource()
     {
         Settle(SetOf("db"));
 
@@ -140,7 +140,7 @@ public sealed class DeltaSessionTests
     [InlineData('a', 65)]
     [InlineData('a', 1024)]
     [InlineData('中', 339)]
-    public void Proxy_can_always_name_its_clusters_in_one_request(char letter, int length)
+    public void Reconnect_request_that_lists_all_clusters_stays_within_the_size_limit(char letter, int length)
     {
         var (reconnect, number) = (new DeltaRequest(), 0);
         for (var round = 0; round < 5; round++)
@@ -168,7 +168,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Gateway_listener_is_removed_even_while_a_graph_node_has_no_value()
+    public void Partial_configuration_removes_a_listener_if_its_listener_set_is_complete()
     {
         Settle(SetOf("db"));
 
@@ -209,7 +209,7 @@ public sealed class DeltaSessionTests
     [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(true, true)]
-    public void Earlier_resources_are_not_kept(bool isAcknowledged, bool isWithdrawn)
+    public void Replaced_or_withdrawn_resources_can_be_garbage_collected(bool isAcknowledged, bool isWithdrawn)
     {
         var earlier = Send(isAcknowledged);
 

@@ -35,7 +35,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     [Theory]
     [InlineData(25, false)]
     [InlineData(35, true)]
-    public async Task Stream_ends_if_a_small_response_is_not_taken_in_time(int seconds, bool ends)
+    public async Task Stream_closes_if_the_proxy_does_not_read_a_small_response_in_time(int seconds, bool ends)
     {
         var (end, _) = await AfterAnHourAsync(new Gateway { Taking = TimeSpan.FromSeconds(seconds) });
 

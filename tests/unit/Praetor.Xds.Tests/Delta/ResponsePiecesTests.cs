@@ -11,7 +11,7 @@ public sealed class ResponsePiecesTests
     [InlineData(127)]
     [InlineData(128)]
     [InlineData(3 << 20)]
-    public void Pieces_decode_to_the_response_and_have_its_length(int length)
+    public void Concatenated_pieces_decode_to_the_original_response_and_match_its_size(int length)
     {
         var resource = new VersionedResource
         {
@@ -35,7 +35,7 @@ public sealed class ResponsePiecesTests
     }
 
     [Fact]
-    public void Response_has_no_field_that_the_pieces_lack() =>
+    public void Piecewise_encoder_covers_every_protobuf_field_of_the_response() =>
         Assert.Equal(
             [5, 3, 2],
             new[]

@@ -22,7 +22,7 @@ public sealed class SessionLimitTests : IDisposable
     }
 
     [Fact]
-    public void Server_accepts_its_share_of_the_streams_plus_a_tenth()
+    public void Server_accepts_ten_percent_more_than_its_even_share_of_the_xDS_streams()
     {
         _cluster = (20, 2);
         var sessions = Open(11);
@@ -33,7 +33,7 @@ public sealed class SessionLimitTests : IDisposable
     }
 
     [Fact]
-    public void Proxy_without_a_stream_displaces_the_older_stream_of_a_proxy_that_has_two()
+    public void Full_server_drains_a_duplicate_stream_to_admit_a_new_proxy()
     {
         _cluster = (20, 2);
         var sessions = Open(10);
@@ -70,7 +70,7 @@ public sealed class SessionLimitTests : IDisposable
         });
 
     [Fact]
-    public void Catalog_is_not_counted_without_a_stream() =>
+    public void Proxy_count_is_not_polled_while_no_stream_is_open() =>
         Run(async () =>
         {
             Open(1)[0].Dispose();

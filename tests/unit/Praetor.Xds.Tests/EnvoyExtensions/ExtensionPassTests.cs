@@ -38,7 +38,7 @@ public sealed class ExtensionPassTests
         );
 
     [Fact]
-    public void Outbound_authorization_reaches_upstreams_of_both_kinds_and_no_other_listener()
+    public void Outbound_ext_authz_applies_to_HTTP_and_TCP_upstreams_but_not_to_the_public_listener()
     {
         var proxy = With(Of("ext-authz", $"'ListenerType':'outbound','Config':{{{Grpc}}}"));
 
@@ -49,7 +49,7 @@ public sealed class ExtensionPassTests
     }
 
     [Fact]
-    public void Required_authorization_by_HTTP_rejects_a_service_without_HTTP()
+    public void Required_ext_authz_with_HttpService_is_rejected_for_a_TCP_service()
     {
         var proxy = new RenderedSidecar(
             "'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'HttpService':{'Target':{'Service':{'Name':'a'}}}}}}]"

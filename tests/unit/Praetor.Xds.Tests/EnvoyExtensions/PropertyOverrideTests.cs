@@ -104,7 +104,7 @@ public sealed class PropertyOverrideTests
     }
 
     [Fact]
-    public void A_patch_for_one_upstream_follows_its_splitter_but_not_to_another_upstream()
+    public void Patch_for_an_upstream_applies_to_its_split_targets_unless_they_are_upstreams_themselves()
     {
         var proxy = With(
             [Patch(Outbound + ",'Services':[{'Name':'a'}]", "/respect_dns_ttl", "true")],

@@ -29,7 +29,7 @@ public sealed class ApiProxyTests
     [InlineData(1, false)]
     [InlineData(20, true)]
     [InlineData(200, true)]
-    public void Splitter_that_is_too_large_for_its_matches_fails_only_its_own_rule(int count, bool fails)
+    public void Rule_whose_matches_and_splitter_are_too_large_fails_without_affecting_others(int count, bool fails)
     {
         var headers = string.Join(',', Enumerable.Range(0, 60).Select(it => $"'h{it}':'{new string('v', 8000)}'"));
         var matches = Enumerable.Range(0, count).Select(it => $"{{'Path':{{'Match':'exact','Value':'/{it}'}} }}");
@@ -154,7 +154,7 @@ public sealed class ApiProxyTests
     }
 
     [Fact]
-    public void Each_certificate_serves_its_names_with_the_versions_of_the_listener()
+    public void Each_certificate_gets_a_filter_chain_with_its_SNI_names_and_the_TLS_version_of_the_listener()
     {
         var gateway = Render(
             "'TLS':{'MinVersion':'TLSv1_3','Certificates':[{'Name':'x.org'},{'Name':'y.org'},{'Kind':'file-system-certificate','Name':'f'}]}",

@@ -22,7 +22,7 @@ public sealed class IngressProxyTests
     );
 
     [Fact]
-    public void Leaf_has_the_names_of_DNS_and_all_hosts()
+    public void Leaf_certificate_includes_the_ingress_DNS_wildcards_and_all_configured_hosts()
     {
         var chain = new RenderedGateway(Kind, new([AllHttp, Ingress])).Listeners[1].FilterChains[0];
 

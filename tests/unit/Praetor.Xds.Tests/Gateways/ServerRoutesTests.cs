@@ -11,7 +11,7 @@ namespace Praetor.Xds.Tests.Gateways;
 public sealed class ServerRoutesTests
 {
     [Fact]
-    public void Datacenter_that_only_a_federation_state_names_is_reached_without_a_call_to_it()
+    public void Datacenter_known_only_from_its_federation_state_gets_routes_without_a_remote_query()
     {
         var gateway = Render("1", denies: static key => key is MeshGatewaysQuery { Datacenter: "dc3" });
 

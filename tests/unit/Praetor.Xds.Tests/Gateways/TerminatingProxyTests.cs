@@ -29,7 +29,7 @@ public sealed class TerminatingProxyTests
     }
 
     [Fact]
-    public void Resolver_that_Envoy_would_reject_closes_its_service_and_keeps_no_old_intentions()
+    public void Service_is_removed_from_the_gateway_if_Envoy_would_reject_its_resolver()
     {
         var resolver = Entry<ServiceResolver>(
             ConfigEntryKinds.ServiceResolver,
@@ -43,7 +43,7 @@ public sealed class TerminatingProxyTests
     }
 
     [Fact]
-    public void Name_of_both_a_subset_and_a_service_has_one_chain()
+    public void Subset_and_service_with_the_same_SNI_get_only_one_filter_chain()
     {
         var resolver = Entry<ServiceResolver>(ConfigEntryKinds.ServiceResolver, "{'Name':'a','Subsets':{'v':{}}}");
 
@@ -66,7 +66,7 @@ public sealed class TerminatingProxyTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Link_can_keep_the_host_header(bool keepsHost)
+    public void DisableAutoHostRewrite_keeps_the_Host_header(bool keepsHost)
     {
         var link = Links("a")[0] with { DisableAutoHostRewrite = keepsHost };
 

@@ -33,7 +33,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Tokens_that_read_all_share_one_query_and_one_value()
+    public async Task Tokens_with_full_read_access_share_one_query_and_its_result()
     {
         using var one = Follow("one", Authorizer.ManageAll);
         using var two = Follow("two", Authorizer.ManageAll);
@@ -103,7 +103,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Shared_query_to_another_datacenter_for_global_tokens_uses_only_a_global_token()
+    public async Task Shared_cross_datacenter_query_never_falls_back_to_a_local_token()
     {
         var gateways = new MeshGatewaysQuery("dc2");
         var first = _graph.Follow(gateways, "first", PermissionsOf("global"), static () => { });
@@ -145,7 +145,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     [Theory]
     [InlineData("refused")]
     [InlineData("bug")]
-    public async Task A_derived_node_that_fails_keeps_its_value_and_says_why(string result)
+    public async Task Graph_node_that_fails_to_render_keeps_its_last_value_and_reports_the_error(string result)
     {
         using var lease = Follow("one", Authorizer.ManageAll);
         var (node, _) = await AskedAsync();
@@ -159,7 +159,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Clearing_the_kept_proxies_stops_only_their_queries()
+    public async Task Clearing_disconnected_proxies_does_not_stop_the_queries_of_connected_proxies()
     {
         var kept = new KeptProxies(TimeProvider.System);
         kept.Keep("p", Follow("disconnected", Authorizer.DenyAll));

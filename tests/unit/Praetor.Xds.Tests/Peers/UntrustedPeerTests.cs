@@ -107,7 +107,7 @@ public sealed class UntrustedPeerTests
     [InlineData("http", "http", "http/1.1")]
     [InlineData("http", "grpc", "h2 http/1.1")]
     [InlineData("", "http", "")]
-    public void Gateway_with_an_HTTP_protocol_offers_that_of_an_exported_service_by_ALPN(
+    public void HTTP_mesh_gateway_advertises_the_protocol_of_the_exported_service_by_ALPN(
         string own,
         string protocol,
         string offered
@@ -153,7 +153,7 @@ public sealed class UntrustedPeerTests
     }
 
     [Fact]
-    public void Peer_cannot_lead_callers_to_a_local_service()
+    public void Peer_cannot_redirect_traffic_to_a_local_service_with_a_forged_SNI()
     {
         const string Local = "a.default.dc1.internal.td.consul";
         var peers = Importing("10.0.0.9", new(Local, ["spiffe://td.consul/ns/default/dc/dc1/svc/a"], ""));
@@ -198,7 +198,7 @@ public sealed class UntrustedPeerTests
     }
 
     [Fact]
-    public void Gateway_passes_streams_only_to_names_of_other_servers()
+    public void Mesh_gateway_routes_peering_streams_only_for_peering_server_SNI_names()
     {
         DialedServer[] servers =
         [

@@ -12,7 +12,7 @@ public sealed class AgentQueriesTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Query_uses_the_permissions_of_a_token_only_if_no_other_token_shares_the_result(bool isShared)
+    public async Task Query_gets_the_authorizer_of_its_token_only_if_the_result_is_not_shared(bool isShared)
     {
         var result = await FetchAsync(new EchoQuery(""), isShared, hasAcls: false);
 
@@ -28,7 +28,7 @@ public sealed class AgentQueriesTests
     [InlineData(true, "", true)]
     [InlineData(true, "dc2", false)]
     [InlineData(false, "", false)]
-    public async Task Changed_token_serves_shared_queries_only_while_it_may_read_everything(
+    public async Task Token_may_run_shared_queries_only_while_it_has_full_read_access(
         bool readsAllHere,
         string datacenter,
         bool asks

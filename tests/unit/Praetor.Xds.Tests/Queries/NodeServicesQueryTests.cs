@@ -15,7 +15,7 @@ public sealed class NodeServicesQueryTests
     [InlineData(ServiceKinds.Typical)]
     [InlineData(ServiceKinds.ConnectProxy)]
     [InlineData(ServiceKinds.MeshGateway)]
-    public void Token_keeps_only_the_names_of_a_service_that_it_may_not_serve(string kind)
+    public void Service_that_the_token_may_not_write_is_cached_with_only_its_names(string kind)
     {
         var service = new NodeService
         {
@@ -35,7 +35,7 @@ public sealed class NodeServicesQueryTests
 
     /// <summary>Bug: the names of 500 instances with long IDs ended those streams too.</summary>
     [Fact]
-    public void Token_keeps_a_bounded_sum_of_names_and_all_of_its_own_services()
+    public void Cache_limits_the_size_of_unauthorized_services_but_keeps_all_authorized_services()
     {
         var own = new NodeService { ID = "web", Service = "web" };
         var others = Enumerable.Repeat(new NodeService { ID = new string('i', 1024), Service = "other" }, 500);

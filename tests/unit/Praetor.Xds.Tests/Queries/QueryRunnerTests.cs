@@ -73,7 +73,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     /// Bug: it waited beyond the index of an answer that the former token's subscription had filtered.
     /// </summary>
     [Fact]
-    public async Task Token_that_takes_a_query_over_begins_with_a_plain_read()
+    public async Task Shared_query_restarts_at_index_zero_when_it_switches_tokens()
     {
         var query = SharedQuery();
         query.Scope.QueryScopes?.Add(new Scope("other", Authorizer.ManageAll));

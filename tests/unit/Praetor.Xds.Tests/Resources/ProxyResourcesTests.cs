@@ -20,7 +20,7 @@ public sealed class ProxyResourcesTests
     private GivenNodes _watches = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
 
     [Fact]
-    public void Instances_of_one_service_leave_room_for_those_of_others()
+    public void Huge_endpoint_lists_of_one_upstream_service_do_not_displace_other_upstreams()
     {
         var proxy = SidecarOf(
             Enumerable
@@ -35,7 +35,7 @@ public sealed class ProxyResourcesTests
     }
 
     [Fact]
-    public void Overdue_sidecar_continues_without_late_instances_and_never_without_its_intentions()
+    public void After_the_deadline_a_sidecar_is_configured_without_pending_endpoints_but_still_waits_for_intentions()
     {
         var proxy = SidecarOf(["'DestinationName':'evil'"]);
         var overdue = proxy with { IsOverdue = true };
@@ -49,7 +49,7 @@ public sealed class ProxyResourcesTests
     }
 
     [Fact]
-    public void Overdue_terminating_gateway_closes_the_late_service_and_serves_the_others()
+    public void After_the_deadline_a_terminating_gateway_omits_the_pending_service_and_serves_the_others()
     {
         var gateway = new NodeService
         {
@@ -73,7 +73,7 @@ public sealed class ProxyResourcesTests
     }
 
     [Fact]
-    public void Overdue_ingress_gateway_keeps_the_port_of_a_late_service_open()
+    public void After_the_deadline_an_ingress_gateway_keeps_the_listener_of_a_pending_service()
     {
         var entry = RenderedSidecar.Json<IngressGateway>(
             "{'Name':'gw','Listeners':[{'Port':80,'Protocol':'tcp','Services':[{'Name':'good'}]}]}"

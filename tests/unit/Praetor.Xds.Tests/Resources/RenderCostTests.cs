@@ -36,7 +36,7 @@ public sealed class RenderCostTests
     }
 
     [Fact]
-    public void A_derived_node_that_has_become_costly_renders_its_readers_again() =>
+    public void Graph_node_counts_as_changed_when_its_size_grows_sharply() =>
         Assert.False(new NodeState { Bytes = 1000 }.IsSameAs(new NodeState { Bytes = 4000 }, new RootsQuery()));
 
     [Fact]
@@ -121,7 +121,7 @@ public sealed class RenderCostTests
     }
 
     [Fact]
-    public void Subsets_do_not_repeat_the_long_texts_of_an_instance()
+    public void Overlong_region_and_virtual_address_of_an_instance_are_dropped()
     {
         var text = new string('x', 2000);
         var service = Json<NodeService>(

@@ -44,7 +44,7 @@ public sealed class UnwrittenRulesTests
     [InlineData(0, 4096, null)]
     [InlineData(0, 100, 100ul)]
     [InlineData(8, 0, 8ul)]
-    public void Ring_is_neither_empty_nor_above_its_maximum(int min, int max, ulong? sent) =>
+    public void Minimum_ring_size_is_never_zero_or_above_the_maximum(int min, int max, ulong? sent) =>
         Assert.Equal(sent, WithRing(min, max).ClusterOf("a.").RingHashLbConfig.MinimumRingSize);
 
     [Fact]

@@ -8,7 +8,7 @@ public sealed class ApplicationProtocolTests
     [Theory]
     [InlineData("false", HttpProtocolOptions.UpstreamProtocolOptionsOneofCase.ExplicitHttpConfig)]
     [InlineData("true", HttpProtocolOptions.UpstreamProtocolOptionsOneofCase.UseDownstreamProtocolConfig)]
-    public void Application_is_called_in_the_protocol_of_each_request_if_the_proxy_asks_for_it(
+    public void Local_app_cluster_uses_the_downstream_protocol_if_configured(
         string setting,
         HttpProtocolOptions.UpstreamProtocolOptionsOneofCase expected
     )

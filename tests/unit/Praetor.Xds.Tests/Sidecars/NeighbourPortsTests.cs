@@ -50,7 +50,7 @@ public sealed class NeighbourPortsTests
     [InlineData(ServiceKinds.IngressGateway, 8080, false)]
     [InlineData(ServiceKinds.ApiGateway, 8080, false)]
     [InlineData(ServiceKinds.IngressGateway, 80, true)]
-    public void Beside_a_gateway_a_config_entry_exposes_only_the_applications_port(
+    public void On_a_node_with_a_gateway_a_config_entry_can_expose_only_the_application_port(
         string kind,
         int local,
         bool isExposed
@@ -90,11 +90,11 @@ public sealed class NeighbourPortsTests
     }
 
     [Fact]
-    public void Port_number_of_an_application_at_another_address_is_not_exempt() =>
+    public void Extension_cannot_call_the_application_port_on_localhost_if_the_application_runs_elsewhere() =>
         Assert.False(CallsTarget(StateOf(WithExtension("127.0.0.1:80", fields: "'LocalServiceAddress':'10.0.0.5'"))));
 
     [Fact]
-    public void Beside_a_gateway_an_extension_cannot_call_an_unknown_port() =>
+    public void On_a_node_with_a_gateway_an_extension_cannot_call_an_unknown_port() =>
         Assert.False(CallsTarget(StateOf(WithExtension("127.0.0.1:9191"), ServiceKinds.IngressGateway)));
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class NeighbourPortsTests
         Assert.True(CallsTarget(StateOf(WithExtension("127.0.0.1:5432") with { RegisteredProxy = null })));
 
     [Fact]
-    public void New_neighbour_changes_the_registration_of_a_proxy_with_extensions()
+    public void Proxy_with_extensions_counts_as_changed_when_another_proxy_registers_on_its_node()
     {
         var own = WithExtension("127.0.0.1:5432");
         var alone = RegistrationOf(own, ServiceKinds.Typical);
