@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Praetor.Renderer.Vault;
+using Praetor.TestKit.Fuzzing;
 using Xunit;
 
 namespace Praetor.Renderer.Tests;
@@ -40,6 +41,27 @@ public sealed class PemBundleTests
         Assert.False(PemBundle.Parse(Leaf + Certificate("b.test", isCA: false)).IsIssuedTo("a.test"));
         Assert.False(PemBundle.Parse(Leaf + PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])).IsIssuedTo("a.test"));
     }
+
+    [Fact]
+    [FuzzTarget(typeof(PemBundle))]
+    public void Parser_survives_damaged_PEM_files() =>
+        DecoderFuzz.RunTexts(
+            [
+                """
+                -----BEGIN CERTIFICATE-----
+                MIIBdzCCAR2gAwIBAgIUZMR561lO8PUxrhT22GsKs4dJXtYwCgYIKoZIzj0EAwIw
+                ETEPMA0GA1UEAwwGYS50ZXN0MB4XDTI3MDEwMTE5MDEwNVoXDTI3MDEzMTE5MDEw
+                NVowETEPMA0GA1UEAwwGYS50ZXN0MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+                /0c9fqvPGTisVxQDQNLop7QOGAE9/UJhKTX6sFHUuLOqr7/JCg2pHZR/Y2kdkzde
+                lXKgrFwJ4azuPEcltkiWf6NTMFEwHQYDVR0OBBYEFPuwrKj/yJN74EhqTU1KJWu1
+                0HKWMB8GA1UdIwQYMBaAFPuwrKj/yJN74EhqTU1KJWu10HKWMA8GA1UdEwEB/wQF
+                MAMBAf8wCgYIKoZIzj0EAwIDSAAwRQIhAJwOULhDLKsP9xudVAUDxycHTjkA8k+9
+                p2sVXWuLg1RPAiAA6ayH0NKQYm5qdstGmzHL9jp/IZHPWEwqrw3d1EKMnQ==
+                -----END CERTIFICATE-----
+                """,
+            ],
+            static text => PemBundle.Parse(text).Certificates.Count > 0
+        );
 
     private static string Certificate(string name, bool isCA)
     {
