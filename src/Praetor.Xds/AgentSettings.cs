@@ -12,6 +12,6 @@ internal sealed record AgentSettings(
     IReadOnlyList<(IPAddress Address, int Bits)> CheckSources
 )
 {
-    /// <summary>The agent's DNS domain and its alternative one, without dots at their ends.</summary>
+    /// <summary>The agent's DNS domain and alternative domain, without leading or trailing dots.</summary>
     public IReadOnlyList<string> Domains { get; init; } = [];
 }

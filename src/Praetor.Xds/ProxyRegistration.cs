@@ -16,7 +16,9 @@ internal sealed class ProxyRegistration(NodeService service)
 {
     public NodeService Service => service;
 
-    /// <summary>The service whose identity the proxy has: its destination, or a gateway's own.</summary>
+    /// <summary>
+    /// The service that the proxy acts as: a sidecar's destination service, or a gateway's own service.
+    /// </summary>
     public string Identity => GetIdentity(service);
 
     /// <summary>
@@ -25,7 +27,7 @@ internal sealed class ProxyRegistration(NodeService service)
     /// </summary>
     public string? Token { get; init; }
 
-    /// <summary>The paths of the checks that the agent sends through it.</summary>
+    /// <summary>The paths of the health checks that are exposed through this proxy.</summary>
     public IReadOnlyList<ExposePath> CheckPaths { get; init; } = [];
 
     /// <summary>The paths that must not be exposed; see <see cref="NeighbourPorts"/>.</summary>
@@ -54,8 +56,8 @@ internal sealed class ProxyRegistration(NodeService service)
 /// <summary>
 /// Finds the registration of the proxy that a stream names. The node has no value while the proxy is not registered.
 /// </summary>
-/// <param name="Id">The ID of its service.</param>
-/// <param name="Node">Its node in the catalog; empty for a proxy of this agent.</param>
+/// <param name="Id">The proxy's service ID.</param>
+/// <param name="Node">The proxy's catalog node. Empty for a proxy of this agent.</param>
 internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRegistration>
 {
     public override string Subject => $"the proxy {GoQuote.Quote(Id)}";

@@ -12,7 +12,7 @@ namespace Praetor.Xds;
 /// </summary>
 internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, TimeProvider time, ILogger logger)
 {
-    // The first notes are the rejections and the cause of a wait. The agent's own list has all.
+    // Only the first notes are reported, which explain rejections and waits. The agent's own proxy list has all notes.
     private const int NotesMax = 3;
 
     // The total rate for all agents. Traffic changes constantly, so each agent reports it less often in a large
@@ -37,7 +37,7 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
             proxies = version == seen ? proxies : Shortened(server.Proxies());
             seen = version;
 
-            // The list of members is built when it is first read, so it is read only after a change.
+            // Reading the member list builds it, so read it only if the proxies have changed.
             var agents = proxies == sent || proxies.Count == 0 ? 0 : agent.Pools.Lan.View.Members.Length;
             if (IsDue((sent, time.GetElapsedTime(sentAt)), proxies, agents))
             {

@@ -14,7 +14,7 @@ internal sealed partial class RenderLog(TimeProvider time, ILogger logger)
 
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
 
-    // Any client can open streams with ever new names.
+    // The rate is limited, because any client can open streams with new proxy names.
     private readonly RateLimitedLog _rate = new(time, TimeSpan.FromMinutes(1), burst: 60);
 
     // Guards the field below.

@@ -17,11 +17,11 @@ using Praetor.Xds.Queries;
 
 namespace Praetor.Xds;
 
-/// <summary>What an <see cref="XdsServer"/> needs from outside.</summary>
+/// <summary>The external dependencies of an <see cref="XdsServer"/>.</summary>
 public sealed record XdsSeams
 {
     /// <summary>
-    /// How many proxies and gateways the catalog has; null in a client agent, which serves only its own.
+    /// Counts the catalog's proxies and gateways. Null in a client agent, which serves only local proxies.
     /// </summary>
     public required Func<int>? CountProxies { get; init; }
 
@@ -101,7 +101,7 @@ public sealed class XdsServer
     /// <summary>Grows after each event that may change <see cref="Proxies"/>.</summary>
     internal long ProxiesVersion => Interlocked.Read(ref _statusChanges) + _agent.Local.View.Version;
 
-    /// <summary>Starts the loops; they run until stopping.</summary>
+    /// <summary>Starts the background loops, which run until the token is cancelled.</summary>
     public void Run(FairQueue queue, Background background, CancellationToken stopping)
     {
         // One write can wake thousands of these queries, so together they are one client of the fair queue.
@@ -225,8 +225,9 @@ public sealed class XdsServer
     }
 
     /// <summary>
-    /// Also forgets the proxies that have been deregistered. A gateway cannot work without a stream, so its time starts
-    /// with its registration. For example, the gateway may not have started after a reboot.
+    /// Returns when each local proxy was disconnected, and forgets deregistered proxies. A gateway cannot work without
+    /// a stream, so a gateway that has never connected counts as disconnected since it was first seen. For example, the
+    /// gateway may not have started after a reboot.
     /// </summary>
     private Dictionary<string, GoTime> DisconnectionTimes()
     {

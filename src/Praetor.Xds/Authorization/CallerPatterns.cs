@@ -33,8 +33,8 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     public bool HasPeers => peers.All.Count > 0;
 
     /// <summary>
-    /// If peers may connect and the listener would drop the header, keeps the header so that intentions can match it.
-    /// The routes then remove it.
+    /// Keeps the <c>x-forwarded-client-cert</c> header if peers may connect and the listener would drop it, so that
+    /// intentions can match the header. The routes remove the header afterwards.
     /// </summary>
     public static void KeepHeader(HttpConnectionManager manager, RouteConfiguration? routes, TrustedPeers callers)
     {
@@ -79,7 +79,8 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     public Principal ByCertificate(Intention intention) => Authenticated($"^{IdOf(intention)}$");
 
     /// <summary>
-    /// Matches connections from this cluster's mesh gateways. The header can be trusted only on these connections.
+    /// Matches connections from this cluster's mesh gateways. The <c>x-forwarded-client-cert</c> header can be trusted
+    /// only on these connections.
     /// </summary>
     public Principal MeshGateway() => Authenticated($"^spiffe://{_ownDomain}/gateway/mesh/dc/[^/]+$");
 
@@ -102,7 +103,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
                 Authenticated = new() { PrincipalName = new() { Prefix = $"spiffe://{domain}/" } },
             });
 
-    /// <summary>Matches the source in the first element of the header.</summary>
+    /// <summary>Matches the source in the first element of the <c>x-forwarded-client-cert</c> header.</summary>
     /// <param name="intention">The intention whose source is matched.</param>
     /// <param name="restricts">
     /// Whether a match restricts access. Consul's pattern misses a certificate with DNS names, which follow the URI,

@@ -16,8 +16,8 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>
-    /// The policies have their own size limit, and deny access when they reach it. A failure here would leave the old
-    /// policies in force.
+    /// Uses a high limit, because a failed rendering would leave the old RBAC policies in force. The policies have
+    /// their own size limit, and deny access when they reach it.
     /// </summary>
     public override long BytesMax => ProxyBytesMax;
 

@@ -18,8 +18,8 @@ using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 namespace Praetor.Xds.Authorization;
 
 /// <summary>
-/// The usable JWT providers as Envoy's messages, which are shared and never changed, and the clusters that fetch their
-/// keys.
+/// Holds the Envoy configuration of each usable JWT provider, and the clusters that fetch the providers' keys. The
+/// messages are shared and must not be changed.
 /// </summary>
 internal sealed record KnownProviders(IReadOnlyDictionary<string, Authn.JwtProvider> ByName, ResourceSet Clusters);
 
@@ -49,7 +49,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
                 .Distinct(StringComparer.Ordinal),
         ];
 
-    /// <summary>Those of the named providers that are usable, in the order of the names.</summary>
+    /// <summary>Returns the named providers in the given order, and skips unusable providers.</summary>
     public static List<(string Name, Authn.JwtProvider Provider)> Usable(
         RenderContext context,
         IReadOnlyList<string> names
@@ -223,7 +223,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
                 $"keys cannot be fetched with the discovery type {settings.DiscoveryType}"
             ),
 
-            // Envoy rejects a static cluster with a host name, and with it the clusters of every proxy.
+            // Envoy rejects a static cluster with a host name. Every proxy would then reject its cluster update.
             _ => Basics.ParseIP(uri.IdnHost) is null
                 ? Cluster.Types.DiscoveryType.StrictDns
                 : Cluster.Types.DiscoveryType.Static,

@@ -10,7 +10,7 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Authorization;
 
 /// <summary>
-/// Translates the intentions of one destination into Envoy's RBAC rules, once. Pure.
+/// Translates the intentions of one destination into Envoy's RBAC rules. Use each instance only once. Pure.
 /// </summary>
 /// <remarks>
 /// <list type="number">
@@ -33,15 +33,15 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
 
     private const string Allow = "allow";
 
-    // Each permission repeats those before it, and each source the entry's JWT requirement. Enough for 250 permissions
-    // of one source.
+    // The rules grow quickly: each permission repeats all earlier permissions, and each source repeats the config
+    // entry's JWT requirement. This limit is enough for 250 permissions of one source.
     private const long BytesMax = 2 * 1024 * 1024;
 
     private readonly RenderBudget _budget = new(BytesMax);
     private readonly bool _allowsByDefault = context.AgentSettings.AllowsByDefault;
 
     /// <param name="intentions">The intentions in order of precedence.</param>
-    /// <param name="callers">Recognizes their sources.</param>
+    /// <param name="callers">Creates the principals that match the sources of the intentions.</param>
     public RBAC Of(IReadOnlyList<Intention> intentions, CallerPatterns callers)
     {
         var rules = new RBAC { Action = _allowsByDefault ? RBAC.Types.Action.Deny : RBAC.Types.Action.Allow };
@@ -147,8 +147,8 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// Returns the principal whose traffic all differs from the default action, and the policy for individual requests.
-    /// Either may be null.
+    /// Translates one intention into exceptions to the default action. <c>Whole</c> matches clients whose entire
+    /// traffic is an exception, and <c>Partial</c> matches individual requests. Either may be null.
     /// </summary>
     private (Principal? Whole, Policy? Partial) Translate(Intention intention, Principal caller)
     {
@@ -172,11 +172,12 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                 exceptions.Count == 0 ? null : new Policy { Permissions = { exceptions }, Principals = { principal } };
             if (_allowsByDefault)
             {
-                // The rules deny. Apart from its permissions, the intention denies only requests that lack the JWT.
+                // The RBAC action is Deny. Apart from its permissions, the intention denies only requests that lack the
+                // JWT.
                 return (token is null ? null : All([caller, Not(token)]), perRequest);
             }
 
-            // The rules allow. An intention with permissions allows only the requests that they select.
+            // The RBAC action is Allow. An intention with permissions allows only the matching requests.
             if (hasPermissions)
             {
                 return (null, perRequest);

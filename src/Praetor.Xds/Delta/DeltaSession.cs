@@ -30,7 +30,7 @@ internal sealed class DeltaSession
     public IEnumerable<(ResourceType Type, string Reason)> Rejections =>
         ResourceTypes
             .All.Where(type => Find(type)?.Rejection is not null)
-            .Select(type => (type, Find(type)!.Rejection!)); // Just tested.
+            .Select(type => (type, Find(type)!.Rejection!)); // The Where clause excludes null.
 
     /// <summary>Processes a request from the proxy. A request for an unsupported type is ignored.</summary>
     public void Receive(DeltaRequest request)
@@ -49,7 +49,7 @@ internal sealed class DeltaSession
     /// <summary>Sets the resources that the proxy should have.</summary>
     /// <param name="resources">The proxy's complete configuration.</param>
     /// <param name="isPartial">
-    /// Whether some resources are missing because of an error, so that the proxy should keep those that it has.
+    /// Whether an error has left some resources out. If true, the proxy keeps its existing resources.
     /// </param>
     public void Offer(ResourceSet resources, bool isPartial)
     {
@@ -111,12 +111,16 @@ internal sealed class DeltaSession
     }
 
     /// <summary>
-    /// Outdated clusters stay while a node is missing or a route is rejected, which can last for ever. Meanwhile,
-    /// another service could keep adding clusters with new names.
+    /// Whether outdated clusters must be removed to keep the reconnect request small. They normally stay while the
+    /// configuration is partial or a route is rejected, which can last forever. Meanwhile, another service could keep
+    /// adding clusters with new names.
     /// </summary>
     private bool HasTooManyClusters() => Find(ResourceType.Cluster)?.ReconnectLength > ReconnectRequest.KeptLengthMax;
 
-    /// <summary>A listener or route that has not been replaced yet can still use an outdated cluster.</summary>
+    /// <summary>
+    /// Whether the proxy has been sent the current listeners and routes. Until then, an old listener or route can still
+    /// use an outdated cluster.
+    /// </summary>
     private bool HasCurrentListeners(ResourceSet resources) =>
         Find(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
         && Find(ResourceType.Route)?.IsBehind(resources[ResourceType.Route]) != true;

@@ -12,18 +12,19 @@ namespace Praetor.Xds.Delta;
 /// <see cref="ServedProxy"/> check the permissions and bring the resources up to date; 3. sends what the
 /// <see cref="DeltaSession"/> says is due; 4. publishes the status.
 /// </summary>
-/// <param name="server">What all streams share.</param>
+/// <param name="server">Provides the state that all streams share.</param>
 /// <param name="secret">The secret of the stream's ACL token.</param>
 internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 {
-    // The memory for the resource names of a stream that has not named its proxy yet. Envoy may send one request before
-    // it does.
+    // The memory limit for resource names before the proxy has identified itself. Envoy may send one request before it
+    // sends its node ID.
     private const int UnnamedBytesMax = 32 * 1024;
 
-    // The same after it has named its proxy. The largest configuration needs about a third of this.
+    // The memory limit for resource names after the proxy has identified itself. The largest configuration needs about
+    // a third of this limit.
     private const int NameBytesMax = 64 * 1024 * 1024;
 
-    // A proxy usually has its configuration within milliseconds. One that waits longer is logged.
+    // A proxy usually has its configuration within milliseconds. A longer wait is logged.
     private static readonly TimeSpan QuietWaitMax = TimeSpan.FromSeconds(3);
 
     private readonly Channel<bool> _wakes = Channel.CreateBounded<bool>(
@@ -92,7 +93,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             server.Remove(this);
             ended.Cancel();
 
-            // The library must not be reading when the call ends. The result no longer matters.
+            // Wait for the pending read, because it must not outlive the gRPC call. Its result is ignored.
             await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -206,7 +207,8 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 await proxy.CheckPermissionsAsync(aborted);
                 response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
 
-                // The port applies a timeout only to replies in its memory budget, and xDS responses are not in it.
+                // The send needs its own timeout. The gRPC port applies a timeout only to replies that count against
+                // its memory budget, and xDS responses do not count.
                 if (responses.WriteAsync(response, _deadline.Token) is { IsCompletedSuccessfully: false } write)
                 {
                     await _deadline.WatchAsync(write, CallLimits.TakingTimeMax(response.CalculateSize()));

@@ -3,9 +3,9 @@ using System.Text;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// A proxy that reconnects names all its resources of a type in one request. If that is too long, the proxy gets
-/// nothing until it is restarted. Other services choose the names, so both the outdated names and the names of one
-/// configuration are limited.
+/// Defines the size limits for the request in which a reconnecting proxy lists all its resources of one type. If that
+/// request is too large, the proxy gets no updates until it restarts. Other services choose the resource names, so both
+/// outdated and current names are limited.
 /// </summary>
 internal static class ReconnectRequest
 {
@@ -13,7 +13,8 @@ internal static class ReconnectRequest
     public const int LengthMax = 8 * 1024 * 1024;
 
     /// <summary>
-    /// Up to this length, a proxy may keep outdated clusters: some 18,000 usual names, or 1,800 of the longest.
+    /// A proxy may keep outdated clusters until its request reaches this many bytes. That is about 18,000 typical
+    /// names, or 1,800 names of the maximum length.
     /// </summary>
     public const int KeptLengthMax = LengthMax / 2;
 

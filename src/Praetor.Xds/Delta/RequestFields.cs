@@ -4,8 +4,8 @@ using Google.Protobuf;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Counts the fields of a <see cref="DeltaRequest"/> before it is decoded. Anyone may send one, and 4 MiB of the
-/// shortest names would take half a second of a thread and many times that memory.
+/// Counts the fields of a <see cref="DeltaRequest"/> before it is decoded. Any client can send this request. Decoding 4
+/// MiB of very short names would take half a second, and many times 4 MiB of memory.
 /// </summary>
 internal static class RequestFields
 {
@@ -14,7 +14,7 @@ internal static class RequestFields
     private const int CountMax = 160 * 1024;
     private const int FieldLengthMin = 2;
 
-    /// <exception cref="InvalidProtocolBufferException">It is malformed.</exception>
+    /// <exception cref="InvalidProtocolBufferException">The request is malformed.</exception>
     public static bool AreFew(ReadOnlySequence<byte> request) =>
         request.Length <= CountMax * FieldLengthMin || CountIn(request.ToArray(), isInner: false) <= CountMax;
 

@@ -1,8 +1,8 @@
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Cancels a send that takes too long. While a stream sends, it checks nothing else and holds the resources of that
-/// moment. Only the stream's loop uses it.
+/// Cancels a send that takes too long, because a blocked stream performs no other checks and keeps old resources in
+/// memory. Only the stream's loop may use this class.
 /// </summary>
 internal sealed class SendDeadline(TimeProvider time) : IDisposable
 {

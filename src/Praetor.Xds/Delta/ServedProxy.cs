@@ -22,13 +22,15 @@ namespace Praetor.Xds.Delta;
 /// </remarks>
 internal sealed class ServedProxy : IDisposable
 {
-    // Names are stored before the stream is authorized. This is four times the DNS limit.
+    // Limits the names that a proxy sends, because they are stored before the stream is authorized. The value is four
+    // times the maximum length of a DNS name.
     private const int NameLengthMax = 1024;
 
     private static readonly (uint, uint) OldestEnvoy = (1, 23);
 
-    // A change usually takes milliseconds. The first wait is longer, because a reconnecting gateway may need thousands
-    // of leaf certificates, and would stop serving the services that are late.
+    // How long a proxy waits for late inputs before it is updated without them. A change usually takes milliseconds.
+    // The first wait is longer, because a reconnecting gateway may need thousands of leaf certificates, and would stop
+    // serving the services that are late.
     private static readonly TimeSpan ChangeWaitMax = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan FirstWaitMax = TimeSpan.FromMinutes(2);
 
@@ -93,7 +95,9 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Whether the proxy identifies itself as the built-in proxy, which can report its traffic.</summary>
     public bool IsBuiltIn { get; }
 
-    /// <summary>Why it waits, or what is wrong with its resources, as of the last update.</summary>
+    /// <summary>
+    /// Explains why the proxy is waiting, or what is wrong with its resources, as of the last update.
+    /// </summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];
 
     /// <summary>Whether the proxy was still waiting for its configuration at the last update.</summary>
@@ -106,7 +110,7 @@ internal sealed class ServedProxy : IDisposable
         permissions.AllowsAny(AclResource.Service, AclAccess.Write);
 
     /// <summary>Returns the proxy's current resources, or null while they are not ready.</summary>
-    /// <param name="waited">For how long it has been waiting.</param>
+    /// <param name="waited">How long the proxy has been waiting for its configuration.</param>
     /// <param name="aborted">Cancelled when the gRPC call ends.</param>
     /// <exception cref="RpcException">The stream must end.</exception>
     public async ValueTask<(ResourceSet Resources, bool IsPartial)?> UpdateAsync(
@@ -292,7 +296,10 @@ internal sealed class ServedProxy : IDisposable
         HoldSession(isNeeded: true);
     }
 
-    /// <summary>Only a registered proxy adds to the limit of sessions, so only such a proxy may hold one.</summary>
+    /// <summary>
+    /// Opens or releases the stream's session. Only a registered proxy may hold a session, because the session limit is
+    /// computed from the number of registered proxies.
+    /// </summary>
     private void HoldSession(bool isNeeded)
     {
         if (!isNeeded)

@@ -8,13 +8,13 @@ namespace Praetor.Xds.Delta;
 /// excess streams so that their proxies reconnect to another server. Thread-safe.
 /// </summary>
 /// <param name="count">
-/// How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.
+/// Counts the catalog's proxies and gateways, and the live servers. Each call reads all service names.
 /// </param>
 /// <param name="metrics">Counts the drained streams.</param>
 /// <param name="time">The clock.</param>
 internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMetrics metrics, TimeProvider time)
 {
-    // As in Consul: one stream a second, and one more for each 256 proxies above 512.
+    // As in Consul, a server drains one stream per second, plus one for every 256 proxies above 512.
     private const int DrainsPerSecondMax = 10;
 
     private static readonly TimeSpan DrainInterval = TimeSpan.FromSeconds(1);
@@ -110,7 +110,8 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     }
 
     /// <summary>
-    /// Removes the older stream of a proxy with several streams, if the new stream is the only one of its proxy.
+    /// Makes room for a proxy's first stream by removing the oldest stream of a proxy that has several streams. Returns
+    /// the removed session, or null.
     /// </summary>
     private Session? DisplaceLocked(Session newcomer)
     {

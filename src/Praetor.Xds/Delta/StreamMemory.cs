@@ -14,20 +14,20 @@ internal sealed class StreamMemory(QueueClient? client) : IDisposable
     // The charge changes in steps, so that the stream needs few leases.
     private const int UpstreamsPerLease = 8;
 
-    // One huge gateway must not keep small proxies from connecting.
+    // Limits the initial estimate, so that one huge gateway does not keep small proxies from connecting.
     private const int ExpectedMax = 256;
 
-    // A token that registers thousands of services must not make one transparent proxy too costly for any account,
-    // because that proxy would get no more intentions. This many upstreams take a third of the account of a full server
-    // of 512 MiB. Only the memory pressure sees the further upstreams.
+    // The maximum number of upstreams that a stream is charged for. Otherwise a token could register thousands of
+    // services, and a transparent proxy would exceed the memory account and get no more intentions. This number takes a
+    // third of the account of a full 512 MiB server. Further upstreams count only as memory pressure.
     private const int ChargedMax = 2048;
 
     private readonly Stack<MemoryLease> _leases = [];
     private bool _isMeasured;
 
     /// <summary>
-    /// Charges a guess, until the first <see cref="Resize"/>. A full agent would otherwise spend its time rendering the
-    /// proxies that it then rejects.
+    /// Charges an estimate until the first call of <see cref="Resize"/>. Otherwise an agent that is short of memory
+    /// would render configurations for proxies that it then rejects.
     /// </summary>
     /// <inheritdoc cref="Resize"/>
     public void Expect(int upstreams)
@@ -39,7 +39,7 @@ internal sealed class StreamMemory(QueueClient? client) : IDisposable
     }
 
     /// <exception cref="RpcException">
-    /// There is no room. The proxy keeps its last configuration, and reconnects.
+    /// The memory account is full. The proxy keeps its last configuration, and reconnects.
     /// </exception>
     public void Resize(int upstreams)
     {

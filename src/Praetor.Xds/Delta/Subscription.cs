@@ -15,8 +15,8 @@ internal sealed class Subscription
     // The overhead of a string and its entry in a set.
     private const int BytesPerName = 64;
 
-    // Envoy applies the valid resources of a response that it rejects. So each of them is sent again, and removed when
-    // it is gone.
+    // Marks the resources of a rejected response, because Envoy may still have applied the valid ones. Each marked
+    // resource is sent again, or is removed if it no longer exists.
     private const string UnknownVersion = "";
 
     private readonly bool _wantsAll;
@@ -33,7 +33,8 @@ internal sealed class Subscription
     private bool _hasResponded;
     private bool _isPaused;
 
-    // The proxy's resources have changed since the pending response, so its rejection says nothing about them.
+    // Whether the resources have changed since the pending response was sent. If so, a rejection of that response does
+    // not apply to the current resources.
     private bool _isPendingOutdated;
 
     // Resources for which no update is due. This avoids comparing them again after a request or a change of another
@@ -41,7 +42,8 @@ internal sealed class Subscription
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
     /// <param name="first">
-    /// The first request of the type. If it names no resource, the proxy wants all for as long as the stream lasts.
+    /// The first request of the type. If it names no resource, the proxy subscribes to all resources for as long as the
+    /// stream lasts.
     /// </param>
     public Subscription(DeltaRequest first)
     {
@@ -124,7 +126,7 @@ internal sealed class Subscription
         _isPaused || (_pending is not null && _settled?.Resources != resources);
 
     /// <summary>Returns the update to send and marks it as pending. Returns null if no update is due.</summary>
-    /// <param name="resources">What the proxy should have.</param>
+    /// <param name="resources">The resources that the proxy should have.</param>
     /// <param name="removes">Whether to include removals.</param>
     /// <param name="isSentWhenEmpty">Whether to respond to the first request even if there are no resources.</param>
     /// <param name="nextNonce">Called if there is a response.</param>
@@ -171,7 +173,7 @@ internal sealed class Subscription
     {
         _pending = null;
 
-        // Envoy may quote the resource, with the key of its certificate.
+        // Cut the message before any PEM block, because Envoy may quote a resource that contains a private key.
         Rejection = rejection is null ? null : NodeState.Shorten(rejection.Message.Split("-----BEGIN", 2)[0]);
         if (rejection is not null)
         {

@@ -23,7 +23,10 @@ internal sealed class TokenLease : IDisposable
 
     public Authorizer Permissions { get; }
 
-    /// <summary>Up to a quarter of a second late; see <see cref="HoldsAsync"/>.</summary>
+    /// <summary>
+    /// Whether the token's permissions have changed. The value can be up to 250 ms late, so use
+    /// <see cref="HoldsAsync"/> for a current result.
+    /// </summary>
     public bool HasChanged => _watch.Changed.IsCancellationRequested;
 
     public static async ValueTask<RpcResult<TokenLease>> OpenAsync(

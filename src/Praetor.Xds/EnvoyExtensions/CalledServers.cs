@@ -17,7 +17,7 @@ internal static class CalledServers
     private static readonly GoDuration HttpTimeoutDefault = GoDuration.FromSeconds(1);
 
     /// <param name="draft">Gets a cluster if the target is an address.</param>
-    /// <param name="service">Valid, so it has a target.</param>
+    /// <param name="service">A validated service, which always has a target.</param>
     /// <param name="localName">The name for the added cluster.</param>
     public static GrpcService Grpc(ResourceDraft draft, ExtensionGrpcService service, string localName)
     {
@@ -51,7 +51,7 @@ internal static class CalledServers
     public static IEnumerable<Header> HeadersOf(IReadOnlyList<HeaderArgument>? headers) =>
         (headers ?? []).Select(static it => new Header { Key = it.Key, Value = it.Value });
 
-    /// <summary>Null, which is Envoy's default, if nothing is set.</summary>
+    /// <summary>Converts the retry settings. If none is set, returns null to select Envoy's default.</summary>
     public static RetryPolicy? RetriesOf(ExtensionRetries retries) =>
         retries is { NumRetries: <= 0, RetryBackOff: { BaseInterval: null, MaxInterval: null } }
             ? null
@@ -62,7 +62,7 @@ internal static class CalledServers
                     ? null
                     : new BackoffStrategy
                     {
-                        // Envoy requires it here, and this is its default.
+                        // Envoy requires a base interval here. One second is Envoy's default.
                         BaseInterval = (retries.RetryBackOff.BaseInterval ?? GoDuration.FromSeconds(1)).ToDuration(),
                         MaxInterval = retries.RetryBackOff.MaxInterval?.ToDuration(),
                     },
@@ -79,7 +79,7 @@ internal static class CalledServers
             return UpstreamClusterOf(clusters.Values, target.Service.Name);
         }
 
-        // An earlier extension of the same kind may call another address.
+        // Choose an unused name, because an earlier extension of the same kind may call another address.
         var name = localName;
         for (var number = 2; clusters.ContainsKey(name); number++)
         {
@@ -88,8 +88,9 @@ internal static class CalledServers
 
         if (draft.Proxy.BlockedPorts.BlocksLoopbackPort(port, draft.Proxy.Service.Proxy))
         {
-            // Each call to a cluster without endpoints fails. An exception would drop an optional authorizer, and for a
-            // required one Envoy would keep its last configuration, which can still call the port.
+            // Add a cluster without endpoints, so that every call fails. Do not throw: an optional authorization
+            // extension would be skipped, and a required extension would leave Envoy with its last configuration, which
+            // can still call the port.
             draft.BlockedPort = port;
             draft.Add(Clusters.Empty(name).Speaking(protocol));
             return name;

@@ -18,14 +18,14 @@ internal static class ExternalAuthorization
 {
     private const string LocalCluster = "local_ext_authz";
 
-    // Where the public listener puts the caller's identity.
+    // The metadata namespace in which the public listener stores the client's identity.
     private const string CallerNamespace = "consul";
 
     public static void Add(ResourceDraft draft, ExtAuthzArguments arguments)
     {
         var (config, place) = (arguments.Config, arguments.InsertOptions);
 
-        // Filters of both kinds share the cluster.
+        // The HTTP filter and the TCP filter share one cluster.
         var grpc = new Lazy<GrpcService?>(() =>
             config.GrpcService is { } service ? CalledServers.Grpc(draft, service, LocalCluster) : null
         );

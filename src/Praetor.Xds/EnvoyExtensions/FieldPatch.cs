@@ -39,7 +39,7 @@ internal static class FieldPatch
         }
     }
 
-    /// <summary>Whether a path may lead into the field.</summary>
+    /// <summary>Whether a patch path may address fields inside this field.</summary>
     public static bool HasFields(FieldDescriptor field) =>
         field is { FieldType: FieldType.Message, IsRepeated: false }
         && field.MessageType != Any.Descriptor

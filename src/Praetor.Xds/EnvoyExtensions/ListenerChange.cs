@@ -9,7 +9,7 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>What an extension does to each filter chain of the listeners that it selects.</summary>
+/// <summary>Applies an extension's change to each filter chain of the selected listeners.</summary>
 /// <param name="draft">Gets the changed listeners.</param>
 internal sealed class ListenerChange(ResourceDraft draft)
 {
@@ -91,7 +91,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
             }
             else if (filter is null && !(isPublic && hasHttp && chain.TransportSocket is null))
             {
-                // Not for the permissive chain of an HTTP service, whose extensions expect requests.
+                // The permissive mTLS chain of an HTTP service is skipped, because its extensions expect HTTP.
                 Tcp?.Invoke(chain);
             }
         }

@@ -62,8 +62,8 @@ internal sealed class PropertyOverride
     }
 
     /// <summary>
-    /// A load assignment is rendered later. Its patches are tried now on an empty one, while the extension can still
-    /// fail.
+    /// Attaches the patches to a load assignment, which is rendered later. The patches are tested now on an empty
+    /// assignment, so that an invalid patch fails the extension.
     /// </summary>
     private Assignment Patched(Assignment assignment)
     {
@@ -85,8 +85,8 @@ internal sealed class PropertyOverride
     }
 
     /// <summary>
-    /// A cluster belongs to its target service if that service is also an upstream. Otherwise it belongs to the
-    /// upstream that leads to it.
+    /// Returns the patches that select a resource. A cluster counts as its target service if that service is also an
+    /// upstream. Otherwise the cluster counts as the upstream that leads to it.
     /// </summary>
     private List<ResourcePatch> PatchesOf(string typeName, XdsResource resource)
     {
@@ -115,7 +115,7 @@ internal sealed class PropertyOverride
 
         public override long TextLength => Plain.TextLength;
 
-        /// <summary>Allows the usual limit for each of the shared assignment, its copy and the patches.</summary>
+        /// <summary>Three times the usual limit, to cover the shared assignment, its copy and the patches.</summary>
         public override long BytesMax => 3 * Plain.BytesMax;
 
         protected override XdsResource? Render(RenderContext context) =>

@@ -5,7 +5,9 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>What one extension changes in the resources of a proxy. It is dropped if the extension fails.</summary>
+/// <summary>
+/// Collects one extension's changes to a proxy's resources. The changes are discarded if the extension fails.
+/// </summary>
 /// <param name="proxy">The proxy that has the extension.</param>
 /// <param name="before">The resources after the earlier extensions.</param>
 /// <param name="budget">Is charged for everything that is copied, even if the draft is dropped.</param>
@@ -24,8 +26,8 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
     public int? BlockedPort { get; set; }
 
     /// <summary>
-    /// Whether traffic passes when the extension's plugin or service fails. Traffic never passes a blocked service,
-    /// because a neighbour could then switch an authorizer off by claiming the authorizer's port.
+    /// Whether traffic is allowed when the extension's plugin or service fails. Always false if the extension's port is
+    /// blocked. Otherwise another service on the node could disable authorization by claiming that port.
     /// </summary>
     public bool FailsOpen => !isRequired && BlockedPort is null;
 

@@ -31,7 +31,7 @@ internal static class VersionConstraints
             .Index()
             .FirstOrDefault(static it => it.Item != 0, (Index: bound.Length, Item: 0));
 
-        // A release is later than its candidates.
+        // A release is newer than a prerelease with the same version number.
         var order = differs.Item == 0 && text[digits.Length..] is [not '+', ..] ? 1 : differs.Item;
         return constraint[..^operand.Length] switch
         {

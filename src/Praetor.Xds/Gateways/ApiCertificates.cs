@@ -28,7 +28,8 @@ internal sealed class ApiCertificates(
         .FirstOrDefault(static it => it.Certificates?.Count > 0, ApiGatewayTls.Empty);
 
     /// <summary>
-    /// Filter chains without filters, each with the name of its certificate; none for a port without TLS.
+    /// Returns filter chains that have TLS settings but no filters yet, each with the name of its certificate. The list
+    /// is empty for a port without TLS.
     /// </summary>
     /// <exception cref="RenderException">
     /// A certificate is missing. The port must not fall back to plaintext.

@@ -5,7 +5,7 @@ using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>An <c>http-route</c> with the listeners of one port to which it is bound; there is at least one.</summary>
+/// <summary>An <c>http-route</c> and the one or more listeners that it is bound to on one port.</summary>
 internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListener> Listeners);
 
 /// <summary>

@@ -56,8 +56,8 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
             );
         }
 
-        // Envoy drains a replaced listener for minutes. One without the RBAC filter must not get routes that rely on
-        // that filter.
+        // Use another name if the routes require a JWT. Envoy drains a replaced listener for minutes, and an old
+        // listener without the RBAC filter must not get routes that rely on that filter.
         var name = string.Create(CultureInfo.InvariantCulture, $"{port}{(policies.HasAny ? "_jwt" : "")}");
         return Frontend.RoutesOf(context, name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
     }

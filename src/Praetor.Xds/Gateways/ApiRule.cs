@@ -83,7 +83,10 @@ internal static class ApiRule
         return new Step(service, chain, start.Routes is [.., var last] ? chain.GetNode(last.NextNode) : start);
     }
 
-    /// <summary>The splitter of a service is flattened into the rule's, by the rules for nested splitters.</summary>
+    /// <summary>
+    /// Splits requests across the rule's services. A service's own splitter is flattened in the same way as a nested
+    /// splitter.
+    /// </summary>
     private static RouteAction SplitOf(List<Step> steps, RenderBudget budget)
     {
         var total = steps.Sum(static it => (long)Math.Max(it.Service.Weight, 1));

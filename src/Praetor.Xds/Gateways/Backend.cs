@@ -28,11 +28,12 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
     public override string Subject => Clusters.Subject;
 
     /// <summary>
-    /// The gateway would otherwise remove the routes or the port of a service that it has served so far.
+    /// Keeps the last value while an update is pending. Otherwise the gateway would remove the routes or the port of a
+    /// service that it already serves.
     /// </summary>
     public override bool ServesWhileLate => true;
 
-    /// <summary>The clusters have their own limit, and are counted again here.</summary>
+    /// <summary>Twice the usual limit, because the clusters have their own limit and also count here.</summary>
     public override long BytesMax => 2 * base.BytesMax;
 
     /// <summary>

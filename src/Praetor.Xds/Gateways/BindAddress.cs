@@ -6,7 +6,7 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// An address at which a gateway listens. Ingress and api gateways take their ports from their entries instead.
+/// An address at which a gateway listens. Ingress and API gateways take their ports from their config entries instead.
 /// </summary>
 /// <param name="Name"><c>default</c>, the tag, or the key in <c>envoy_gateway_bind_addresses</c>.</param>
 /// <param name="Host">An IP address.</param>
@@ -27,7 +27,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
             : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.Port)];
         if (IsSet("bind_tagged_addresses") && service.TaggedAddresses is { } tagged)
         {
-            // The virtual addresses of a terminating gateway's services belong to no host.
+            // Skip the virtual IPs of a terminating gateway's services, because no host can bind them.
             all.AddRange(
                 tagged
                     .Where(static it => !it.Key.StartsWith("consul-virtual", StringComparison.Ordinal))

@@ -11,7 +11,7 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>What an ingress or api gateway does at one port.</summary>
+/// <summary>The filter chains and routes for one port of an ingress or API gateway.</summary>
 /// <param name="Name">The prefix of the listener names: the protocol, or the service for TCP.</param>
 /// <param name="Chains">The filter chains. If there are none, the gateway does not listen on the port.</param>
 /// <param name="Routes">The route configurations that the chains refer to.</param>
@@ -21,7 +21,7 @@ internal sealed record FrontPort(
     IReadOnlyList<RouteConfiguration> Routes
 )
 {
-    /// <summary>Whether the listener reads the name in the TLS handshake.</summary>
+    /// <summary>Whether the listener needs the TLS inspector to read the SNI.</summary>
     public bool InspectsTls { get; init; }
 }
 
@@ -41,8 +41,8 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
         new(context.Budget) { SentWhenEmpty = [ResourceType.Cluster, ResourceType.Listener], HasAllListeners = true };
 
     /// <summary>
-    /// Adds the clusters of a service, with the limits of the first call for it. Null if the gateway cannot reach the
-    /// service.
+    /// Adds the clusters of a service. Repeated calls for a service keep the limits from the first call. Returns null
+    /// if the gateway cannot reach the service.
     /// </summary>
     public Backend? Reach(string service, UpstreamLimits? limits = null, PassiveHealthCheck? check = null)
     {

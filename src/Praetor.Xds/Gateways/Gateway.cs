@@ -14,7 +14,7 @@ namespace Praetor.Xds.Gateways;
 /// chain.
 /// </summary>
 /// <param name="Name">The name of the gateway's service and config entry.</param>
-/// <param name="Style">Its logs and tracing.</param>
+/// <param name="Style">The gateway's access log and tracing settings.</param>
 internal sealed record Gateway(string Name, ListenerStyle Style)
 {
     /// <summary>The setting <c>connect_timeout_ms</c>; zero for the default.</summary>
@@ -31,7 +31,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// </summary>
     public bool HasHttpProtocol { get; init; }
 
-    /// <summary>Decides which instances of an upstream are near.</summary>
+    /// <summary>The gateway's locality, which determines the nearest instances of an upstream.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
     public static Gateway Of(RenderContext context, ProxyRegistration proxy)
@@ -46,7 +46,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
         };
     }
 
-    /// <summary>The settings for one service: the timeout of its resolver wins.</summary>
+    /// <summary>Returns the settings for one service, whose resolver can override the connect timeout.</summary>
     public Gateway For(ServiceResolver resolver) =>
         resolver.ConnectTimeout > GoDuration.Zero ? this with { ConnectTimeout = resolver.ConnectTimeout } : this;
 

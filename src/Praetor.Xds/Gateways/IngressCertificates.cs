@@ -13,8 +13,8 @@ namespace Praetor.Xds.Gateways;
 /// overrides the gateway.
 /// </summary>
 /// <param name="context">Provides the leaf certificate.</param>
-/// <param name="gateway">The name of its service.</param>
-/// <param name="entry">Its config entry.</param>
+/// <param name="gateway">The gateway's service name.</param>
+/// <param name="entry">The gateway's config entry.</param>
 internal sealed class IngressCertificates(RenderContext context, string gateway, IngressGateway entry)
 {
     // As in Consul.

@@ -65,8 +65,8 @@ internal sealed class IngressProxy(
     }
 
     /// <summary>
-    /// A service with a certificate of its own has a filter chain and routes of its own. The others share the last
-    /// chain.
+    /// Renders an HTTP listener. Each service with its own certificate gets a separate filter chain and route
+    /// configuration. All other services share the last filter chain.
     /// </summary>
     private FrontPort Http(IngressListener listener)
     {
@@ -174,8 +174,8 @@ internal sealed class IngressProxy(
     /// <summary>The service's limits and health check win over the gateway's defaults, field by field.</summary>
     private Backend? Reach(IngressService reached)
     {
-        // All listeners share the clusters of a service. A listing by name therefore takes precedence over the wildcard
-        // of any listener.
+        // All listeners share the clusters of a service. If any listener names the service explicitly, those settings
+        // take precedence over the settings of a wildcard.
         var service = listings[reached.Name].FirstOrDefault(reached);
         var defaults = entry.Defaults ?? IngressLimits.Empty;
         var limits = new UpstreamLimits

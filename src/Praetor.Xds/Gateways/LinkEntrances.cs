@@ -22,11 +22,16 @@ namespace Praetor.Xds.Gateways;
 
 /// <summary>One server name under which a terminating gateway accepts connections for a service.</summary>
 /// <param name="Name">The SNI, which is also the name of the cluster and the routes.</param>
-/// <param name="Chain">Mutual TLS, then the intentions, then the cluster. Shared, and never changed.</param>
+/// <param name="Chain">
+/// The filter chain that terminates mTLS, enforces intentions and forwards to the cluster. It is shared and must not be
+/// changed.
+/// </param>
 /// <param name="Resources">The cluster, with its load assignment and routes.</param>
 internal sealed record Entrance(string Name, FilterChain Chain, ResourceSet Resources);
 
-/// <summary>Renders the entrances for a linked service, its subsets and its destination addresses.</summary>
+/// <summary>
+/// Renders the filter chains and clusters for a linked service, its subsets and its destination addresses.
+/// </summary>
 /// <remarks>
 /// The node does not wait for data that the token may not read, because that would block all other services. It also
 /// never fails, because a failed node keeps its last value. The service's owner could then keep old intentions in force
@@ -201,8 +206,8 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
     }
 
     /// <summary>
-    /// Null without a <c>CAFile</c>. The name in the service's certificate is checked only if the link has an
-    /// <c>SNI</c>.
+    /// Configures TLS from the gateway to the linked service. Returns null without a <c>CAFile</c>. The name in the
+    /// service's certificate is checked only if the link has an <c>SNI</c>.
     /// </summary>
     private TransportSocket? TlsToService()
     {

@@ -11,11 +11,11 @@ namespace Praetor.Xds.Gateways;
 /// <summary>The names in TLS handshakes (SNI) by which gateways choose a filter chain or a cluster.</summary>
 internal static class ServerNames
 {
-    /// <summary>The name of a service of this datacenter.</summary>
+    /// <summary>Returns the SNI of a service in this datacenter.</summary>
     public static string OfService(string service, AgentSettings agentSettings, TrustRoots roots) =>
         $"{service}.default.{agentSettings.Datacenter}.internal.{roots.TrustDomain}";
 
-    /// <summary>Returns the service's name with its default subset, followed by the name of each subset.</summary>
+    /// <summary>Returns the service's SNI with its default subset, followed by the SNI of each subset.</summary>
     public static IEnumerable<(string Name, ServiceSubset Subset)> OfService(
         string service,
         ServiceResolver resolver,

@@ -46,8 +46,8 @@ internal sealed class ServerRoutes
         MetadataRules.ExposesServers(gateway) ? new ServerRoutes(context) : null;
 
     /// <summary>
-    /// Takes the datacenters that the WAN pool knows, and adds the datacenters that it will know once the gateways
-    /// connect them.
+    /// Adds the datacenters from the federation states to the datacenters of the WAN pool. A datacenter appears in the
+    /// pool only after the gateways have connected it.
     /// </summary>
     public IEnumerable<string> With(IEnumerable<string> datacenters) =>
         datacenters.Union(_federated, StringComparer.Ordinal).Order(StringComparer.Ordinal);
@@ -83,7 +83,7 @@ internal sealed class ServerRoutes
         }
     }
 
-    /// <summary>Renders the filter chains for the listener on the gateway's address that has this name.</summary>
+    /// <summary>Renders the filter chains for one listener, given the name of its bind address.</summary>
     public IEnumerable<FilterChain> Chains(ListenerStyle style, string listener)
     {
         return

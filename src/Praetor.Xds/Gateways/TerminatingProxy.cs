@@ -35,8 +35,8 @@ internal static class TerminatingProxy
                 TrafficDirection.Inbound
             );
 
-            // Envoy requires at least one chain. In Consul this chain also accepts TLS, which bypasses the intentions
-            // for every cluster without its own chain.
+            // Envoy requires at least one filter chain. This default chain matches only plaintext. In Consul it also
+            // matches TLS, which bypasses the intentions for every cluster without its own chain.
             var last = ServerNames.ToClusterOfName(context, gateway.Style, $"terminating_gateway.{address.Name}");
             last.FilterChainMatch = new FilterChainMatch { TransportProtocol = "raw_buffer" };
             listener.FilterChains.Add(entrances.Select(static it => it.Chain).Append(last));
@@ -48,8 +48,8 @@ internal static class TerminatingProxy
     }
 
     /// <summary>
-    /// The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. That service keeps the name, for both
-    /// its chain and its cluster.
+    /// The subset <c>a</c> of the service <c>b</c> has the same SNI as the service <c>a.b</c>. In that case, <c>a.b</c>
+    /// keeps the SNI for both its filter chain and its cluster.
     /// </summary>
     private static List<Entrance> EntrancesOf(RenderContext context, Gateway gateway)
     {

@@ -15,7 +15,7 @@ internal sealed class GraphNode(NodeKey? key, Scope scope, Scope requester)
 
     public Scope Requester => requester;
 
-    /// <summary>Whether other tokens than the requester's may read it.</summary>
+    /// <summary>Whether the node is in a scope that several ACL tokens share.</summary>
     public bool IsShared => scope != requester;
 
     /// <summary>

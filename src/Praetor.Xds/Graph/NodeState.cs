@@ -5,7 +5,7 @@ namespace Praetor.Xds.Graph;
 /// </summary>
 internal sealed record NodeState
 {
-    // A note may quote what a client has written.
+    // Notes need a length limit, because they can quote user input.
     private const int NoteLengthMax = 512;
 
     /// <summary>The latest value, which stays when a later query or rendering fails; null before the first.</summary>
@@ -36,7 +36,7 @@ internal sealed record NodeState
     /// </summary>
     public long Version { get; set; }
 
-    /// <summary>Drops the middle of a long note: its cause is at the end.</summary>
+    /// <summary>Shortens a long note by removing its middle, because the end contains the cause.</summary>
     public static string Shorten(string note)
     {
         return note.Length <= NoteLengthMax

@@ -15,7 +15,9 @@ internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
 
     public bool IsUsedUp => Spent > bytesMax;
 
-    /// <summary>Counts work that is already done; the next <see cref="Charge"/> fails if that was too much.</summary>
+    /// <summary>
+    /// Records work that is already done. If it exceeds the budget, the next <see cref="Charge"/> fails.
+    /// </summary>
     public void Spend(long bytes) => Spent += bytes;
 
     /// <exception cref="RenderException">The budget is used up.</exception>

@@ -96,7 +96,7 @@ internal sealed class RenderContext
     }
 
     /// <summary>
-    /// Tells the operator why the proxy does not get what it might expect. No secret may be in the text.
+    /// Adds a note that tells the operator about a configuration problem. The note must not contain secrets.
     /// </summary>
     public void Note(string note) => Add(NodeState.Shorten(note), isFirst: false);
 
@@ -132,7 +132,7 @@ internal sealed class RenderContext
                     IsPartial = _isPartial,
                     Notes = notes,
 
-                    // A node can catch the exception of its budget. The charge that failed was not spent.
+                    // A node may have caught a budget exception. Do not count the excess, which was never used.
                     Bytes = Math.Min(Budget.Spent, Derived.BytesMax),
                 };
         }

@@ -43,7 +43,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// <inheritdoc cref="SharedScopes.NextQueryScope"/>
     public Task NextQueryScope => _shared.NextQueryScope;
 
-    /// <summary>Runs the queries until stopping.</summary>
+    /// <summary>Runs the queries until the token is cancelled.</summary>
     public Task RunAsync(CancellationToken stopping) => _queries.RunAsync(stopping);
 
     /// <summary>Keeps a node up to date until the returned lease is disposed.</summary>
@@ -78,9 +78,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     }
 
     /// <summary>
-    /// The scope whose token a query is sent with. A shared query uses the token that needed it first, because servers
-    /// queue requests by token. If that token is gone or was denied, the query uses a token that was not denied, or
-    /// else another token at each attempt.
+    /// Returns the scope whose ACL token a query uses. A shared query prefers the token that needed it first, because
+    /// servers queue requests by token. If that token is gone or was denied, the query uses a token that was not
+    /// denied. If all tokens were denied, each attempt uses the next token.
     /// </summary>
     public Scope? QueryScopeOf(GraphNode query, int attempt)
     {
@@ -105,7 +105,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         }
     }
 
-    /// <summary>Replaces the state of a query, if it still has the expected one and the new one differs.</summary>
+    /// <summary>
+    /// Replaces a query's state with <c>after</c>, if the state is still <c>before</c> and the two states differ.
+    /// </summary>
     /// <returns>How many streams were woken.</returns>
     public int Publish(GraphNode query, NodeState before, NodeState after)
     {

@@ -22,7 +22,9 @@ internal sealed class Scope(string token, Authorizer permissions)
     /// </summary>
     public Scope? Common { get; init; }
 
-    /// <summary>The same for <see cref="NodeKey.IsRemote"/>.</summary>
+    /// <summary>
+    /// The scope for the nodes that are <see cref="NodeKey.IsRemote"/>. Null if this scope contains them itself.
+    /// </summary>
     public Scope? Remote { get; init; }
 
     /// <summary>
@@ -39,6 +41,6 @@ internal sealed class Scope(string token, Authorizer permissions)
 
     public Dictionary<NodeKey, GraphNode> Nodes { get; } = [];
 
-    /// <summary>How many <see cref="NodeLease"/> objects use it.</summary>
+    /// <summary>How many <see cref="NodeLease"/> objects use this scope.</summary>
     public int Leases { get; set; }
 }

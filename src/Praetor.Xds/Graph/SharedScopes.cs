@@ -29,7 +29,7 @@ internal sealed class SharedScopes
     /// </summary>
     public Task NextQueryScope => _nextScope.Task;
 
-    /// <summary>An empty scope for a token, which refers to the scopes that it shares.</summary>
+    /// <summary>Creates an empty scope for a token, linked to the shared scopes that the token may use.</summary>
     public Scope NewScope(string token, Authorizer permissions) =>
         ReadsAll(permissions)
             ? new Scope(token, permissions) { Common = _common, Remote = RemoteOf(permissions) }
@@ -58,7 +58,7 @@ internal sealed class SharedScopes
         ReadsAll(permissions) && (query.IsCommon || permissions.HoldsInAllDatacenters);
 
     private static bool ReadsAll(Authorizer permissions) =>
-        // Servers do not tell the anonymous token that a response was filtered.
+        // The anonymous token is excluded, because servers do not tell it that a response was filtered.
         permissions.AllowsEverything
         || (
             !permissions.IsAnonymous

@@ -74,7 +74,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
         _peers ??= TrustedPeers.Of(context, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
         var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
 
-        // In the recording, where only service-defaults set the protocol, Consul offers no protocol by ALPN.
+        // This matches recorded Consul output, which has no ALPN protocol if only service-defaults sets the protocol.
         chain.TransportSocket = identity.Incoming(
             gateway.HasHttpProtocol ? backend.Chain.Protocol : Protocols.Tcp,
             peers

@@ -7,15 +7,15 @@ using Praetor.Xds.Authorization;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// Keeps the routes of an exported service from changing who the client is. A mesh gateway puts the client's identity
-/// into <c>x-forwarded-client-cert</c> before it applies the routes, sidecars trust that header, and a service's own
-/// token can write its routes.
+/// Keeps the routes of an exported service from changing the client's identity. A mesh gateway puts the client's
+/// identity into <c>x-forwarded-client-cert</c> before it applies the routes, sidecars trust that header, and a
+/// service's own token can write its routes.
 /// </summary>
 internal static class ExportedHeaders
 {
-    // Connection can mark the identity header for removal (RFC 9110, section 7.6.1). The other three decide where a
-    // request ends, so a route that changes them could turn the body into a second request with an identity header of
-    // its own.
+    // The Connection header can mark the identity header for removal (RFC 9110, section 7.6.1). The other three decide
+    // where a request ends, so a route that changes them could turn the body into a second request with an identity
+    // header of its own.
     private static readonly string[] Protected =
     [
         CallerPatterns.HeaderName,

@@ -25,7 +25,9 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
     public TransportSocket TlsOf(MeshIdentity caller) =>
         caller.Outgoing(Terms.ServerName, Terms.Identities, Bundle.Pem);
 
-    /// <summary>Gives a cluster its endpoints: the peer's mesh gateways, or in the mode <c>local</c> our own.</summary>
+    /// <summary>
+    /// Points a cluster at the peer's mesh gateways, or at this datacenter's gateways if the mode is <c>local</c>.
+    /// </summary>
     /// <returns>The load assignment that the cluster needs, or null if it has become a DNS cluster.</returns>
     public LoadAssignment? Connect(RenderContext context, Cluster cluster, string gatewayMode)
     {
@@ -96,7 +98,8 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
             context.Note($"{Subject}: an SNI or a SPIFFE ID outside the peer's trust domain is ignored");
         }
 
-        // An empty list would accept every certificate of the peer. No leaf certificate has the CA's ID.
+        // An empty list would accept every certificate of the peer. Use the CA's SPIFFE ID instead, which matches no
+        // leaf certificate.
         var terms = new PeerTerms(
             isOwnName ? said.ServerName : "",
             identities.Count > 0 ? identities : [new CASpiffeId(bundle.TrustDomain).ToString()],

@@ -7,7 +7,7 @@ namespace Praetor.Xds.Queries;
 /// <summary>Executes queries through the agent, with the ACL token of a scope.</summary>
 internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
 {
-    /// <summary>A <see cref="FetchQuery"/>.</summary>
+    /// <summary>Executes a node's query once. Implements <see cref="FetchQuery"/>.</summary>
     public ValueTask<RpcResult<QueryResult>> FetchAsync(
         GraphNode node,
         Scope queryScope,

@@ -22,7 +22,7 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
     public override string Subject =>
         Name.Length > 0 ? $"the {Kind} entry {GoQuote.Quote(Name)}" : $"the {Kind} entries";
 
-    /// <summary>Other kinds need additional permissions.</summary>
+    /// <summary>Only these kinds are shared between tokens, because other kinds need additional permissions.</summary>
     public override bool IsCommon =>
         Kind
             is ConfigEntryKinds.Mesh
@@ -30,7 +30,7 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
                 or ConfigEntryKinds.ServiceDefaults
                 or ConfigEntryKinds.ServiceResolver;
 
-    /// <summary>One entry as the record of its kind; null if there is none, or the token may not read it.</summary>
+    /// <summary>Reads one config entry. Returns null if it does not exist or the token may not read it.</summary>
     public static T? One<T>(RenderContext context, string kind, string name)
         where T : class, IWireRecord<T> =>
         name.Length > 0 && context.Read(new EntriesQuery(kind, name)) is [var entry, ..] ? entry.As<T>() : null;
@@ -108,9 +108,9 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
     public override bool IsCommon => true;
 
     /// <summary>
-    /// The overrides mostly come from the same config entries as the chain. When the customization hash changes, the
-    /// registration is therefore about to change too. Without the delay, proxies would briefly get clusters with
-    /// different names.
+    /// Delays a chain whose customization hash has changed. The upstream's overrides mostly come from the same config
+    /// entries as the chain, so the registration is about to change too. Without the delay, proxies would briefly get
+    /// clusters with different names.
     /// </summary>
     public override TimeSpan DelayOf(object before, object after) =>
         ((DiscoveryChain)before).CustomizationHash == ((DiscoveryChain)after).CustomizationHash
@@ -143,14 +143,15 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
 }
 
 /// <summary>Watches the names of the services that intentions allow a service to call.</summary>
-/// <param name="Service">The caller.</param>
+/// <param name="Service">The downstream service.</param>
 /// <param name="AreDestinations">Whether the query lists destinations outside the catalog instead of services.</param>
 internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestinations) : Query<IReadOnlyList<string>>
 {
     public override string Subject => $"the upstreams that intentions allow {GoQuote.Quote(Service)}";
 
     /// <summary>
-    /// Servers require only the permission to read each name, and none for the caller or for intentions.
+    /// Tokens can share the result, because servers require only read permission for each returned service. They
+    /// require no permission for the downstream service or its intentions.
     /// </summary>
     public override bool IsCommon => true;
 

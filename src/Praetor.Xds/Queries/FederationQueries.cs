@@ -9,7 +9,7 @@ namespace Praetor.Xds.Queries;
 /// queries that datacenter instead. If servers federate through gateways, such a query works only after the gateways
 /// know each other.
 /// </summary>
-/// <param name="Datacenter">Not the agent's own.</param>
+/// <param name="Datacenter">A remote datacenter.</param>
 /// <param name="AreForServers">Whether to list only the gateways that carry the traffic of servers.</param>
 internal sealed record FederatedGatewaysQuery(string Datacenter, bool AreForServers) : InstancesQuery(Datacenter)
 {
@@ -61,7 +61,7 @@ internal sealed record FederatedDatacentersQuery : Query<IReadOnlyList<string>>
         before.SequenceEqual(after, StringComparer.Ordinal);
 }
 
-/// <summary>The servers of this datacenter with their server ports, by the names of their nodes.</summary>
+/// <summary>Watches the servers of this datacenter with their RPC addresses, sorted by node name.</summary>
 internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Instance Port)>>
 {
     private const string Service = "consul";

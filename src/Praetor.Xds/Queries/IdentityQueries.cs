@@ -46,7 +46,8 @@ internal sealed record RootsQuery : Query<TrustRoots>
 internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
 {
     /// <summary>
-    /// The DNS names in addition to the SPIFFE ID. They are one string with spaces, because keys are compared by value.
+    /// The DNS names in addition to the SPIFFE ID. They form one space-separated string, because node keys are compared
+    /// by value.
     /// </summary>
     public string DnsNames { get; init; } = "";
 
@@ -100,7 +101,7 @@ internal sealed record IntentionsQuery(string Service) : Query<IReadOnlyList<Int
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>
-    /// The read is not stale, because a partitioned server would hide a new deny intention from the proxy.
+    /// Does not allow stale reads, because a partitioned server would hide a new deny intention from the proxy.
     /// </summary>
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
         QueryContext context,

@@ -42,8 +42,8 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
     /// <summary>
-    /// The service's owner chooses what its filters cost. A gateway's cluster has no endpoints until the result shows
-    /// its type.
+    /// A query with a filter may be slow, because the service's owner can write a costly filter. Until the result
+    /// determines the cluster type, a gateway's cluster has no endpoints.
     /// </summary>
     public override bool MayBeSlow => base.MayBeSlow || Filter.Length > 0;
 
@@ -125,7 +125,7 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
 
     public override string Subject => $"the instances of the prepared query {GoQuote.Quote(Name)}{Place}";
 
-    /// <summary>It may fail over to other datacenters.</summary>
+    /// <summary>False, because a prepared query may fail over to other datacenters.</summary>
     public override bool IsCommon => false;
 
     /// <summary>The result is never shared between tokens.</summary>

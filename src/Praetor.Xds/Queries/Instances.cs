@@ -4,7 +4,7 @@ namespace Praetor.Xds.Queries;
 
 /// <summary>The instances that a query has found, in the order of its reply.</summary>
 /// <param name="Service">The service that was looked up.</param>
-/// <param name="Datacenter">Where they are.</param>
+/// <param name="Datacenter">The datacenter of the instances.</param>
 /// <param name="All">Both healthy and unhealthy instances.</param>
 internal sealed record Instances(string Service, string Datacenter, IReadOnlyList<Instance> All)
 {
@@ -40,7 +40,7 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
 /// </summary>
 internal sealed record Instance
 {
-    // A longer string is not an IP address, and each subset would repeat it.
+    // Longer strings are dropped, because they are not IP addresses and each subset would repeat them.
     private const int IPLengthMax = 45;
 
     // RFC 1035 section 2.3.4. A longer address is treated as empty.
@@ -53,10 +53,10 @@ internal sealed record Instance
 
     public required int Port { get; init; }
 
-    /// <summary>The worst status of its checks and those of its node.</summary>
+    /// <summary>The worst status of the instance's service checks and node checks.</summary>
     public string Health { get; init; } = HealthStatus.Passing;
 
-    /// <summary>Its weight for that status.</summary>
+    /// <summary>The load balancing weight for the instance's current health status.</summary>
     public int Weight { get; init; } = 1;
 
     /// <summary>The virtual IP that the servers have assigned to the service, or empty.</summary>
@@ -65,7 +65,7 @@ internal sealed record Instance
     /// <summary>The tagged address <c>virtual</c>, such as that of a Kubernetes service; empty for none.</summary>
     public string PlatformIP { get; init; } = "";
 
-    /// <summary>Whether transparent proxies may call it by its own address.</summary>
+    /// <summary>Whether transparent proxies may dial the instance's own address directly.</summary>
     public bool IsDialedDirectly { get; init; }
 
     /// <summary>The instance's locality, which defaults to that of its node.</summary>
@@ -75,7 +75,7 @@ internal sealed record Instance
     /// <param name="service">
     /// The queried service. For a terminating gateway, this differs from the instance's own service.
     /// </param>
-    /// <param name="isRemote">Whether it is in another datacenter than the proxy.</param>
+    /// <param name="isRemote">Whether the instance and the proxy are in different datacenters.</param>
     public static Instance Create(CheckServiceNode found, string service, bool isRemote)
     {
         var (node, own) = (found.Node ?? Node.Empty, found.Service ?? NodeService.Empty);

@@ -13,7 +13,7 @@ namespace Praetor.Xds.Queries;
 /// </summary>
 internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
 {
-    // Enabling peering requires a restart of the servers.
+    // Retry rarely while peering is disabled, because enabling it requires a restart of the servers.
     private static readonly TimeSpan DisabledInterval = TimeSpan.FromMinutes(1);
 
     public sealed override async ValueTask<RpcResult<QueryResult>> FetchAsync(
@@ -41,7 +41,7 @@ internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
 }
 
 /// <summary>The trust bundle that a peer has sent.</summary>
-/// <param name="Peer">Our name for it.</param>
+/// <param name="Peer">The local name of the peer.</param>
 /// <param name="TrustDomain">The host of its SPIFFE IDs.</param>
 /// <param name="Partition">The partition in its SPIFFE IDs; empty or <c>default</c> for none.</param>
 /// <param name="Roots">The root certificates in PEM, each ending with a line break.</param>
@@ -115,7 +115,7 @@ internal sealed record PeerService(string Service, string Peer)
 {
     public string Subject => $"{GoQuote.Quote(Service)} of the peer {GoQuote.Quote(Peer)}";
 
-    /// <summary>The name of its cluster at a proxy that calls it.</summary>
+    /// <summary>Returns the name of the service's Envoy cluster in a downstream proxy.</summary>
     public string ClusterIn(string trustDomain) => $"{Service}.default.{Peer}.external.{trustDomain}";
 
     /// <summary>The SNI with which the peer connects to our service.</summary>
@@ -151,8 +151,8 @@ internal sealed record ImportsQuery : PeerListQuery<PeerService>
 }
 
 /// <summary>
-/// Watches the services that are exported for the mesh, with one item for each peer. The read is not stale, because a
-/// partitioned server would keep a withdrawn export open.
+/// Watches the services that are exported for the mesh, with one item for each peer. Stale reads are not allowed,
+/// because a partitioned server would keep a withdrawn export open.
 /// </summary>
 internal sealed record ExportsQuery : PeerListQuery<PeerService>
 {

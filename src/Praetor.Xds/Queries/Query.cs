@@ -16,7 +16,7 @@ internal interface IQuery
     /// </summary>
     bool MayBeSlow { get; }
 
-    /// <summary>How long a new value is held back, because another one is known to follow it.</summary>
+    /// <summary>Returns how long to delay a new value because a related change is expected to follow.</summary>
     TimeSpan DelayOf(object before, object after);
 
     /// <summary>Returns immediately if the index is 0. Otherwise it blocks until the data changes.</summary>

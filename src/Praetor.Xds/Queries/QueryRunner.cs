@@ -18,8 +18,8 @@ internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
 /// <summary>Runs the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.</summary>
 internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, Jitter jitter, ILogger logger)
 {
-    // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other
-    // work.
+    // Limits how many streams one query wakes per second. For example, if 5,000 proxies call a flapping instance, they
+    // get two updates per second, which leaves the server time for other work.
     private const double WakesPerSecond = 10_000;
     private const double ResponsesPerSecondMax = 50;
     private const int BurstMax = 4;
@@ -29,10 +29,10 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
     // Far more than a round trip between continents, and far less than the 15 s that Envoy waits for a resource.
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(3);
 
-    /// <summary>A <see cref="FollowQuery"/>.</summary>
+    /// <summary>Repeats a node's query and publishes the results. Implements <see cref="FollowQuery"/>.</summary>
     public async Task FollowAsync(RenderGraph graph, GraphNode node, CancellationToken cancellationToken)
     {
-        var (key, query, first) = (node.Key!, (IQuery)node.Key!, node.State!); // The node of a query has both.
+        var (key, query, first) = (node.Key!, (IQuery)node.Key!, node.State!); // A query node has a key and a state.
         var woken = 0;
         var tokens = new QueryTokens(graph, node, FetchOnceAsync);
         using var slow = query.MayBeSlow
@@ -71,7 +71,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
         void Publish(Func<NodeState, NodeState> change)
         {
             // The timer may concurrently replace the first state, but never a later state.
-            var before = node.State!; // As above.
+            var before = node.State!; // A query node always has a state.
             woken = graph.Publish(node, before, change(before));
             if (ReferenceEquals(before, first) && node.State is { } present)
             {
@@ -94,7 +94,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
         catch (Exception unexpected)
             when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)
         {
-            // The boundary of a request: the query must go on, or its proxies would wait for ever.
+            // Turn the exception into an error, so that the query is retried and its proxies do not wait forever.
             LogBug(logger, query.Key!.Subject, unexpected); // Only a top node has no key.
             return RpcError.Invalid("unexpected exception; see the agent's log");
         }

@@ -47,7 +47,8 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
                 return result;
             }
 
-            // Only a plain read tells whether the token may read all of a subscription's new snapshot.
+            // Confirm a subscription's new snapshot with a non-blocking read, because only that read reports whether
+            // ACLs have filtered the result.
             var snapshotAt =
                 result.TryGet(out var queryResult, out _) && queryScope.Token.Length > 0 ? queryResult.SnapshotAt : 0;
             if (snapshotAt != 0 && snapshotAt != _confirmedSnapshotAt)
@@ -61,7 +62,7 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
                 return result;
             }
 
-            // A denied token may be tried again at once.
+            // Reset the index, so that a retry with the same token does not block.
             index = 0;
         }
 

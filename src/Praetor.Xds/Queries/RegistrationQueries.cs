@@ -66,8 +66,8 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
 /// </summary>
 internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
 {
-    // Enough for the names of about 100 services. A stream for a further service is not denied. It waits, as if its
-    // token could not read the service.
+    // Limits the memory for the names of services that the token may not write, to about 100 services. A stream for a
+    // service beyond the limit is not denied. It waits, as if its token could not read the service.
     private const long DeniedBytesMax = 64 * 1024;
 
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
@@ -95,8 +95,8 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
         );
 
     /// <summary>
-    /// Reduces each service that the token may not serve to the names that a denial needs. The owners of those services
-    /// could otherwise fill the agent's memory.
+    /// Keeps only the kind, ID and names of each service for which the token lacks <c>service:write</c>. These fields
+    /// are enough to deny a stream. The owners of such services could otherwise fill the agent's memory.
     /// </summary>
     /// <param name="services">The node's services.</param>
     /// <param name="reader">See <see cref="QueryContext.SoleReader"/>.</param>

@@ -20,7 +20,8 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
     public override bool IsCommon => true;
 
     /// <summary>
-    /// The log of connections or requests that a filter has handled; none if logs are off or cannot be made.
+    /// Returns the access log for a filter's connections or requests. The result is empty if access logs are disabled
+    /// or cannot be rendered.
     /// </summary>
     public static IEnumerable<AccessLog> OfFilter(RenderContext context, AccessLogsConfig logs) =>
         logs.Enabled && context.Read(new AccessLogSink(logs)) is { } sink

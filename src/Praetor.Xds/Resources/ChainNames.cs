@@ -26,7 +26,7 @@ internal static class ChainNames
     /// those names end with the peer's trust domain.
     /// </summary>
     /// <param name="context">Provides the inputs.</param>
-    /// <param name="upstream">Names the chain. The result is null if it has none.</param>
+    /// <param name="upstream">The upstream whose chain is read. The result is null if it has no chain.</param>
     /// <param name="isExported">
     /// Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.
     /// </param>
@@ -47,7 +47,8 @@ internal static class ChainNames
             }
             : chain;
 
-        // Other names end with a trust domain. Two services whose names collide differ in length.
+        // The suffix makes the name unique. Names without a suffix end with a trust domain, and two services whose
+        // cluster names collide have service names of different lengths.
         string SuffixOf(string service) =>
             renamed.Contains(service) || LooksGenerated(service)
                 ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}")
@@ -87,7 +88,7 @@ internal static class ChainNames
         chain.Targets?.GetValueOrDefault(id)
         ?? throw new RenderException($"the chain has no target {GoQuote.Quote(id)}");
 
-    /// <summary>The cluster at which a node ends, in a chain from <see cref="Read"/>.</summary>
+    /// <summary>Returns the cluster name of a resolver node. The chain must come from <see cref="Read"/>.</summary>
     /// <exception cref="RenderException">The node is not a resolver.</exception>
     public static string GetCluster(this DiscoveryChain chain, ChainNode resolver)
     {

@@ -18,14 +18,14 @@ namespace Praetor.Xds.Resources;
 /// <param name="Definition">The split that defines the header changes.</param>
 internal sealed record Share(string Cluster, float Weight, ServiceSplit? Definition);
 
-/// <summary>Makes Envoy's routes of a discovery chain with an HTTP protocol.</summary>
+/// <summary>Translates an HTTP discovery chain into Envoy routes.</summary>
 internal static class ChainRoutes
 {
     private const uint WeightsTotal = 10_000;
 
     /// <summary>The routes in the order in which they are tried.</summary>
     /// <exception cref="RenderException">
-    /// They are too large: each route repeats the splitter that it leads to.
+    /// The routes exceed the budget. Each route repeats the splitter that it leads to.
     /// </exception>
     public static List<Route> Of(DiscoveryChain chain, RenderBudget budget)
     {
@@ -64,7 +64,7 @@ internal static class ChainRoutes
         };
 
     /// <summary>
-    /// Whether Envoy rejects a route configuration that names a missing cluster. Consul 1.16 always asks for that.
+    /// Whether Envoy rejects a route configuration that names a missing cluster. Consul 1.16 always enables this check.
     /// </summary>
     public static bool ValidatesClusters(RenderContext context) =>
         MeshIdentity.FindMesh(context)?.ValidateClusters ?? true;

@@ -62,7 +62,7 @@ internal static class Clusters
             },
         };
 
-    /// <summary>A cluster without endpoints, for routes that must have one.</summary>
+    /// <summary>Creates a cluster without endpoints, for routes that must refer to an existing cluster.</summary>
     public static Cluster Empty(string name) =>
         new()
         {

@@ -57,7 +57,8 @@ internal static class EnvoyJson
     }
 
     /// <summary>
-    /// The libraries throw all of these for bad input; an <see cref="IOException"/> is the base of protobuf's own.
+    /// Whether a parser has thrown the exception because of invalid input. Protobuf's exceptions derive from
+    /// <see cref="IOException"/>.
     /// </summary>
     private static bool IsMalformed(Exception failure) =>
         failure
@@ -104,7 +105,7 @@ internal static class EnvoyJson
         return node;
     }
 
-    /// <summary>A class of its own, so that only a proxy with an escape hatch loads all descriptors.</summary>
+    /// <summary>Defers loading all protobuf descriptors until a proxy uses an escape hatch.</summary>
     private static class Loaded
     {
         public static readonly TypeRegistry Types = TypeRegistry.FromFiles(

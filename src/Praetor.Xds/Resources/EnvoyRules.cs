@@ -16,7 +16,7 @@ namespace Praetor.Xds.Resources;
 /// </summary>
 internal static class EnvoyRules
 {
-    // Reading the options of a descriptor decodes them each time.
+    // Caches the rules, because a descriptor decodes its options on every read.
     private static readonly ConcurrentDictionary<MessageDescriptor, MessageRules> Known = [];
 
     /// <summary>

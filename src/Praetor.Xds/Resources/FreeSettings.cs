@@ -18,7 +18,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
 
     public IEnumerable<string> Keys => values?.Keys ?? [];
 
-    /// <summary>False if it is not set.</summary>
+    /// <summary>Reads a boolean setting. Returns false if it is not set.</summary>
     public bool Flag(string key) =>
         Find(key) switch
         {
@@ -29,7 +29,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             _ => Unusable<bool>(key, "true or false"),
         };
 
-    /// <summary>Empty if it is not set.</summary>
+    /// <summary>Reads a string setting. Returns an empty string if it is not set.</summary>
     public string Text(string key) =>
         Find(key) switch
         {
@@ -44,7 +44,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
     public GoDuration? Milliseconds(string key) =>
         Whole(key, MillisecondsMax) is { } count ? GoDuration.FromMilliseconds(count) : null;
 
-    /// <summary>A text such as <c>5s</c>, or nanoseconds.</summary>
+    /// <summary>Reads a duration, given as a string such as <c>5s</c> or as a number of nanoseconds.</summary>
     public GoDuration? Duration(string key) =>
         Find(key) is string text && GoDuration.TryParse(text, out var duration, out _) ? duration
         : Whole(key, long.MaxValue) is { } nanoseconds ? new GoDuration(nanoseconds)

@@ -73,7 +73,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 
     /// <summary>Creates an HTTP connection manager without routes.</summary>
     /// <param name="context">For logs and tracing.</param>
-    /// <param name="statPrefix">Names it in statistics.</param>
+    /// <param name="statPrefix">The prefix of the connection manager's statistics.</param>
     /// <param name="protocol"><c>http</c>, <c>http2</c> or <c>grpc</c>.</param>
     /// <param name="filters">The filters that precede the router.</param>
     public HttpConnectionManager Http(
@@ -157,7 +157,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         };
     }
 
-    /// <summary>Lets filter chains match the name in a TLS handshake.</summary>
+    /// <summary>Creates the listener filter that lets filter chains match the SNI.</summary>
     public static ListenerFilter TlsInspector() =>
         ListenerFilterOf(
             "envoy.filters.listener.tls_inspector",
@@ -165,7 +165,8 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         );
 
     /// <summary>
-    /// For <c>exact_balance</c>, which spreads connections evenly over Envoy's threads; null otherwise.
+    /// Returns the configuration for <c>exact_balance</c>, which spreads connections evenly over Envoy's threads.
+    /// Returns null for any other setting.
     /// </summary>
     public static Listener.Types.ConnectionBalanceConfig? BalanceOf(string setting) =>
         setting == "exact_balance" ? new() { ExactBalance = new() } : null;
@@ -173,7 +174,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     public static IEnumerable<FilterChain> ChainsOf(Listener listener) =>
         listener.DefaultFilterChain is { } other ? listener.FilterChains.Append(other) : listener.FilterChains;
 
-    /// <summary>The filter of a chain that manages HTTP connections; null if there is none.</summary>
+    /// <summary>Returns a filter chain's HTTP connection manager, or null if it has none.</summary>
     public static Filter? ManagerIn(FilterChain chain) =>
         chain.Filters.FirstOrDefault(static it => it.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true);
 

@@ -17,8 +17,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 {
     private const int WeightMax = 128;
 
-    // An omitted instance costs about as much as an endpoint. Otherwise the subsets of a service could repeat instances
-    // without a limit.
+    // The budget charge for an omitted instance, which is about the size of an endpoint. Without the charge, the
+    // subsets of a service could repeat instances without a limit.
     private const int BytesPerOmitted = 32;
 
     /// <summary>Whether an instance whose status is <c>warning</c> counts as unhealthy.</summary>
@@ -66,7 +66,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         {
             if (Basics.ParseIP(instance.Host) is null || instance.Port is < 0 or > ushort.MaxValue)
             {
-                // Envoy would reject the endpoints of all clusters in the response.
+                // Skip the instance, or Envoy would reject the endpoints of all clusters in the response.
                 context.Note($"{(Gateways ?? Query).Subject}: one is left out, because it has no IP address and port");
                 context.Budget.Charge(BytesPerOmitted);
                 continue;

@@ -13,10 +13,10 @@ internal static class Matchers
     public static RegexMatcher Pattern(string regex) => new() { GoogleRe2 = new(), Regex = regex };
 
     /// <summary>
-    /// Validates and wraps a user's regular expression. Writes do not validate these, and an invalid one makes Envoy
-    /// reject the whole response.
+    /// Validates and wraps a user's regular expression. Expressions are not validated when a config entry is written,
+    /// and an invalid expression makes Envoy reject the whole response.
     /// </summary>
-    /// <exception cref="RenderException">It is invalid, or reading it uses up the budget.</exception>
+    /// <exception cref="RenderException">The expression is invalid, or parsing it exceeds the budget.</exception>
     public static RegexMatcher UsersPattern(string regex, RenderBudget budget)
     {
         if (!GoPattern.TryRead(regex, out var pattern, out var fault))
@@ -35,7 +35,7 @@ internal static class Matchers
             text.Select(static c => @"\.+*?()|[]{}^$".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : $"{c}")
         );
 
-    /// <summary>The headers in their order, and then the methods.</summary>
+    /// <summary>Returns a matcher for each header in order, followed by one matcher for the HTTP methods.</summary>
     public static IEnumerable<HeaderMatcher> HeadersOf(
         IReadOnlyList<HeaderMatch>? headers,
         IReadOnlyList<string>? methods,

@@ -70,7 +70,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
         }
         catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.TerminatingGateway)
         {
-            // One listener contains the intentions of all linked services.
+            // Close the listeners, because each listener contains the intentions of all linked services.
             context.Restart($"{Subject}: {fault.Message}. Its listeners are closed");
             return new ResourceSet(context.Budget) { HasAllListeners = true };
         }

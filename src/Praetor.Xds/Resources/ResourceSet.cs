@@ -60,8 +60,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     public IEnumerable<Assignment> Assignments => _assignments;
 
     /// <summary>
-    /// The services for which a cluster was generated with the name of another service's cluster; see
-    /// <see cref="ChainNames"/>.
+    /// The services whose generated cluster names collide with another service's cluster; see <see cref="ChainNames"/>.
     /// </summary>
     public SortedSet<string>? Displaced { get; private set; }
 

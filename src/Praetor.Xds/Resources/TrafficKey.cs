@@ -5,7 +5,7 @@ namespace Praetor.Xds.Resources;
 /// </summary>
 /// <param name="Direction"><c>inbound</c> or <c>outbound</c>, as extensions spell it.</param>
 /// <param name="Upstream">The service that the application calls; empty if there are many.</param>
-/// <param name="Target">The service at which a chain ends in this cluster; empty for other resources.</param>
+/// <param name="Target">For a cluster, the service of its discovery chain target. Empty for other resources.</param>
 internal sealed record TrafficKey(string Direction, string Upstream, string Target)
 {
     /// <summary>The key of the public listener and of the application's cluster.</summary>

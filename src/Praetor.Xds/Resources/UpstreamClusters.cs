@@ -21,7 +21,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     public const string MemberPrefix = "failover-target~";
 
     /// <summary>
-    /// Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.
+    /// Whether the proxy is a gateway. As in Consul, a gateway's aggregate clusters have outlier detection.
     /// </summary>
     public bool IsOfGateway { get; init; }
 
@@ -181,8 +181,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     }
 
     /// <summary>
-    /// Gives a cluster the TLS and the endpoints of a target. False, with a note, if the caller cannot reach the
-    /// target.
+    /// Adds a cluster with a target's TLS settings and endpoints. Returns false if the proxy cannot reach the target,
+    /// and a note gives the reason.
     /// </summary>
     private bool TryAddTarget(
         RenderContext context,

@@ -8,8 +8,8 @@ using Praetor.Xds.Queries;
 namespace Praetor.Xds.Resources;
 
 /// <summary>A network filter, with the route configurations that it refers to.</summary>
-/// <param name="Filter">Shared, and never changed.</param>
-/// <param name="Routes">Empty if it needs none.</param>
+/// <param name="Filter">The filter, which is shared and must not be changed.</param>
+/// <param name="Routes">The route configurations. Empty if the filter refers to none.</param>
 internal sealed record RoutedFilter(Filter Filter, ResourceSet Routes)
 {
     public IEnumerable<string> RouteNames => Routes[ResourceType.Route].Keys;

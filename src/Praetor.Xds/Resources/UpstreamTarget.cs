@@ -18,16 +18,20 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>Null for a prepared query, and for a service of a peer.</summary>
     public ChainQuery? Chain { get; init; }
 
-    /// <summary>Null for a service.</summary>
+    /// <summary>The query for a prepared query upstream. Null if the upstream is a service.</summary>
     public PreparedInstancesQuery? Query { get; init; }
 
-    /// <summary>Null unless it is a service of a peer.</summary>
+    /// <summary>The imported service. Null unless the upstream is a peer's service.</summary>
     public PeerService? Import { get; init; }
 
-    /// <summary>The mode of mesh gateways for a service of a peer; a chain has its own.</summary>
+    /// <summary>
+    /// The mesh gateway mode for a peer's service. Other services have the mode in their chain query.
+    /// </summary>
     public string GatewayMode { get; init; } = "";
 
-    /// <summary>In lower case. If empty, the protocol of the discovery chain or the peer applies.</summary>
+    /// <summary>
+    /// The protocol override, in lower case. If empty, the protocol of the discovery chain or the peer applies.
+    /// </summary>
     public string Protocol { get; init; } = "";
 
     /// <summary>Zero for the default.</summary>

@@ -59,7 +59,9 @@ internal sealed record XdsResource
     /// <summary>The SHA-256 of its bytes, in hex.</summary>
     public string Version => Message.Version;
 
-    /// <summary>The names of the load assignment of a cluster, or of the routes of a listener.</summary>
+    /// <summary>
+    /// The names of the dependent resources: a cluster's load assignment, or a listener's route configurations.
+    /// </summary>
     public IReadOnlyList<string> Children { get; init; } = [];
 
     /// <summary>
@@ -68,10 +70,12 @@ internal sealed record XdsResource
     /// </summary>
     public bool IsPlaceholder { get; init; }
 
-    /// <summary>Null if no extension selects it, as for an exposed path.</summary>
+    /// <summary>
+    /// The key by which extensions select the resource. Null if they cannot select it, as for an exposed path.
+    /// </summary>
     public TrafficKey? TrafficKey { get; init; }
 
-    /// <exception cref="RenderException">Envoy would reject it, or it is too large.</exception>
+    /// <exception cref="RenderException">Envoy would reject the resource, or it is too large.</exception>
     public static XdsResource Create(ResourceType type, string name, IMessage value, RenderBudget budget)
     {
         budget.Charge(value.CalculateSize() + BytesAround);
@@ -87,8 +91,8 @@ internal sealed record XdsResource
         );
     }
 
-    /// <summary>A copy with a changed value, whose name and children must stay as they are.</summary>
-    /// <exception cref="RenderException">Envoy would reject it, or it is too large.</exception>
+    /// <summary>Returns a modified copy. The change must not affect the resource's name or children.</summary>
+    /// <exception cref="RenderException">Envoy would reject the copy, or it is too large.</exception>
     public XdsResource Changed<T>(Action<T> change, RenderBudget budget)
         where T : IMessage, new()
     {

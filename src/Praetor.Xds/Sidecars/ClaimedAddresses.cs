@@ -49,7 +49,7 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
 /// <param name="Service">The target's service.</param>
 /// <param name="Addresses">Includes the virtual IPs only if the target is the chain's own service.</param>
 /// <param name="DirectCluster">
-/// One cluster, for connections to instances by their own addresses; null if there are none.
+/// The passthrough cluster for instances that are dialed directly. Null if there are no such instances.
 /// </param>
 internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
 

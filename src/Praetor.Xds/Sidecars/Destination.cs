@@ -28,7 +28,9 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
 {
     public override string Subject => $"the destination {GoQuote.Quote(Service)}";
 
-    /// <summary>The name of the cluster of one address, which is also the SNI by which the gateway knows it.</summary>
+    /// <summary>
+    /// Returns the cluster name for one address. The terminating gateway matches the same name as the SNI.
+    /// </summary>
     public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>
         $"destination.{address.Replace('.', '-').Replace(':', '-')}.{service}.default.{datacenter}.internal.{roots.TrustDomain}";
 

@@ -23,7 +23,8 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
     public static NeighbourPorts None { get; } = new([], hasGateway: false);
 
     /// <summary>
-    /// The paths that a proxy has from a config entry, and that lead to a neighbour's port or listen on one.
+    /// Returns the exposed paths from a config entry that forward to or listen on a port of the agent or of another
+    /// service's proxy.
     /// </summary>
     public static IReadOnlyList<ExposePath> WithheldPaths(ServiceEntry entry, LocalView view, PortsConfig agent)
     {
@@ -77,7 +78,7 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
             agent
         );
 
-    /// <summary>Finds the ports among all services of the proxy's node.</summary>
+    /// <summary>Collects the ports of the agent and of other services' proxies on the same node.</summary>
     /// <param name="exposedChecks">The ports on which other proxies expose health checks.</param>
     public static NeighbourPorts From(
         NodeService proxy,
@@ -91,8 +92,8 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
             .Where(it => it.Kind != ServiceKinds.Typical && ProxyRegistration.GetIdentity(it) != identity)
             .ToList();
 
-        // The ports of these gateways are in config entries, which the service's token may be unable to read. So any
-        // port could be theirs.
+        // Any port could belong to an ingress or API gateway. Their ports are in config entries, which the service's
+        // token may be unable to read.
         var hasGateway = neighbours.Exists(static it =>
             it.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway
         );

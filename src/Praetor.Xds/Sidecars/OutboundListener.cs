@@ -13,9 +13,9 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Makes the one listener of a transparent proxy, to which all outgoing traffic is redirected, with the clusters behind
-/// it. It has a filter chain for each service that intentions let the proxy call, chosen by the address that the
-/// application has called.
+/// Renders the outbound listener of a transparent proxy, and its clusters. All outgoing traffic is redirected to this
+/// listener. The listener has a filter chain for each service that intentions allow, and selects the chain by the
+/// original destination address.
 /// </summary>
 /// <remarks>
 /// Envoy rejects a listener in which two chains match the same address, and any service may claim addresses in its
@@ -81,7 +81,7 @@ internal sealed class OutboundListener(
         }
     }
 
-    /// <summary>Adds the clusters of services, and claims the addresses that the servers have given them.</summary>
+    /// <summary>Adds the clusters of services, and claims the virtual IPs that the servers have given them.</summary>
     private List<Reached> Reach(IReadOnlyList<string> names)
     {
         var configured = (_config.Upstreams ?? [])
@@ -89,7 +89,7 @@ internal sealed class OutboundListener(
             .ToLookup(static it => it.DestinationName, StringComparer.Ordinal);
         var found = new List<Reached>();
 
-        // An upstream of the registration has a listener of its own.
+        // Skip the explicit upstreams of the registration, which have their own listeners.
         foreach (var name in names.Where(name => configured[name].All(static it => it.CentrallyConfigured)))
         {
             var upstream = configured[name].Concat(configured["*"]).FirstOrDefault(Upstream.Empty) with
@@ -101,11 +101,11 @@ internal sealed class OutboundListener(
                 new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
             );
             var filter = context.Read(new UpstreamFilter(target, style));
-            var query = target.Chain!; // It is a service.
+            var query = target.Chain!; // A local service always has a chain query.
             var targets = context.Read(new ClaimingTargets(query, proxy.Identity)) ?? [];
 
-            // Read the chain only after the filter has it. A proxy can continue without a late derived node, but not
-            // without a late query.
+            // Read the chain only after the filter has been rendered from it. A proxy can continue without a late
+            // derived node, but not without a late query.
             var chain = filter is null ? null : context.Read(query);
             if (clusters is not null && filter is not null && chain is not null)
             {
@@ -138,7 +138,7 @@ internal sealed class OutboundListener(
                 DestinationPeer = import.Peer,
             };
 
-            // The peer says which protocol its service speaks.
+            // Ignore the protocol override, because the peer reports its service's protocol.
             var target = UpstreamTarget.Of(context, upstream, _config.MeshGateway) with
             {
                 Protocol = "",
@@ -176,7 +176,7 @@ internal sealed class OutboundListener(
         }
     }
 
-    /// <summary>Connections to an instance's own address go to that instance, with the mesh's TLS.</summary>
+    /// <summary>Adds a filter chain that forwards directly dialed connections to their instance over mTLS.</summary>
     private void AddDirect(TargetClaims target, List<IPAddress> addresses)
     {
         if (addresses.Count > 0 && target.DirectCluster is { } cluster)

@@ -16,11 +16,12 @@ using HeaderToMetadata = Envoy.Extensions.Filters.Http.HeaderToMetadata.V3.Confi
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Makes the listener at which other proxies reach a sidecar: mutual TLS, then the intentions, then the application.
+/// Renders a sidecar's public listener, which terminates mTLS, enforces intentions and forwards traffic to the
+/// application.
 /// </summary>
 /// <param name="context">Provides the inputs.</param>
 /// <param name="proxy">The sidecar.</param>
-/// <param name="style">Its logs and tracing.</param>
+/// <param name="style">The sidecar's access log and tracing settings.</param>
 /// <param name="protocol">The service's protocol. Any protocol that is not HTTP-based counts as TCP.</param>
 internal sealed class PublicListener(
     RenderContext context,
@@ -31,7 +32,7 @@ internal sealed class PublicListener(
 {
     private const string Name = "public_listener";
 
-    // Takes the caller's identity from the header that Envoy has appended, for later filters.
+    // Copies the client's identity from the x-forwarded-client-cert header into metadata for later filters.
     private static readonly Lazy<HttpFilter> CallerMetadata = new(static () =>
         ListenerStyle.CreateHttpFilter(
             "envoy.filters.http.header_to_metadata",
@@ -161,7 +162,7 @@ internal sealed class PublicListener(
                 CallerPatterns.KeepHeader(manager, manager.RouteConfig, _peers);
                 foreach (var filters in ListenerStyle.FilterListsOf(manager))
                 {
-                    // Read for each list, so that each copy is charged.
+                    // Read the intentions again for each filter list, so that the budget counts every copy.
                     var intentions = context.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
                     intentions.Reverse().ToList().ForEach(it => filters.Insert(0, it));
                 }

@@ -11,7 +11,7 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>The rate limits of a public listener. They are shared and must not be changed.</summary>
-/// <param name="Filters">None if there is no limit.</param>
+/// <param name="Filters">The rate limit filter, or an empty list if there is no limit.</param>
 /// <param name="Routes">The routes that have their own token bucket. They have no action yet.</param>
 internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<Route> Routes)
 {
@@ -88,7 +88,7 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
         return route;
     }
 
-    /// <summary>Without a rate the filter limits only the routes that have one.</summary>
+    /// <summary>Creates a rate limit. If the rate is unset, only routes with their own rate are limited.</summary>
     private static LocalRateLimit BucketOf((int Rate, int Burst) limit) =>
         limit.Rate <= 0
             ? new() { StatPrefix = StatPrefix }
