@@ -25,7 +25,8 @@ internal sealed class AgentCommand : ICommand
             $ praetor agent -config-dir /etc/consul.d
         """;
 
-    // These apply only during shutdown. Their sum is below the 30 s after which Kubernetes kills a process.
+    // These two times detect a blocked log during shutdown. Their sum is below the 30 s after which Kubernetes kills a
+    // process.
     private static readonly TimeSpan LogCheckInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LogHangMax = TimeSpan.FromSeconds(10);
 
@@ -111,7 +112,7 @@ internal sealed class AgentCommand : ICommand
         catch (OperationCanceledException)
             when (signals.Stop.IsCancellationRequested || signals.Leave.IsCancellationRequested)
         {
-            // Stopped by a signal during the start: there is nothing to leave, and no request to finish.
+            // A signal arrived during startup, so there is no gossip pool to leave and no request to finish.
             return SystemdService.ExitCodeAfterSignal;
         }
         catch (Exception environment) when (environment is StorageException or IOException or StartException)

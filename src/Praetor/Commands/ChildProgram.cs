@@ -34,7 +34,7 @@ internal sealed class ChildProgram : IDisposable
                 RedirectStandardError = true,
             },
         };
-        // The user's variables may name another cluster.
+        // Remove the user's CONSUL_ variables, because they may point to another cluster.
         var variables = _process.StartInfo.Environment;
         variables
             .Keys.Where(static name => name.StartsWith("CONSUL_", StringComparison.Ordinal))
@@ -58,7 +58,7 @@ internal sealed class ChildProgram : IDisposable
     {
         if (Environment.GetEnvironmentVariable(ChildVariable) is not null)
         {
-            // The commands of checks and watches must not inherit it.
+            // Remove the variable, so that check scripts and watch handlers do not inherit it.
             Environment.SetEnvironmentVariable(ChildVariable, null);
             new Thread(WaitForParent) { Name = "parent", IsBackground = true }.Start();
         }

@@ -1,15 +1,16 @@
 namespace Praetor.Commands;
 
 /// <summary>
-/// On Unix, every TLS handshake of .NET looks for the user's certificate stores, and fails if it finds no home
-/// directory. That happens without <c>HOME</c> if the user has no account, as with systemd's <c>DynamicUser</c>.
+/// Provides a fallback home directory. On Unix, .NET looks for the user's certificate stores during every TLS
+/// handshake, and fails without a home directory. This affects a user who has neither an account nor <c>HOME</c>, as
+/// with systemd's <c>DynamicUser</c>.
 /// </summary>
 internal static class HomeDirectory
 {
-    // .NET reports this directory for such a user. Only root can create a certificate store in it.
+    // .NET reports this directory for a user without an account. Only root can create a certificate store in it.
     private const string Fallback = "/";
 
-    /// <summary>Sets <c>HOME</c> for such a user. Call it before the first handshake.</summary>
+    /// <summary>Sets <c>HOME</c> if the user has no home directory. Call this before the first TLS handshake.</summary>
     public static void Ensure()
     {
         if (

@@ -21,7 +21,8 @@ using Praetor.RestClient.Connecting;
 namespace Praetor.Commands;
 
 /// <summary>
-/// <c>connect proxy</c>: finds the proxies that the flags name and the source of each, and runs them until a signal.
+/// The command <c>connect proxy</c>. It finds the configuration source for each proxy that the flags name, and runs the
+/// proxies until a signal stops them.
 /// </summary>
 internal sealed class ProxyCommand : ApiCommand
 {
@@ -173,7 +174,8 @@ internal sealed class ProxyCommand : ApiCommand
             };
         }
 
-        // An ingress gateway has no listener on its own port, which its check connects to.
+        // An ingress gateway needs a readiness listener, because its health check connects to the registered port,
+        // where nothing else listens.
         return choices is [{ GatewayKind: ServiceKinds.IngressGateway }]
             ? plan with
             {
@@ -319,13 +321,15 @@ internal sealed class ProxyCommand : ApiCommand
 
     private static XdsSource XdsSourceOf(XdsAddress agent, ApiClient client, ProxyChoice choice, string service)
     {
-        // Without CA certificates, a loopback port is trusted as the HTTP port is. The host's CAs verify other ports.
+        // If no CA certificates are configured, a loopback address is trusted without verification, like the HTTP port.
+        // Other addresses are verified with the system's CAs.
         var isOffHost = agent.Port is { } resolved && !IPAddress.IsLoopback(IPAddress.Parse(resolved.Host));
         var isRemote = isOffHost && agent.CACertificates is "";
         EndPoint address = agent.Port switch
         {
             null => new UnixDomainSocketEndPoint(agent.SocketPath),
-            // A name for loopback is not resolved again, because it might later lead to a host that must be verified.
+            // A host name that resolved to loopback is not resolved again. It might later point to a remote host, whose
+            // certificate would need verification.
             { } port when isOffHost && !IPAddress.TryParse(agent.HostName, out _) => new DnsEndPoint(
                 agent.HostName,
                 port.Port

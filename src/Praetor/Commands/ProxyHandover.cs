@@ -60,11 +60,14 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
 
         drain();
 
-        // Without the handler, another SIGUSR2 would kill the draining process.
+        // Keep the signal handler registered, because another SIGUSR2 would otherwise kill the draining process.
         await Task.Delay(Timeout.InfiniteTimeSpan, time, stopping);
     }
 
-    /// <summary>Does step 2. Returns true at once in a process that systemd has started.</summary>
+    /// <summary>
+    /// Waits until this process is ready, and notifies the old process (step 2). Returns true immediately if systemd
+    /// has started this process.
+    /// </summary>
     private async Task<bool> TryTakeOverAsync(Func<string?> findFault, CancellationToken stopping)
     {
         if (Environment.GetEnvironmentVariable(PipeVariable) is not { } handle)

@@ -5,7 +5,8 @@ using Praetor.Renderer;
 namespace Praetor.Commands;
 
 /// <summary>
-/// <c>template</c>: gives the renderer the streams of the process, and returns memory when it is idle.
+/// The command <c>template</c>. It connects the renderer to the standard streams, and releases unused memory while the
+/// renderer is idle.
 /// </summary>
 internal sealed class TemplateCommand : ICommand
 {

@@ -7,7 +7,8 @@ namespace Praetor.Commands;
 internal static class Terminal
 {
     /// <summary>
-    /// Without TERM, as in the consoles of Windows, it is unknown whether escape sequences are understood.
+    /// Wraps an output stream. It counts as a terminal only if <c>TERM</c> is set. Otherwise, as in a Windows console,
+    /// escape sequences may be unsupported.
     /// </summary>
     public static CommandOutput OutputOf(Stream stream, bool isRedirected) =>
         new(stream)
@@ -18,9 +19,9 @@ internal static class Terminal
         };
 
     /// <summary>
-    /// Opens an output that is a terminal; null for any other. The streams of <see cref="Console"/> would first send
-    /// the sequence that switches the keypad's mode, and it would become a part of
-    /// <c>$(docker exec -t NAME consul kv get KEY)</c>.
+    /// Opens a Unix terminal directly, or returns null for any other output. A <see cref="Console"/> stream would first
+    /// write the escape sequence for keypad mode, which would end up in the result of <c>$(docker exec -t NAME consul
+    /// kv get KEY)</c>.
     /// </summary>
     public static Stream? TryOpen(int descriptor, bool isRedirected) =>
         isRedirected || OperatingSystem.IsWindows()

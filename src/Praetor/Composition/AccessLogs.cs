@@ -12,7 +12,7 @@ namespace Praetor.Composition;
 /// <summary>The log of denied requests, and the audit log with its files.</summary>
 internal sealed class AccessLogs : IDisposable
 {
-    // How long a sink may write its queue when the agent stops. A full queue takes a working disk less than a second.
+    // How long an audit sink may take to flush its queue at shutdown. A healthy disk needs less than a second.
     private static readonly TimeSpan DrainMax = TimeSpan.FromSeconds(10);
 
     private readonly List<LogFile> _files = [];
@@ -60,7 +60,7 @@ internal sealed class AccessLogs : IDisposable
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
-            // A write cannot be interrupted. Its thread ends with the process.
+            // A blocked write cannot be interrupted, so its thread stays until the process exits.
             writer.ReportUnwritten();
         }
     }

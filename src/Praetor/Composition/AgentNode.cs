@@ -23,7 +23,8 @@ namespace Praetor.Composition;
 
 /// <summary>
 /// A running agent. <see cref="StartAsync"/> creates its parts and adds them to <see cref="StartedParts"/>, which stops
-/// them in reverse order. The <see cref="IAgentRole"/> has what differs between a server and a client agent.
+/// them in reverse order. The <see cref="IAgentRole"/> contains the parts that differ between a server and a client
+/// agent.
 /// </summary>
 internal sealed partial class AgentNode : IAsyncDisposable
 {
@@ -63,7 +64,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _signals = signals;
         _log = log;
         var filter = new LoggerFilterOptions { MinLevel = LogLevel.Trace };
-        // Below a warning Kestrel logs each connection.
+        // Keep only Kestrel's warnings and errors, because it logs every connection at lower levels.
         filter.Rules.Add(new LoggerFilterRule(null, "Microsoft", LogLevel.Warning, null));
         _loggers = new LoggerFactory([log], filter);
         _logger = _loggers.CreateLogger<AgentNode>();
@@ -74,14 +75,14 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _telemetry = _parts.Add(new NodeTelemetry(config), static it => it.Metrics.EndWaits());
     }
 
-    /// <summary>The configuration with which the agent has started, including what the servers have given it.</summary>
+    /// <summary>The agent's startup configuration, including the values from <c>auto_config</c>.</summary>
     public AgentConfig Config => _config;
 
     /// <summary>The agent's UUID; empty before it is started.</summary>
     public string NodeId { get; private set; } = "";
 
     /// <summary>
-    /// Whether the datacenter's pool has keys, from the configuration or from the disk; false before the start.
+    /// Whether the LAN gossip pool has encryption keys, from the configuration or from disk. False before startup.
     /// </summary>
     public bool IsGossipEncrypted => _pools?.Lan.View.Numbers.IsEncrypted ?? false;
 
@@ -137,7 +138,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         await interfaces.StartAsync(control, View(agent, role, report), _background, _parts.Stopping);
         agent.RunChecks(_background, _parts.Stopping);
 
-        // The watches read from the HTTP API.
+        // Start the watches after the HTTP API, because they read from it.
         watches.Use(_config);
         _background.Run("watches", watches.RunAsync, _parts.Stopping);
         _telemetry.Metrics.DeclareUnmeasured();
@@ -167,7 +168,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     /// </returns>
     public async ValueTask<int> StopAsync()
     {
-        // The agent leaves while it still responds to the other members.
+        // Leave before stopping the parts, while the agent can still respond to other members.
         await HandOverLeadershipAsync();
         var hasLeft = _left.IsCancellationRequested || (_signals.Leave.IsCancellationRequested && await LeaveAsync());
         if (!hasLeft && _signals.Stop.IsCancellationRequested)
@@ -204,7 +205,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private DataDirectory OpenDataDirectory()
     {
         var data = _parts.Add(new DataDirectory(_config));
-        // The directory is locked first, so that a second agent cannot replace the file of the running agent.
+        // Write the PID file after locking the directory, so that a second agent cannot overwrite it.
         if (_config.Node.PidFile.Length > 0)
         {
             _parts.Add(new ProcessIdFile(_config.Node.PidFile));
@@ -216,12 +217,14 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private AgentCertificates LoadCertificates() =>
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
 
-    /// <summary>A server that finds Consul's Raft log first takes over, and so gets a new ID.</summary>
+    /// <summary>
+    /// Determines the node ID. A server that finds Consul's Raft log first takes over from Consul, and gets a new ID.
+    /// </summary>
     private async ValueTask<string> ResolveNodeIdAsync(IDisk disk, AgentCertificates certificates)
     {
         if (_config.Node.Server && new TakeoverFiles(disk).NeedsTakeover)
         {
-            // The log is held back for the banner, but an operator must see what the takeover is waiting for.
+            // Stop buffering the log for the banner, so that the operator sees what the takeover is waiting for.
             _log.Open(banner: "");
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
             var tls = new ServerPortTls(certificates, _config.Node);
@@ -245,7 +248,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var node = new NodeEnrollment(withServers, certificates);
         var enrollment = node.Create(data.Disk, _loggers);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
-        // The log is held back for the banner, but an operator must see why the agent does not start.
+        // If enrollment is delayed, stop buffering the log for the banner, so that the operator sees the cause.
         await (enrollment?.StartAsync(() => _log.Open(banner: ""), ended.Token) ?? Task.CompletedTask);
         if (enrollment?.Values is { } values)
         {
@@ -418,7 +421,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     {
         LogLeaving(_logger);
 
-        // The last server stays in the catalog.
+        // A server keeps running anti-entropy, because the last server stays in the catalog after it leaves.
         if (!_config.Node.Server)
         {
             _agent?.StopSyncing();
@@ -453,7 +456,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // The agent has left; only the time for late requests is shorter.
+            // The leave has succeeded. Cancellation only shortens the drain time.
         }
     }
 

@@ -6,8 +6,8 @@ using Praetor.Platform.Processes;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The signals that an operator sends to the agent's process. Created before anything else of the agent, so that a
-/// signal during the start has its effect as soon as the start allows it. Read from any thread.
+/// Handles the signals that an operator sends to the agent. It is created before all other parts, so that a signal
+/// during startup takes effect as early as possible. Any thread may read its properties.
 /// </summary>
 /// <remarks>
 /// SIGHUP reloads the configuration. SIGINT and SIGTERM stop the agent. The settings <c>skip_leave_on_interrupt</c> and
@@ -26,7 +26,7 @@ internal sealed class AgentSignals : IDisposable
     private readonly Channel<bool> _metricDumps = Channel.CreateBounded<bool>(1);
     private readonly List<PosixSignalRegistration> _registrations = [];
 
-    // Before the configuration is read there is no pool to leave.
+    // Both are false until the configuration is loaded, because there is no gossip pool to leave yet.
     private volatile bool _leavesOnInterrupt;
     private volatile bool _leavesOnTerminate;
 
@@ -62,7 +62,7 @@ internal sealed class AgentSignals : IDisposable
     /// <summary>Cancelled when the agent must exit without waiting for other members.</summary>
     public CancellationToken Stop => _stop.Token;
 
-    /// <summary>Has an item when the configuration must be loaded again. One reader.</summary>
+    /// <summary>Has an item when the configuration must be loaded again. Only one reader may use it.</summary>
     public ChannelReader<bool> Reloads => _reloads.Reader;
 
     /// <summary>Has an item when the agent must print its metrics. It has one reader.</summary>

@@ -23,10 +23,12 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
     private readonly HttpMessageInvoker _network = new(TlsClient.Default.Handler());
     private readonly HttpMessageInvoker _trustingNetwork = new(new TlsClient { Trust = null }.Handler());
 
-    /// <summary>Replaces the watches that run. From any thread; does not wait.</summary>
+    /// <summary>
+    /// Replaces the running watches with the watches in the configuration. Thread-safe and non-blocking.
+    /// </summary>
     public void Use(AgentConfig config) => _configs.Writer.TryWrite(config);
 
-    /// <summary>Runs the watches until stopping.</summary>
+    /// <summary>Runs the watches until the token is cancelled.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (await _configs.Reader.WaitToReadAsync(stopping))
@@ -100,7 +102,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
         }
         catch (Exception unexpected)
         {
-            // Ending the process would not help: the next start runs the same watch, and the agent would never stay up.
+            // Do not exit the process. A restart would run the same watch and cause a crash loop.
             LogEnded(logger, type, unexpected);
         }
     }

@@ -126,7 +126,8 @@ internal sealed class ClientRole : IAgentRole
     }
 
     /// <summary>
-    /// The servers that are alive. As for calls, a server is lost when gossip no longer reports it as alive.
+    /// Lists the live servers for snapshot requests. As with RPCs, a server counts as lost once gossip no longer
+    /// reports it as alive.
     /// </summary>
     private IReadOnlyList<SnapshotServer> SnapshotServers() =>
         [

@@ -14,9 +14,9 @@ namespace Praetor.Composition;
 /// configuration changes nothing.
 /// </summary>
 /// <param name="source">Reads the files and flags.</param>
-/// <param name="enrollment">Has the values of <c>auto_config</c>; null without them.</param>
-/// <param name="agent">Takes services, checks and its own settings.</param>
-/// <param name="certificates">Takes new certificates and rules for TLS.</param>
+/// <param name="enrollment">Provides the values from <c>auto_config</c>. Null if the agent does not enroll.</param>
+/// <param name="agent">Receives the reloaded services, checks and agent settings.</param>
+/// <param name="certificates">Receives the reloaded certificates and TLS settings.</param>
 /// <param name="apply">
 /// Passes the new configuration to the other components, after all validation has succeeded.
 /// </param>
@@ -36,7 +36,7 @@ internal sealed partial class ConfigReload(
     // Serializes reloads, so that the files that were read last take effect last.
     private readonly SemaphoreSlim _turn = new(1);
 
-    /// <summary>Reloads each time an item arrives, until stopping.</summary>
+    /// <summary>Reloads the configuration for each request, until the token is cancelled.</summary>
     public async Task RunAsync(ChannelReader<bool> requests, CancellationToken stopping)
     {
         while (await requests.WaitToReadAsync(stopping))
@@ -46,9 +46,7 @@ internal sealed partial class ConfigReload(
         }
     }
 
-    /// <summary>
-    /// Reloads when the configuration's files have changed, until stopping: <c>auto_reload_config</c>.
-    /// </summary>
+    /// <summary>Implements <c>auto_reload_config</c>, which reloads whenever the configuration files change.</summary>
     public async Task RunOnChangesAsync(CancellationToken stopping)
     {
         var changes = new FileChanges(source.Paths);

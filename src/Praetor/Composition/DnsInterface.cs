@@ -74,7 +74,7 @@ internal static class DnsInterface
             SoaMinTtl = (uint)config.Dns.SoaMinTtl,
         };
 
-    /// <summary>An address or a name, with or without a port.</summary>
+    /// <summary>Parses a recursor's IP address or host name. The port defaults to 53.</summary>
     private static EndPoint RecursorOf(string text)
     {
         if (IPEndPoint.TryParse(text, out var address))

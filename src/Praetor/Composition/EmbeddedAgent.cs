@@ -7,7 +7,7 @@ namespace Praetor.Composition;
 
 /// <summary>
 /// An agent in the process of another program. The package <c>Praetor.Testing</c> calls it by name from another load
-/// context, so its signature has only types of .NET.
+/// context, so its signature may use only built-in .NET types.
 /// </summary>
 internal static class EmbeddedAgent
 {

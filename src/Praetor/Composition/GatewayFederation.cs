@@ -21,7 +21,7 @@ internal sealed class GatewayFederation : IPoolTunnels
     private GatewayFederation(GatewayDialer dialer, GossipPool wan, GatewayJoinLoop joins) =>
         (_dialer, Pool, Joins) = (dialer, wan, joins);
 
-    /// <summary>Takes the gossip that arrives at the server port.</summary>
+    /// <summary>The WAN pool, which receives the gossip that arrives at the server port.</summary>
     public GossipPool Pool { get; }
 
     public GatewayJoinLoop Joins { get; }
@@ -73,7 +73,10 @@ internal sealed class GatewayFederation : IPoolTunnels
     public ValueTask<Stream> DialForStreamAsync(string node, CancellationToken cancellationToken) =>
         _dialer.DialAsync(ServerOf(node), ConnectionKind.GossipStream, cancellationToken);
 
-    /// <summary>The name of a datacenter has no dot. A member's name without one counts as local.</summary>
+    /// <summary>
+    /// Splits a WAN member's name at the last dot, because datacenter names contain no dots. A name without a dot
+    /// counts as local.
+    /// </summary>
     private static ServerAddress ServerOf(string node) =>
         node.LastIndexOf('.') is var dot and >= 0
             ? new(node[..dot], node[(dot + 1)..], Address: "", UsesTls: true)

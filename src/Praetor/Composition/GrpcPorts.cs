@@ -24,7 +24,8 @@ namespace Praetor.Composition;
 /// </summary>
 internal sealed class GrpcPorts : IDisposable
 {
-    // For the TLS handshake, and again for the first call. Clients of these ports connect in order to call at once.
+    // Applies to the TLS handshake, and again to the wait for the first call. Clients of these ports make a call as
+    // soon as they connect.
     private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(10);
 
     private readonly AddressesConfig _addresses;
@@ -72,8 +73,8 @@ internal sealed class GrpcPorts : IDisposable
 
     public XdsServer Xds { get; }
 
-    /// <summary>Binds the addresses, and serves them until stopping.</summary>
-    /// <exception cref="IOException">An address is in use, or not of this machine.</exception>
+    /// <summary>Binds the addresses, and serves them until the token is cancelled.</summary>
+    /// <exception cref="IOException">An address is in use, or does not belong to this host.</exception>
     public void Start(Background background, CancellationToken stopping)
     {
         foreach (
@@ -91,7 +92,7 @@ internal sealed class GrpcPorts : IDisposable
         background.Run("grpc-tls-port", token => _secured.RunAsync(ServeSecuredAsync, token), stopping);
     }
 
-    /// <summary>Takes the limits of a reloaded configuration.</summary>
+    /// <summary>Applies the limits of a reloaded configuration.</summary>
     public void Apply(AgentConfig config)
     {
         _plain.ConnectionsPerClientMax = _secured.ConnectionsPerClientMax = config.Limits.GrpcMaxConnectionsPerClient;
@@ -158,7 +159,10 @@ internal sealed class GrpcPorts : IDisposable
     private bool IsForPeers(string name) =>
         _peeringPrefix is not null && name.StartsWith(_peeringPrefix, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The leader may have to sign the leaf first, which must not delay other handshakes.</summary>
+    /// <summary>
+    /// Reads the server's leaf certificate. Pauses the handshake limit meanwhile, so that waiting for the leader to
+    /// sign the certificate does not delay other handshakes.
+    /// </summary>
     private async ValueTask<OwnCertificate> LeafAsync(HandshakeLimit limit, CancellationToken deadline)
     {
         limit.Pause();

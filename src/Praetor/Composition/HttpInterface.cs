@@ -14,7 +14,7 @@ namespace Praetor.Composition;
 /// <summary>The agent's HTTP API, created from its configuration.</summary>
 internal static partial class HttpInterface
 {
-    // Anyone can fail a handshake, and must not fill the log.
+    // Failed handshakes are logged at a limited rate, because any client could otherwise flood the log.
     private static readonly TimeSpan RejectionLogInterval = TimeSpan.FromSeconds(1);
 
     public static HttpServer Create(

@@ -39,19 +39,17 @@ internal interface IAgentRole : IAsyncDisposable
     /// <summary>Saves and restores the state of the servers.</summary>
     ISnapshotLink Snapshots { get; }
 
-    /// <summary>Reads what the role keeps on the disk; nothing runs yet.</summary>
+    /// <summary>Loads the role's data from disk, without starting any loops.</summary>
     /// <exception cref="Foundation.Storage.StorageException">The disk fails, or holds something unexpected.</exception>
     ValueTask StartAsync(CancellationToken cancellationToken);
 
-    /// <summary>Starts the role's loops; they run until stopping.</summary>
+    /// <summary>Starts the role's loops, which run until the token is cancelled.</summary>
     void Run(Background background, CancellationToken stopping);
 
-    /// <summary>Applies a reloaded configuration, as far as the role can without a restart. From any thread.</summary>
+    /// <summary>Applies the reloaded settings that need no restart. Thread-safe.</summary>
     void Apply(AgentConfig config);
 
-    /// <summary>
-    /// A member of the datacenter's gossip pool joined, failed, left or changed. From any thread; does not wait.
-    /// </summary>
+    /// <summary>Reports that a LAN member has joined, failed, left or changed. Thread-safe and non-blocking.</summary>
     void MemberChanged(SerfEvent.Member change);
 
     /// <summary>The role's part of <c>consul info</c>, by group and name.</summary>

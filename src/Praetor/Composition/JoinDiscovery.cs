@@ -7,7 +7,7 @@ using Praetor.Platform.AutoJoin;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Finds the addresses for entries of <c>retry_join</c> that name a provider. Nothing is kept between two searches.
+/// Discovers the addresses for the cloud auto-join entries in <c>retry_join</c>. Results are not cached.
 /// </summary>
 internal static class JoinDiscovery
 {
@@ -34,7 +34,8 @@ internal static class JoinDiscovery
     private static HttpMessageInvoker Connect(TlsClient tls) => new(tls.Handler());
 
     /// <summary>
-    /// Services in the local network: <c>provider=mdns service=_consul._tcp domain=local timeout=5s</c>.
+    /// Discovers services with multicast DNS, for example <c>provider=mdns service=_consul._tcp domain=local
+    /// timeout=5s</c>.
     /// </summary>
     private sealed class MulticastProvider : IJoinProvider
     {

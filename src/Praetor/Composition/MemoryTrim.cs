@@ -3,9 +3,8 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Returns memory to the operating system when the agent or the renderer of templates has become idle. The garbage
-/// collector runs only when memory is allocated: after a burst of requests an idle process would keep what the burst
-/// took.
+/// Returns memory to the operating system when the process becomes idle. The garbage collector runs only during
+/// allocations, so an idle process would otherwise keep the memory from its last burst of requests.
 /// </summary>
 /// <param name="requests">Null if the process serves no requests.</param>
 internal sealed class MemoryTrim(TimeProvider time, MemoryAccount? requests = null)
@@ -55,7 +54,10 @@ internal sealed class MemoryTrim(TimeProvider time, MemoryAccount? requests = nu
         }
     }
 
-    /// <summary>A request that expires turns into garbage, although nothing has been allocated.</summary>
+    /// <summary>
+    /// Schedules a trim after many request buffers were released. Expired requests become garbage without any new
+    /// allocation that would trigger a trim.
+    /// </summary>
     private void NoteReleasedBuffers()
     {
         var held = requests?.Buffers.Held + requests?.AnonymousBuffers.Held ?? 0;

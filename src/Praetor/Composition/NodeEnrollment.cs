@@ -92,8 +92,8 @@ internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certi
     }
 
     /// <summary>
-    /// A port in <c>retry_join</c> is that of gossip, so the agent's own <c>ports.server</c> is used instead, as in
-    /// Consul.
+    /// Resolves a server's address. A port in <c>retry_join</c> is a gossip port, so the agent's own
+    /// <c>ports.server</c> replaces it, as in Consul.
     /// </summary>
     private async Task<IEnumerable<IPEndPoint>> ResolveAsync(string entry, CancellationToken cancellationToken)
     {

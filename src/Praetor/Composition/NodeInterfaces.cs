@@ -11,7 +11,7 @@ using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
 
-/// <summary>The ports on which an agent serves applications: DNS, gRPC and HTTP. For <see cref="AgentNode"/>.</summary>
+/// <summary>Runs the DNS, gRPC and HTTP listeners of an <see cref="AgentNode"/>.</summary>
 internal sealed partial class NodeInterfaces(
     LocalAgent agent,
     IAgentRole role,
@@ -21,7 +21,7 @@ internal sealed partial class NodeInterfaces(
     ILoggerFactory loggers
 ) : IAsyncDisposable
 {
-    // Requests in progress get this long when the agent stops; blocking queries end at once.
+    // How long running requests may take to finish at shutdown. Blocking queries return immediately.
     private static readonly TimeSpan DrainMax = TimeSpan.FromSeconds(5);
 
     private readonly ILogger _logger = loggers.CreateLogger<NodeInterfaces>();
@@ -50,7 +50,7 @@ internal sealed partial class NodeInterfaces(
         UnixSockets.SetAccess(_config.Addresses);
     }
 
-    /// <summary>Takes a reloaded configuration. From any thread.</summary>
+    /// <summary>Applies a reloaded configuration. Thread-safe.</summary>
     public void Apply(AgentConfig config)
     {
         _grpc?.Apply(config);
@@ -58,14 +58,14 @@ internal sealed partial class NodeInterfaces(
         _http?.LimitConnections(config.Limits.HttpMaxConnectionsPerClient);
     }
 
-    /// <summary>Frees what the agent can fetch or compute again. From any thread.</summary>
+    /// <summary>Clears the agent's cache and the configuration kept for disconnected proxies. Thread-safe.</summary>
     public void DropCaches()
     {
         agent.Cache.Clear();
         _grpc?.Xds.DropCaches();
     }
 
-    /// <summary>Takes no new requests, and lets those in progress finish.</summary>
+    /// <summary>Stops accepting DNS and HTTP requests, and lets running requests finish.</summary>
     public async ValueTask StopAsync()
     {
         if (_dns is not null)
@@ -80,7 +80,7 @@ internal sealed partial class NodeInterfaces(
         }
     }
 
-    /// <summary>Call it after the agent's loops have ended.</summary>
+    /// <summary>Call this only after the agent's loops have exited.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_http is not null)
@@ -96,7 +96,7 @@ internal sealed partial class NodeInterfaces(
     {
         _dns = DnsInterface.Create(_config, agent.TokenStore.DnsToken, dnsLink, loggers, agent.Telemetry);
         agent.TokenStore.Changed += ConfigureDns;
-        // A client may have set a token in the meantime.
+        // Apply the settings again, in case the token changed before the event handler was added.
         ConfigureDns();
         _dns.Start(background);
         foreach (var address in _dns.BoundAddresses)

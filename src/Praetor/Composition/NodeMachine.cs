@@ -11,7 +11,7 @@ using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
 
-/// <summary>The parts of an agent that the keys under <c>machines</c> turn on.</summary>
+/// <summary>Runs the features that the <c>machines</c> block of the configuration enables.</summary>
 internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory loggers)
 {
     private readonly ServerCertificate? _certificate = CAKeyOf(config) is { } key
@@ -24,7 +24,7 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
     public KnownServers Servers { get; } = new(disk, TimeProvider.System, loggers.CreateLogger<KnownServers>());
 
     /// <summary>Reads the private key of the servers' CA in PEM. Returns null if none is configured.</summary>
-    /// <exception cref="StartException">Its file cannot be read.</exception>
+    /// <exception cref="StartException">The key file cannot be read.</exception>
     public static string? CAKeyOf(AgentConfig config) =>
         config.Machines.CAKeyFile is { Length: > 0 } path
             ? new ConfigFiles().Read(path, out var reason)
@@ -67,7 +67,10 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
     private static bool IsSpecific(IPAddress address) =>
         !address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any);
 
-    /// <summary>The first three names are for other agents, and the last two for clients of HTTPS.</summary>
+    /// <summary>
+    /// Returns the DNS names for the server's certificate. Other agents verify the first three names, and HTTPS clients
+    /// verify the last two.
+    /// </summary>
     private static string[] NamesOf(NodeConfig node)
     {
         var domain = node.Domain.TrimEnd('.');

@@ -14,7 +14,7 @@ using Praetor.Platform.Network;
 
 namespace Praetor.Composition;
 
-/// <summary>The agent's gossip pools with the loops around them.</summary>
+/// <summary>Opens the agent's gossip pools, and runs their event loops and join loops.</summary>
 internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMeterFactory? meters)
 {
     /// <summary>Opens the pools' sockets.</summary>
@@ -109,7 +109,9 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
     /// <summary>Joins the members that the configuration names.</summary>
     /// <param name="pools">The pools.</param>
     /// <param name="role">Tells whether this agent is a server that has a leader.</param>
-    /// <param name="onJoined">Called when the datacenter's pool is joined, or there is none to join.</param>
+    /// <param name="onJoined">
+    /// Called after the agent has joined the LAN pool, or if no join addresses are configured.
+    /// </param>
     /// <param name="onFailed">Called when the last permitted attempt failed.</param>
     /// <param name="background">Owns the loops.</param>
     /// <param name="stopping">Stops the loops.</param>

@@ -74,7 +74,7 @@ internal sealed class NodeTelemetry : IDisposable
         _dogstatsd = SocketOf(_config.DogstatsdAddress, usesTcp: false);
     }
 
-    /// <summary>Where all parts of the agent make their meters.</summary>
+    /// <summary>The meter factory for all parts of the agent.</summary>
     public AgentTelemetry Metrics { get; }
 
     /// <summary>Reports when the agent's certificate for calls between agents and servers expires.</summary>
@@ -91,9 +91,9 @@ internal sealed class NodeTelemetry : IDisposable
                 "Seconds until this agent's TLS certificate expires; not a number without one"
             );
 
-    /// <summary>Begins to send metrics and traces, if there is a server for them.</summary>
+    /// <summary>Starts sending metrics and traces to the configured sinks.</summary>
     /// <exception cref="StartException">
-    /// The DogStatsD server cannot be reached, and the configuration demands that it can.
+    /// The DogStatsD server is unreachable, and connection retries are disabled.
     /// </exception>
     public async ValueTask StartAsync(ILoggerFactory loggers, Background background, CancellationToken stopping)
     {
@@ -130,8 +130,8 @@ internal sealed class NodeTelemetry : IDisposable
             }
             catch (NotSupportedException failure)
             {
-                // Such variables are often set for all programs of a machine, and the agent matters more than its
-                // traces.
+                // Continue without traces. OpenTelemetry variables are often set for all programs on a host, and must
+                // not prevent the agent from starting.
                 failures.Report($"no traces are sent: {failure.Message}");
             }
         }

@@ -8,7 +8,7 @@ namespace Praetor.Composition;
 /// <summary>Where the agent reaches its own HTTP API.</summary>
 internal static class OwnAddress
 {
-    /// <summary>The first listener, preferably one without TLS.</summary>
+    /// <summary>Returns client settings for the first HTTP listener, or else for the first HTTPS listener.</summary>
     public static ClientSettings Of(AgentConfig config) =>
         config.Addresses.Http is [var plain, ..]
             ? new ClientSettings { Address = TextOf(plain, "http") }

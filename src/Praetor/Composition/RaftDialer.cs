@@ -9,7 +9,7 @@ namespace Praetor.Composition;
 
 /// <summary>Opens Raft connections to the shared server port.</summary>
 /// <param name="dialer">Opens the connections.</param>
-/// <param name="lan">The pool of the datacenter, in which servers say whether they use TLS.</param>
+/// <param name="lan">The LAN gossip pool, whose tags show which servers use TLS.</param>
 /// <param name="datacenter">The datacenter.</param>
 internal sealed class RaftDialer(ServerDialer dialer, GossipPool lan, string datacenter) : IRaftDialer
 {
@@ -27,7 +27,8 @@ internal sealed class RaftDialer(ServerDialer dialer, GossipPool lan, string dat
     }
 
     /// <summary>
-    /// Raft knows addresses only. A server that gossip does not know yet is tried without TLS, if that is permitted.
+    /// Looks up a Raft address in the LAN pool. A server that is not in the pool yet is dialed without TLS, if the
+    /// configuration allows that.
     /// </summary>
     private ServerAddress ServerAt(string address) =>
         lan.View.Members.Select(static member => ServerMember.From(member.Name, member.Address, member.Tags)?.Address)

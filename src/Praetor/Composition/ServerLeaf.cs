@@ -8,7 +8,7 @@ namespace Praetor.Composition;
 /// Provides the mesh leaf certificate for a server's gRPC TLS port, as in Consul. Cluster peers always get it, and
 /// other clients get it if no certificate is configured. Handshakes trigger its signing and renewal. Thread-safe.
 /// </summary>
-/// <param name="leaves">Keeps the leaf.</param>
+/// <param name="leaves">Caches the leaf certificate.</param>
 /// <param name="secret">Returns the servers' own ACL token, which may request the certificate.</param>
 internal sealed class ServerLeaf(LeafCache leaves, Func<string> secret)
 {

@@ -9,9 +9,7 @@ using Praetor.Server.AutoConfig;
 
 namespace Praetor.Composition;
 
-/// <summary>
-/// The rules for TLS between agents and servers, from the certificates that are in use at the moment.
-/// </summary>
+/// <summary>Builds the TLS settings for RPC connections from the agent's current certificates.</summary>
 /// <param name="certificates">The agent's certificates.</param>
 /// <param name="node">Provides the datacenter and the domain for the names in server certificates.</param>
 internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig node)
@@ -39,8 +37,8 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             IsFederatedServer = connection =>
                 !TlsProfile.IsOfMesh(connection) && CertificateTrust.DnsNamesOf(connection).Any(IsServerName),
             IsRequiredIncoming = settings.VerifiesIncoming,
-            // All agents have certificates from the same CA, and any agent that may send Raft messages could become the
-            // leader.
+            // Restricts Raft connections to servers. All agents have certificates from the same CA, and any agent that
+            // may send Raft messages could become the leader.
             IsServer = connection =>
                 !TlsProfile.IsOfMesh(connection)
                 && (
@@ -56,7 +54,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
         };
     }
 
-    /// <summary>What a server tells the client agents that get their certificates from it.</summary>
+    /// <summary>Returns the TLS settings and CA certificates that a server sends to enrolling client agents.</summary>
     public ServerTlsDetails Details()
     {
         var profile = certificates.Current.Rpc;
@@ -76,7 +74,9 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
     /// <summary>The DNS name in the certificate of every server of a datacenter.</summary>
     private string ServerName(string datacenter) => $"server.{datacenter}.{node.Domain.TrimEnd('.')}";
 
-    /// <summary>The name by which gateways find one server, or any for <c>*</c>.</summary>
+    /// <summary>
+    /// Returns the SNI by which mesh gateways route to a server. The name <c>*</c> selects any server.
+    /// </summary>
     private string NameOf(ServerAddress server) =>
         server.Name == "*" ? ServerName(server.Datacenter) : $"{server.Name}.{ServerName(server.Datacenter)}";
 

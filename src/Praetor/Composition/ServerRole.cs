@@ -66,9 +66,9 @@ internal sealed class ServerRole : IAgentRole
     /// <param name="disk">The data directory.</param>
     /// <param name="pools">The gossip pools.</param>
     /// <param name="tls">TLS between agents and servers.</param>
-    /// <param name="ids">For sessions.</param>
+    /// <param name="ids">Generates UUIDs, such as session IDs.</param>
     /// <param name="access">Where the calls of other agents are logged.</param>
-    /// <param name="report">For other agents that examine the cluster.</param>
+    /// <param name="report">Builds this agent's status report when other agents request it.</param>
     /// <param name="loggers">Where the server logs.</param>
     /// <param name="meters">Where the server's measurements go.</param>
     public ServerRole(
@@ -135,7 +135,7 @@ internal sealed class ServerRole : IAgentRole
 
     public IRemoteServers Remote => _outgoing.Connections;
 
-    // For 500 client agents that ask this server for 16 names each, beside their subscriptions.
+    // Enough for 500 client agents that each read 16 names from this server, in addition to their subscriptions.
     public RecentReads Reads { get; } = new(countMax: 8192, TimeProvider.System);
 
     public TokenResolver Tokens => _server.Tokens;
@@ -144,7 +144,7 @@ internal sealed class ServerRole : IAgentRole
 
     public bool KnowsLeader => _server.Raft.Leader is not null;
 
-    /// <summary>What a server adds to the services of the gRPC ports.</summary>
+    /// <summary>The services that only servers offer on the gRPC ports.</summary>
     public IEnumerable<IGrpcService> DataplaneServices =>
         ExternalServices.OfServer(_grpcCalls, _server.Dataplanes).Append(PeerService);
 
@@ -166,8 +166,8 @@ internal sealed class ServerRole : IAgentRole
 
         _port.Bind();
 
-        // Nothing is served while the snapshot is restored, so pauses do no harm. Background collections made it take
-        // an eighth longer.
+        // Disable background garbage collection, which makes the snapshot restore an eighth slower. Pauses do no harm,
+        // because no requests are served yet.
         var usual = GCSettings.LatencyMode;
         GCSettings.LatencyMode = GCLatencyMode.Batch;
         try
@@ -228,7 +228,9 @@ internal sealed class ServerRole : IAgentRole
         await _server.DisposeAsync();
     }
 
-    /// <summary>After a takeover, the server's log is empty although its cluster exists.</summary>
+    /// <summary>
+    /// Disables bootstrapping after a takeover. The server's log is empty, but its cluster already exists.
+    /// </summary>
     private static AgentConfig WithoutBootstrap(AgentConfig config) =>
         config with
         {
@@ -261,8 +263,8 @@ internal sealed class ServerRole : IAgentRole
         new()
         {
             Disk = disk,
-            // With -dev the disk is memory. Consul then looks in data_dir if there is one, and else in the working
-            // directory.
+            // With -dev, the disk is in memory. As in Consul, the operator's files are then read from data_dir if it is
+            // set, and otherwise from the working directory.
             OperatorFiles = config.DevMode ? new FileDisk(Path.Combine(".", config.Node.DataDirectory)) : null,
             Lan = pools.Lan,
             Wan = pools.Wan,
@@ -424,7 +426,7 @@ internal sealed class ServerRole : IAgentRole
         {
             LocalId = id,
             LocalAddress = address,
-            // Without it the server waits until a leader adds it, or until the expected servers are there.
+            // If this is null, the server waits until a leader adds it or bootstrap_expect is reached.
             BootstrapConfiguration =
                 config.Node.Bootstrap || config.DevMode
                     ? new ServerConfiguration([new RaftServer(id, address, Suffrage.Voter)])

@@ -26,7 +26,10 @@ internal sealed partial class SystemdService(ILogger<SystemdService> logger)
     /// </summary>
     public static int ExitCodeAfterSignal => Notifier.IsEnabled ? 0 : 1;
 
-    /// <summary>Consul omits this notice when there is nothing to join, and systemd then terminates Consul.</summary>
+    /// <summary>
+    /// Tells systemd that the agent is ready. Consul omits this notification when there is nothing to join, and systemd
+    /// then terminates Consul.
+    /// </summary>
     public void ReportReady() => Notify(ServiceState.Ready);
 
     /// <summary>
@@ -36,7 +39,7 @@ internal sealed partial class SystemdService(ILogger<SystemdService> logger)
     public ITimer ExtendStartTimeout() =>
         TimeProvider.System.CreateTimer(_ => Notify(NeedsTime), null, ExtensionPeriod, ExtensionPeriod);
 
-    /// <summary>Reports that the agent still runs, until stopping, if the unit sets <c>WatchdogSec</c>.</summary>
+    /// <summary>Sends periodic watchdog notifications if the unit sets <c>WatchdogSec</c>.</summary>
     public async Task RunWatchdogAsync(CancellationToken stopping)
     {
         var timeout = Environment.GetEnvironmentVariable("WATCHDOG_USEC");

@@ -43,7 +43,7 @@ internal static class WebUiSetup
             return null;
         }
 
-        await using var resource = assembly.GetManifestResourceStream(ResourcePrefix + name)!; // It is in the list.
+        await using var resource = assembly.GetManifestResourceStream(ResourcePrefix + name)!; // The resource exists.
         var bytes = new byte[resource.Length];
         await resource.ReadExactlyAsync(bytes, cancellationToken);
         return bytes;

@@ -9,7 +9,7 @@ namespace Praetor.Composition;
 /// </summary>
 internal static class Wildcards
 {
-    /// <summary>What to bind for a configured address.</summary>
+    /// <summary>Returns the endpoint to bind for a configured address.</summary>
     public static IPEndPoint Widen(IPEndPoint address) =>
         address.Address.Equals(IPAddress.Any) && Socket.OSSupportsIPv6
             ? new IPEndPoint(IPAddress.IPv6Any, address.Port)

@@ -33,7 +33,8 @@ internal sealed class AgentRelay : IDisposable
         }
         catch (HttpRequestException)
         {
-            // The agent is starting or has exited. The web UI treats a closed connection as it does without the relay.
+            // The agent is starting or has exited. Close the connection, so that the web UI sees the same failure as
+            // without the relay.
             http.Abort();
         }
     }
@@ -58,7 +59,7 @@ internal sealed class AgentRelay : IDisposable
             request.Headers.TryAddWithoutValidation(name, values.ToString());
         }
 
-        // A compressed page could not be marked.
+        // Disable compression, so that the demo's meta tag can be inserted into the page.
         request.Headers.Remove("Accept-Encoding");
         return request;
     }

@@ -30,7 +30,7 @@ internal sealed class DemoCluster : IDisposable
 
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-demo-");
 
-    // Guards the processes, by name.
+    // Guards _running, which holds the child processes by name.
     private readonly Lock _gate = new();
     private readonly SortedList<string, ChildProgram> _running = new(StringComparer.Ordinal);
 
@@ -38,7 +38,7 @@ internal sealed class DemoCluster : IDisposable
     public static IReadOnlyList<(string Name, int Port)> Servers { get; } =
     [("server-1", 18310), ("server-2", 18320), ("server-3", 18330)];
 
-    /// <summary>Asks the client agent.</summary>
+    /// <summary>The HTTP API client for the demo's client agent.</summary>
     public ApiClient Client { get; } = new(new ClientSettings());
 
     /// <summary>Whether the start is complete. Before that, port 8500 may belong to another agent.</summary>
@@ -53,7 +53,7 @@ internal sealed class DemoCluster : IDisposable
         using var server = new ApiClient(new ClientSettings { Address = $"127.0.0.1:{Servers[0].Port + 3}" });
         await AwaitEntriesAsync(server, cancellationToken);
 
-        // Only now, so that there is a leader as soon as port 8500 is open.
+        // Start the client agent after the election, so that a leader exists as soon as port 8500 opens.
         var services = string.Concat(ShopInstance.All.Select(static it => it.Definition));
         AwaitedStep = "the client agent to join";
         StartAgent("shop", "ui_config { enabled = true }\nports { grpc = 8502 }\n" + services);
@@ -83,7 +83,7 @@ internal sealed class DemoCluster : IDisposable
         }
     }
 
-    /// <summary>Null during an election.</summary>
+    /// <summary>Returns the leader's name, or null during an election.</summary>
     public Task<string?> LeaderAsync(CancellationToken cancellationToken) => LeaderAsync(Client, cancellationToken);
 
     public bool IsRunning(string name)
@@ -94,7 +94,9 @@ internal sealed class DemoCluster : IDisposable
         }
     }
 
-    /// <summary>Kills a server, unless one is dead already: the cluster keeps its quorum.</summary>
+    /// <summary>
+    /// Kills a server. Returns false if a server is already down, so that the cluster keeps its quorum.
+    /// </summary>
     public bool TryKill(string name)
     {
         ChildProgram? server;
@@ -106,12 +108,12 @@ internal sealed class DemoCluster : IDisposable
             }
         }
 
-        // The shop's visits need the lock, and must not pause while the process exits.
+        // Kill the process outside the lock, so that the shop's traffic does not pause while it exits.
         server.Dispose();
         return true;
     }
 
-    /// <summary>Polls a surviving server until it names another leader than the killed one.</summary>
+    /// <summary>Polls a surviving server until it reports a new leader.</summary>
     public static async Task AwaitNewLeaderAsync(string killed, TimeProvider time, CancellationToken cancellationToken)
     {
         var port = Servers.First(it => it.Name != killed).Port + 3;

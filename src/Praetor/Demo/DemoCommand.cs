@@ -3,7 +3,9 @@ using Praetor.Commands;
 
 namespace Praetor.Demo;
 
-/// <summary>Runs a cluster with a shop in its mesh until a signal, and then removes it: <c>demo</c>.</summary>
+/// <summary>
+/// The command <c>demo</c>. It runs a cluster with a sample shop, and deletes the cluster when a signal arrives.
+/// </summary>
 internal sealed class DemoCommand : Command
 {
     protected override string Usage => "praetor demo";
@@ -41,7 +43,7 @@ internal sealed class DemoCommand : Command
         catch (Exception ended)
             when (ended is OperationCanceledException or CommandException && stopping.IsCancellationRequested)
         {
-            // Ctrl-C reaches the children too, so one of them may have ended first.
+            // Ctrl-C also reaches the child processes, so a child that has exited first is not an error.
         }
         catch (IOException failure)
         {

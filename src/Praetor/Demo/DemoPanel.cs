@@ -20,7 +20,7 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop, AgentRelay relay
     private static readonly ReadOptions Stale = new() { AllowStale = true };
 
     /// <summary>
-    /// Buttons use PUT, which a browser does not send for another site; the check of the host stops DNS rebinding.
+    /// The buttons use PUT, which browsers do not send across sites. Checking the Host header prevents DNS rebinding.
     /// </summary>
     public async Task ServeAsync(HttpContext http)
     {
@@ -107,7 +107,8 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop, AgentRelay relay
     }
 
     /// <summary>
-    /// Intention and split are read from the cluster, so that changes by the web UI or the command line show too.
+    /// Reads the intention and the splitter from the cluster, so that the panel also shows changes from the web UI or
+    /// the command line.
     /// </summary>
     private async Task<JsonObject> StateAsync(CancellationToken cancellationToken)
     {

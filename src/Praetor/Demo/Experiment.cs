@@ -3,8 +3,7 @@ using System.Text.Json.Nodes;
 namespace Praetor.Demo;
 
 /// <summary>
-/// Measures what one button of the demo causes: how soon the effect appears, and how the shop's calls fare from then
-/// on. Any thread may call it.
+/// Measures how soon a demo button takes effect, and counts the shop's calls after the button was pressed. Thread-safe.
 /// </summary>
 /// <param name="action">The path of the button, such as <c>checkout/deny</c>.</param>
 /// <param name="time">The measurement starts when the object is created.</param>

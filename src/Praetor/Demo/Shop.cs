@@ -5,15 +5,15 @@ using Praetor.Certificates.Connections;
 namespace Praetor.Demo;
 
 /// <summary>One call to a service, as its caller saw it.</summary>
-/// <param name="Time">When it ended.</param>
+/// <param name="Time">When the call completed.</param>
 /// <param name="Service">The service that was called.</param>
 /// <param name="Status">The HTTP status, or 0 if there was no response.</param>
 /// <param name="Outcome">The ID of the instance that responded, or the error.</param>
 internal sealed record ShopCall(DateTimeOffset Time, string Service, int Status, string Outcome);
 
 /// <summary>
-/// The services of the demo and their visitor. The services call each other only through their sidecars. From any
-/// thread.
+/// Implements the demo's services and generates their traffic. The services call each other only through their
+/// sidecars. Thread-safe.
 /// </summary>
 internal sealed class Shop : IDisposable
 {
@@ -36,7 +36,7 @@ internal sealed class Shop : IDisposable
     /// <summary>Whether <c>payments</c> fails its requests and its health check.</summary>
     public bool IsBroken { get; set; }
 
-    /// <summary>The measurement for the button that was pressed last, which sees every call.</summary>
+    /// <summary>Observes every call to measure the effect of the most recently pressed button.</summary>
     public Experiment? Experiment { get; set; }
 
     /// <summary>The latest calls, oldest first.</summary>

@@ -2,8 +2,10 @@ namespace Praetor.Demo;
 
 /// <summary>One web server of the demo's shop.</summary>
 /// <param name="Service">The name of its service.</param>
-/// <param name="Version">Its tag, by which the canary is chosen.</param>
-/// <param name="Port">Where it listens. Its sidecar has the next port, and its upstreams those after that.</param>
+/// <param name="Version">The version in the service's tag, which selects the canary subset.</param>
+/// <param name="Port">
+/// The instance's port. The sidecar uses the next port, and the upstreams use the ports after that.
+/// </param>
 /// <param name="Upstreams">The services that it calls for each request.</param>
 internal sealed record ShopInstance(string Service, int Version, int Port, string[] Upstreams)
 {
@@ -19,7 +21,7 @@ internal sealed record ShopInstance(string Service, int Version, int Port, strin
 
     public string Id => $"{Service}-v{Version}";
 
-    /// <summary>Its registration with a sidecar, in HCL.</summary>
+    /// <summary>The instance's service definition in HCL, including its sidecar.</summary>
     public string Definition =>
         $$"""
             services {
@@ -37,7 +39,7 @@ internal sealed record ShopInstance(string Service, int Version, int Port, strin
 
             """;
 
-    /// <summary>The port of its sidecar that leads to a service.</summary>
+    /// <summary>Returns the sidecar's local port for an upstream.</summary>
     public int PortOf(string upstream) => Port + 2 + Array.IndexOf(Upstreams, upstream);
 
     private string UpstreamOf(string name) =>

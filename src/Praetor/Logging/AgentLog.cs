@@ -55,7 +55,7 @@ internal sealed class AgentLog : ILoggerProvider
     /// <summary>The clients that read the log while the agent runs.</summary>
     public LogSubscribers Subscribers { get; } = new();
 
-    /// <summary>Takes the level of a reloaded configuration.</summary>
+    /// <summary>Applies the log level of a reloaded configuration.</summary>
     public void Apply(LoggingConfig config) => _levelMin = LogLevels.Find(config.Level) ?? LogLevel.Information;
 
     /// <summary>Prints the banner and the buffered lines, and stops buffering.</summary>
@@ -99,7 +99,7 @@ internal sealed class AgentLog : ILoggerProvider
         };
 
     /// <summary>
-    /// The part's name as Consul's operators know it: <c>agent</c>, <c>agent.server</c>, <c>agent.http</c>.
+    /// Maps a log category to Consul's logger name, such as <c>agent</c>, <c>agent.server</c>, <c>agent.http</c>.
     /// </summary>
     private static string NameOf(string category)
     {
@@ -192,7 +192,7 @@ internal sealed class AgentLog : ILoggerProvider
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // Standard output is closed, or a file on a full disk. The text is lost; the loop that logs must go on.
+            // Standard output is closed, or its disk is full. Drop the text, so that logging does not fail the caller.
         }
     }
 

@@ -23,10 +23,7 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
 
     private string? Template => Find("{OriginalFormat}") as string;
 
-    /// <summary>
-    /// The value of a field in a line of text. It is quoted if a reader of <c>key=value</c> pairs would not take it as
-    /// one word.
-    /// </summary>
+    /// <summary>Quotes a field's value if a <c>key=value</c> parser would not read it as one word.</summary>
     public static string Quoted(string value) =>
         value.Length == 0 || value.Any(static it => it is <= ' ' or '"' or '\'' or '\\' or > '~')
             ? GoQuote.QuoteWhole(value)
@@ -64,8 +61,8 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
             return match.Groups["lead"].Value + Quoted(Placeholder.Replace(match.Groups["value"].Value, GetText));
         }
 
-        // Within the sentence, a value is quoted only if it looks like a field, or if it could hide the fields after it
-        // in a quotation.
+        // Within the sentence, a value is quoted only if it looks like a field, or if it has an unbalanced quotation
+        // mark that could hide the following fields.
         var text = GetText(match);
         return CouldForgeField.IsMatch(text) || text.Count(static it => it == '"') % 2 == 1 ? Quoted(text) : text;
     }

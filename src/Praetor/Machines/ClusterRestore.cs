@@ -10,7 +10,10 @@ namespace Praetor.Machines;
 /// <summary>The steps that <c>init -restore</c> adds to <c>init</c>: docs/internals/machines.md.</summary>
 internal static class ClusterRestore
 {
-    /// <summary>Client agents would trust the old and the new servers alike, and would see two states.</summary>
+    /// <summary>
+    /// Verifies that no old server is still running. Client agents would trust both the old and the new servers, and
+    /// would see two different states.
+    /// </summary>
     /// <exception cref="CommandException">A server at an old address has the cluster's CA.</exception>
     public static async Task RequireServersLostAsync(ClusterIdentity identity, CancellationToken cancellationToken)
     {
@@ -58,7 +61,8 @@ internal static class ClusterRestore
             cancellationToken
         );
 
-        // Freeing the names lowers the count of a used-up join token, which would then give out the CA's key again.
+        // Delete the join tokens for servers first. Freeing the old servers' names lowers a token's use count, so an
+        // exhausted token could obtain the CA's private key again.
         foreach (var token in await client.Acl.Tokens.ListAsync(new(), cancellationToken))
         {
             if (token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: true))

@@ -7,7 +7,7 @@ using Praetor.RestClient;
 namespace Praetor.Machines;
 
 /// <summary>Creates, changes and deletes the cluster's DNS token, with Consul's ACL API.</summary>
-/// <param name="client">Its token needs <c>acl:write</c>.</param>
+/// <param name="client">A client whose token has <c>acl:write</c>.</param>
 internal sealed class DnsSetting(ApiClient client)
 {
     // A policy instead of the templated policy builtin/dns, which Consul 1.16 would drop from the token.
@@ -20,7 +20,9 @@ internal sealed class DnsSetting(ApiClient client)
 
         """;
 
-    /// <summary>An existing token keeps its secret, so DNS is not interrupted.</summary>
+    /// <summary>
+    /// Creates or updates the DNS token. An existing token keeps its secret, so DNS is not interrupted.
+    /// </summary>
     /// <param name="policy">The name of the token's policy; empty for one that reads all nodes and services.</param>
     /// <param name="cancellationToken">Cancels the requests.</param>
     /// <returns>The name of the policy.</returns>

@@ -17,7 +17,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Machines;
 
-/// <summary>Makes the first server of a secured cluster: <c>init</c>.</summary>
+/// <summary>The command <c>init</c>, which sets up the first server of a secure cluster.</summary>
 internal sealed class InitCommand : SetUpCommand
 {
     private const int CADays = 20 * 365;
@@ -99,8 +99,8 @@ internal sealed class InitCommand : SetUpCommand
     }
 
     /// <summary>
-    /// A restore also begins with a new CA and a new gossip key. The old agents therefore cannot talk to the server
-    /// while its state is empty, when it would reject their tokens and report that no service exists.
+    /// Creates the cluster. A restore also starts with a new CA and gossip key, so that old agents cannot connect while
+    /// the state is empty. The empty server would reject their tokens and report that no services exist.
     /// </summary>
     private async Task CreateAsync(
         CommandContext context,
@@ -139,7 +139,7 @@ internal sealed class InitCommand : SetUpCommand
 
             context.Output.WriteLine(report);
 
-            // The attempt fails if the management token cannot be shown.
+            // Flush now, so that the setup is undone if the management token cannot be printed.
             context.Output.Flush();
         }
         catch (Exception failure)

@@ -18,7 +18,7 @@ using static Praetor.Foundation.Text.GoQuote;
 namespace Praetor.Machines;
 
 /// <summary>
-/// The configuration that <c>init</c> and <c>join TOKEN</c> write. Only their user can read the files.
+/// The configuration that <c>init</c> and <c>join TOKEN</c> write. Only their owner can read the files.
 /// </summary>
 internal sealed record MachineFiles
 {
@@ -45,7 +45,7 @@ internal sealed record MachineFiles
             bind_addr  = {QuoteWhole(Bind)}
             """;
 
-    /// <summary>Runs one attempt at a time, and removes what a failed one has written.</summary>
+    /// <summary>Runs the setup under a file lock, and removes the written files if the setup fails.</summary>
     /// <param name="write">Gets the result of <see cref="PrepareAsync"/>.</param>
     /// <exception cref="StorageException">Another attempt is running, or the disk fails.</exception>
     public async Task SetUpAsync(Func<AgentConfig, Task> write)
@@ -156,7 +156,7 @@ internal sealed record MachineFiles
         }
     }
 
-    /// <summary>Gives a server that is not running the CA and the gossip keys of a backup.</summary>
+    /// <summary>Installs a backup's CA and gossip keys. The server must be stopped.</summary>
     /// <param name="admission">The admission with which the files were written before.</param>
     public async Task ReplaceIdentityAsync(Admission admission, ClusterIdentity identity)
     {
@@ -228,7 +228,7 @@ internal sealed record MachineFiles
     /// </summary>
     private void Delete() => Array.ForEach(Names, name => File.Delete(GetPath(name)));
 
-    /// <summary>Removes what the server of a failed <c>init</c> has written.</summary>
+    /// <summary>Removes the data that the server has written during a failed <c>init</c>.</summary>
     /// <exception cref="StorageException">
     /// Another agent has started on the directory meanwhile; nothing is removed.
     /// </exception>

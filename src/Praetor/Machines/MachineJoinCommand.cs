@@ -14,7 +14,7 @@ namespace Praetor.Machines;
 /// </summary>
 internal sealed class MachineJoinCommand : SetUpCommand
 {
-    // `init` prints the join tokens before its agent has started and has elected itself.
+    // Retries are needed, because `init` prints the join tokens before its server has started and become the leader.
     private static readonly TimeSpan RetryTimeMax = TimeSpan.FromMinutes(1);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
@@ -49,7 +49,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             .ToList();
         await files.RehearseAsync(token, present.Node.Domain);
 
-        // .NET takes its 122 bits from the system's cryptographic generator.
+        // A GUID is a safe nonce, because .NET takes its 122 random bits from the system's cryptographic generator.
         var nonce = Guid.NewGuid().ToString();
         var (admission, caCertificates) = await QueryServersAsync(
             servers,
@@ -72,9 +72,9 @@ internal sealed class MachineJoinCommand : SetUpCommand
     /// Asks the servers in turn until one admits this node. Repeats that while every server is unreachable or has no
     /// leader.
     /// </summary>
-    /// <param name="servers">Their addresses.</param>
-    /// <param name="request">Asks one server.</param>
-    /// <param name="report">Gets each different line for the user once.</param>
+    /// <param name="servers">The addresses of the servers.</param>
+    /// <param name="request">Sends the request to one server.</param>
+    /// <param name="report">Prints a message for the user. Called once for each distinct message.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends the pause between two attempts.</param>
     /// <exception cref="CommandException">No server has admitted this node.</exception>
@@ -99,7 +99,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
                 }
 
                 isRejected |= error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.LeaderUnavailable);
-                // The text may be an attacker's, and must not control the terminal.
+                // Remove control characters, because the error text may come from an attacker.
                 var reason = string.Concat(error.Text.Where(static letter => !char.IsControl(letter)));
                 ReportOnce(error.Kind == RpcErrorKind.Unavailable ? reason : $"{address}: {reason}");
             }

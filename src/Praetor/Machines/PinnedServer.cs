@@ -45,8 +45,8 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             IsServer = token.IsForServers,
         };
 
-        // Why this side has rejected the server in the TLS handshake. The link reports that as an unreachable server,
-        // which the caller would retry.
+        // Records a TLS handshake failure. The link reports that failure as an unreachable server, which the caller
+        // would otherwise retry.
         RpcError? rejection = null;
         var link = LinkTo(token.Datacenter, address, trust, reason => rejection = reason);
         var response = await link.CallAsync(MachineMethods.Join, request, cancellationToken);
@@ -55,7 +55,10 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             : rejection ?? error;
     }
 
-    /// <summary>Does not verify the server. Anyone may respond, so the request is empty.</summary>
+    /// <summary>
+    /// Fetches the CA certificates without verifying the server. The request is empty, because an attacker could
+    /// receive it.
+    /// </summary>
     public static ValueTask<RpcResult<MachineCACertificates>> RequestCAAsync(
         string datacenter,
         IPEndPoint address,

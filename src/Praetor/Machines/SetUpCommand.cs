@@ -12,14 +12,15 @@ using Praetor.RestClient;
 namespace Praetor.Machines;
 
 /// <summary>
-/// What <c>init</c> and <c>join TOKEN</c> share: they write a machine's configuration, and then start its agent.
+/// The base class of <c>init</c> and <c>join TOKEN</c>. It writes the node's configuration, and then starts the agent.
 /// </summary>
 internal abstract class SetUpCommand : Command
 {
-    // The name of the packages' unit, and of its user.
+    // The name of both the systemd unit and the user that the packages create.
     private const string Service = "consul";
 
-    // Set for the child that writes the files as that user. Its value is the working directory of the parent.
+    // Set for the child process that writes the files as the service's user. The value is the parent's working
+    // directory.
     private const string ChildVariable = "PRAETOR_WRITES_FOR_SERVICE";
 
     private static readonly string[] UnitRoots = ["/etc", "/lib", "/usr/lib"];
@@ -81,9 +82,9 @@ internal abstract class SetUpCommand : Command
         }
     }
 
-    /// <summary>Gets or makes the secrets of this machine, and writes its files.</summary>
-    /// <param name="context">Gets the report.</param>
-    /// <param name="arguments">What follows the flags.</param>
+    /// <summary>Fetches or generates the node's secrets, and writes its configuration files.</summary>
+    /// <param name="context">Provides the output for the command's report.</param>
+    /// <param name="arguments">The positional arguments.</param>
     /// <param name="files">The files to write. Their directories are already prepared.</param>
     /// <param name="present">The configuration from the directory's existing files.</param>
     /// <param name="cancellationToken">Cancels the attempt.</param>

@@ -5,7 +5,8 @@ using Praetor.RestClient;
 namespace Praetor.Machines;
 
 /// <summary>
-/// Decides what DNS may read: <c>settings dns</c>. It is not in Cli, because it needs the parser of ACL rules.
+/// The command <c>settings dns</c>, which sets what DNS may read. It is not in Praetor.Cli, because it needs the ACL
+/// rule parser.
 /// </summary>
 internal sealed class SettingsDnsCommand : ApiCommand
 {
@@ -64,7 +65,7 @@ internal sealed class SettingsDnsCommand : ApiCommand
             return $"The cluster's DNS token has the policy {policy}. Agents with machines.use_cluster_dns_token use it.";
         }
 
-        // Otherwise a mistyped token would look like a DNS token that is already deleted.
+        // Validate the user's token first. With a mistyped token, the DNS token would seem to be deleted already.
         await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
         await setting.TurnOffAsync(cancellationToken);
         return "The cluster has no DNS token.";

@@ -138,7 +138,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
             : new AclInventory(own, [.. tokens[false]], [.. tokens[true]], roles, policies);
     }
 
-    /// <summary>Reads each object of a list that has only their names. Null if any request fails.</summary>
+    /// <summary>Lists the objects, and then reads each object in full. Returns null if any request fails.</summary>
     private async Task<List<T>?> GetEachAsync<T>(Source source, string listPath, string pathPrefix, string key)
         where T : class, IJsonRecord<T>
     {
@@ -184,8 +184,8 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
     }
 
     /// <summary>
-    /// Null if the response has no facts. Unless the cluster lacks the whole feature, a finding then says what was not
-    /// checked.
+    /// Decodes a response, or returns null if that fails. A failure adds a finding about the unchecked objects, unless
+    /// the cluster lacks the whole feature.
     /// </summary>
     private T? Extract<T>(Source source, ApiResponse response, Func<JsonElement, T> extract)
         where T : class

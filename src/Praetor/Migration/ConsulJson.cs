@@ -13,8 +13,8 @@ using Praetor.Model.Proxies;
 namespace Praetor.Migration;
 
 /// <summary>
-/// Takes the facts out of Consul's responses. The model's records reject unknown fields, and other versions of Consul
-/// have such fields, so these methods pick the fields that the findings need. They never pick the secret ID of a token.
+/// Extracts data from Consul's responses. The model's records reject unknown fields, and other versions of Consul have
+/// such fields, so these methods pick the fields that the findings need. They never pick the secret ID of a token.
 /// </summary>
 internal static class ConsulJson
 {
@@ -22,7 +22,7 @@ internal static class ConsulJson
 
     extension(JsonElement json)
     {
-        /// <summary>A field of an object; the undefined element if there is no such field.</summary>
+        /// <summary>Returns an object's field, or an undefined element if the field is missing.</summary>
         public JsonElement Get(string name) =>
             json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var value) ? value : default;
 
@@ -30,7 +30,9 @@ internal static class ConsulJson
         public string AsText() => json.ValueKind == JsonValueKind.String ? json.GetString() ?? "" : "";
 
         /// <summary>Consul writes some empty lists as <c>null</c>.</summary>
-        /// <exception cref="InvalidOperationException">The element is something else.</exception>
+        /// <exception cref="InvalidOperationException">
+        /// The element is present, but is neither an array nor null.
+        /// </exception>
         public List<JsonElement> AsList() =>
             json.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null ? [] : [.. json.EnumerateArray()];
     }
@@ -54,7 +56,7 @@ internal static class ConsulJson
     public static AgentInventory AgentOf(JsonElement json)
     {
         var config = json.Get("DebugConfig");
-        // Consul 1.16 has the default policy in a block, and Consul 1.7 at the top.
+        // Consul 1.16 has the default policy in ACLResolverSettings, and Consul 1.7 has it at the top level.
         var block = config.Get("ACLResolverSettings");
         var policy = (block.ValueKind == JsonValueKind.Object ? block : config).Get("ACLDefaultPolicy").AsText();
         if (policy.Length == 0)

@@ -144,8 +144,8 @@ internal sealed class MigrateCheckCommand : ApiCommand
         );
 
     /// <summary>
-    /// A file that this user cannot read stops the command. The loader would report it as a configuration that Praetor
-    /// rejects.
+    /// Stops the command if the user cannot read a file. The loader would otherwise report the file as a configuration
+    /// that Praetor rejects.
     /// </summary>
     private sealed class ReadableFiles(IConfigFiles files) : IConfigFiles
     {

@@ -115,7 +115,10 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
             _ => ("NOT CHECKED", "not-checked"),
         };
 
-    /// <summary>Validation errors have several lines, and any client can put control characters into a name.</summary>
+    /// <summary>
+    /// Converts the text to one printable line, because validation errors span several lines and any client can put
+    /// control characters into a name.
+    /// </summary>
     private static string OneLine(string text) =>
         Columns.Printable(string.Join(' ', text.Split(['\n', '\t'], StringSplitOptions.RemoveEmptyEntries)));
 }

@@ -24,7 +24,7 @@ internal sealed partial class OverloadMonitor(
     private const double SleepSecondsMin = 0.02;
     private const double SleepSecondsMax = 5;
 
-    // A few oversized requests are their sender's mistake, and no problem of the agent.
+    // Fewer oversized requests are not reported, because they indicate a client's mistake and not overload.
     private const int SizeRejectionsMin = 10;
 
     private const int ClientsShown = 2;
@@ -32,7 +32,7 @@ internal sealed partial class OverloadMonitor(
     // A report covers the current period and the previous one.
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(10);
 
-    // Caches fill again, but each drop makes the agent fetch their content anew.
+    // Limits how often caches are dropped, because the agent must fetch their content again each time.
     private readonly TokenBucket _drops = new(1 / Period.TotalSeconds, burst: 1, time);
 
     // The totals of the rejections at the start of the previous period, by reason.
@@ -41,7 +41,7 @@ internal sealed partial class OverloadMonitor(
 
     public void Apply(LimitsConfig limits) => queue.Timeout = limits.QueueTimeout.ToTimeout();
 
-    /// <summary>Run it on a dedicated thread, because the thread pool is busy when it matters.</summary>
+    /// <summary>Run this loop on a dedicated thread, because the thread pool is busy during overload.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         var heap = new LiveHeap(time);
@@ -76,7 +76,7 @@ internal sealed partial class OverloadMonitor(
         }
     }
 
-    /// <summary>Null if the agent is not overloaded. From any thread.</summary>
+    /// <summary>Returns null if the agent is not overloaded. Thread-safe.</summary>
     public OverloadReport? Report()
     {
         var since = _reportedSince;

@@ -23,8 +23,9 @@ internal static class AclFindings
             ];
 
     /// <summary>
-    /// Consul removes from a list what the token may not read. Old versions never say so, and no version says so to a
-    /// client without a token. A list therefore counts as complete only if the token's own rules prove it.
+    /// Reports the lists that ACLs may have filtered. Old Consul versions never indicate filtering, and no version
+    /// indicates it to a client without a token. A list therefore counts as complete only if the token's rules allow
+    /// reading all of it.
     /// </summary>
     private static IEnumerable<Finding> OfOwnToken(Authorizer? own)
     {

@@ -83,7 +83,9 @@ internal sealed record AgentInventory(
 
 /// <summary>All ACL objects that give permissions. The tokens have no secret IDs.</summary>
 /// <param name="Own">The token with which the command runs.</param>
-/// <param name="LegacyTokens">They are not among <paramref name="Tokens"/>.</param>
+/// <param name="LegacyTokens">
+/// The tokens from the legacy ACL API, which are not included in <paramref name="Tokens"/>.
+/// </param>
 internal sealed record AclInventory(
     AclToken Own,
     IReadOnlyList<AclToken> Tokens,

@@ -51,7 +51,7 @@ internal static class ConfigEntryFindings
         var subject = SubjectOf(entry.Kind, entry.Name);
         var findings = OfExtensions(Areas.ConfigEntries, subject, ExtensionsOf(entry)).ToList();
         var kind = ConfigEntryKinds.Get(entry.Kind);
-        // The validation would repeat the error of an extension.
+        // Skip the validation if an extension has a finding, because it would report the same error again.
         if (findings.Count == 0 && kind.Validate(kind.Normalize(entry)) is { } fault)
         {
             findings.Add(Rejected(subject, fault));

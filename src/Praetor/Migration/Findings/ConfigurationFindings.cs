@@ -17,8 +17,8 @@ internal static partial class ConfigurationFindings
         Func<string, string?> faultOfJoin
     )
     {
-        // The running agent also has the entries from its command line. Consul may have cut a quoted value while it hid
-        // the secrets.
+        // Also check the running agent's entries, which include those from command-line flags. Keep only the provider
+        // and service arguments, because Consul may truncate a quoted value when it redacts secrets.
         var running = (agent?.JoinEntries ?? []).Select(static entry =>
             string.Join(
                 ' ',
@@ -107,8 +107,8 @@ internal static partial class ConfigurationFindings
         );
 
     /// <summary>
-    /// The end of an error in which the loader quotes the file: a value of the wrong type, or a word without quotation
-    /// marks.
+    /// Matches the end of a configuration error, where the loader quotes the file's content. The quoted content is a
+    /// value of the wrong type or a bare identifier.
     /// </summary>
     [GeneratedRegex(@", value: '.*|(?<=IDENT) .*")]
     private static partial Regex QuotedValue();

@@ -7,7 +7,10 @@ using Praetor.Xds.Sidecars;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds the exposed paths that Praetor would close, because they could use a neighbour's port.</summary>
+/// <summary>
+/// Finds the exposed paths that Praetor would close, because they could use a port of the agent or of another service's
+/// proxy.
+/// </summary>
 internal static class ExposedPathFindings
 {
     /// <param name="agent">The ports that all agents are assumed to have.</param>
@@ -28,7 +31,10 @@ internal static class ExposedPathFindings
             );
     }
 
-    /// <summary>The catalog shows a proxy after its agent has merged the config entries into it.</summary>
+    /// <summary>
+    /// Returns the proxy's exposed paths if they equal the paths in its config entries. The catalog has only the merged
+    /// registration, so it does not show where a path came from.
+    /// </summary>
     private static IReadOnlyList<ExposePath> CentralPathsOf(ConnectProxyConfig proxy, EntrySet entries)
     {
         var paths = proxy.Expose.Paths ?? [];

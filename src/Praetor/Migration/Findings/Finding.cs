@@ -6,7 +6,7 @@ internal enum Severity
     /// <summary>Something that works under Consul would stop working, or would lose its protection.</summary>
     WouldBreak,
 
-    /// <summary>It would still work, but not in the same way.</summary>
+    /// <summary>The feature would still work, but not as it does in Consul.</summary>
     BehavesDifferently,
 
     /// <summary>The command could not read what it needs for a decision.</summary>
@@ -17,7 +17,8 @@ internal enum Severity
 /// <param name="Area">One of <see cref="Areas"/>.</param>
 /// <param name="Subject">The kind and the name of the object, such as <c>service-defaults "web"</c>.</param>
 /// <param name="Problem">
-/// It should not repeat the subject, because the report prints equal problems once, with all their subjects.
+/// Describes the problem. The text should not repeat the subject, because the report prints equal problems once, with
+/// all their subjects.
 /// </param>
 internal sealed record Finding(Severity Severity, string Area, string Subject, string Problem, string Remedy);
 

@@ -12,8 +12,8 @@ internal static class IntentionFindings
 {
     public static IEnumerable<Finding> Of(ClusterInventory cluster)
     {
-        // Without the default, a finding could be wrong either way. Another finding says that the agent's settings were
-        // not read.
+        // If the default policy is unknown, skip the findings that depend on it. A separate finding reports that the
+        // agent's settings could not be read.
         var allowsByDefault = cluster.Agent?.AllowsWithoutIntention;
         var queriesAgent =
             cluster.Members.Count > 0

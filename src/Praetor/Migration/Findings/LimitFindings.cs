@@ -40,7 +40,7 @@ internal static class LimitFindings
             );
     }
 
-    /// <summary>The inventory has cut the port to 32 bits, as a server would.</summary>
+    /// <summary>Finds ports that overflow 32 bits. The inventory has clamped them, as a server would.</summary>
     private static IEnumerable<Finding> OfPorts(NodeInventory node) =>
         from service in node.Services
         where service.Port is int.MaxValue or int.MinValue

@@ -3,7 +3,9 @@ namespace Praetor.Migration.Findings;
 /// <summary>
 /// A difference that can hurt a migration, and that neither the HTTP API nor the configuration files show.
 /// </summary>
-/// <param name="Subject">Also the first cell of a row in the table of docs/howto/move-from-consul.md.</param>
+/// <param name="Subject">
+/// The title of the difference. It is also the first cell of a row in the table of docs/howto/move-from-consul.md.
+/// </param>
 /// <param name="Page">The page in docs/compatibility that has the details.</param>
 internal sealed record NotCheckable(string Subject, string Advice, string Page)
 {

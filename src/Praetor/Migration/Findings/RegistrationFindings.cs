@@ -167,7 +167,7 @@ internal static class RegistrationFindings
             : names;
     }
 
-    /// <param name="Code">What <see cref="OwnCodeOf"/> has found; empty if there is no such setting.</param>
+    /// <param name="Code">The setting names from <see cref="OwnCodeOf"/>, or an empty string.</param>
     private sealed record Registration(NodeService Service, string Code)
     {
         /// <summary>The names on which Consul 1.16 requires <c>service:write</c>.</summary>

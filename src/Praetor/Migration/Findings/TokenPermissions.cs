@@ -32,8 +32,8 @@ internal sealed class TokenPermissions
     public IReadOnlyList<Authorizer> All { get; }
 
     /// <summary>
-    /// Null if the ACL objects could not be read. An unknown default policy counts as <c>deny</c>, which hides no
-    /// finding.
+    /// Null if the ACL objects could not be read. An unknown default policy counts as <c>deny</c>, so that no finding
+    /// is missed.
     /// </summary>
     public static TokenPermissions? Of(ClusterInventory cluster) =>
         cluster.Acls is { } acls
