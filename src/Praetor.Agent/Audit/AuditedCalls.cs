@@ -7,7 +7,8 @@ using Praetor.Model.Snapshots;
 namespace Praetor.Agent.Audit;
 
 /// <summary>
-/// Passes the calls of one connection to a server, and writes them to the log of denials and to the audit log.
+/// Forwards one connection's RPC calls to a server. Writes the calls to the audit log, and writes denied calls to the
+/// denial log.
 /// </summary>
 public sealed record AuditedCalls(
     IServerLink Server,

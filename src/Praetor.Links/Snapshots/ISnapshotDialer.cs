@@ -5,7 +5,7 @@ namespace Praetor.Links.Snapshots;
 /// <summary>Opens connections for snapshots to other servers.</summary>
 public interface ISnapshotDialer
 {
-    /// <summary>Connects and sends the first byte.</summary>
+    /// <summary>Connects to the server and sends the RPC type byte that selects the snapshot protocol.</summary>
     /// <exception cref="IOException">The server is unreachable, and no request was sent.</exception>
     ValueTask<SnapshotChannel> DialAsync(ServerAddress server, CancellationToken cancellationToken);
 }

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Praetor.Model.Proxies;
 
 /// <summary>
-/// Envoy replaces operators in the values of headers and logs, and some of them read its environment or its files. A
-/// service's own token can write these values, so they may have only the operators that describe the traffic.
+/// Restricts header values and access log formats to the Envoy command operators that describe traffic. Other operators
+/// can read Envoy's environment or files, and a service's own ACL token is enough to set these values.
 /// </summary>
 public static partial class EnvoyFormats
 {

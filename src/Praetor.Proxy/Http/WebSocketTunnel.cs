@@ -27,8 +27,8 @@ internal sealed class WebSocketTunnel(HttpCall call, IExchange exchange, IdleTim
     }
 
     /// <summary>
-    /// Rejects a response that the client would take for a tunnel, unless it accepts a WebSocket that the client has
-    /// requested. Another protocol could carry requests past the intentions.
+    /// Rejects a response that would open a tunnel, unless the client requested a WebSocket and the response accepts
+    /// that upgrade. A tunnel with another protocol could carry requests that bypass the intentions.
     /// </summary>
     /// <exception cref="InvalidResponseException">The response is rejected.</exception>
     public static void ValidateResponse(HttpCall call, int status)

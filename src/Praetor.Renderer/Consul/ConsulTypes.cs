@@ -60,9 +60,10 @@ internal static class ConsulTypes
             .Named(
                 "api.HealthChecks",
                 new FunctionSet().Add(
+                    // all[0] is the method receiver, which is never null.
                     new TemplateFunction("AggregatedStatus", [], static (_, all) => StatusOf((GoList)all[0]!))
                 )
-            ); // The receiver.
+            );
 
     public static GoType Instance { get; } =
         Struct(

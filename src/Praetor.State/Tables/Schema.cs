@@ -94,7 +94,7 @@ internal static partial class Schema
     public static readonly Table<KindName> KindNames = new(StoreTree.KindNames, static name => name.Key);
 
     /// <summary>
-    /// Derived from the checks: the long lists of nodes' own checks that instances share, by peer and node.
+    /// Caches long lists of node-level checks by peer and node, so that a node's service instances share one list.
     /// </summary>
     public static readonly Table<HealthCheck[]> SharedNodeChecks = new(
         StoreTree.SharedNodeChecks,
