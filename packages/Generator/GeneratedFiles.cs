@@ -48,7 +48,7 @@ public sealed class GeneratedFiles
         {
             code.Gap();
             code.Comment("summary", area.Summary);
-            code.Line($"public virtual {area.Class} {area.Property} => field ??= new(_transport);");
+            code.Line($"public virtual {area.Class} {area.Property} => field ??= new(Transport);");
         }
     }
 

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Praetor.Packages.Generator;
 
 /// <summary>An optional parameter, with the call that adds it to a request.</summary>
@@ -11,6 +13,11 @@ internal static class OptionsClass
         var parent = calls.Select(it => it.CommonOptions).Distinct().Single();
         var options = calls.SelectMany(it => it.Options).DistinctBy(it => it.Name).ToList();
         var methods = calls.Select(it => $"`{it.Method.Area.Class}.{it.Method.Name}`");
+        var properties = Regex
+            .Matches(Repository.HandWrittenPartOf(calls.Key), @"(\w+) \{ get; (set|init);")
+            .Select(it => it.Groups[1].Value)
+            .Concat(options.Select(it => it.Name))
+            .ToList();
         code.Gap();
         code.Comment("summary", $"The options of {string.Join(", ", methods)}.");
         code.Block(
@@ -22,9 +29,16 @@ internal static class OptionsClass
                     /// <summary>Creates the default options.</summary>
                     public {{calls.Key}}() { }
 
-                    /// <summary>Copies the properties of <see cref="{{parent}}"/>.</summary>
-                    public {{calls.Key}}({{parent}} options) : base(options) { }
+                    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
                     """
+                );
+                code.Block(
+                    $"public {calls.Key}({parent} options) : base(options)",
+                    () =>
+                        code.Block(
+                            $"if (options is {calls.Key} same)",
+                            () => properties.ForEach(it => code.Line($"{it} = same.{it};"))
+                        )
                 );
                 foreach (var option in options)
                 {

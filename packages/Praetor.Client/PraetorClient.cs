@@ -13,31 +13,37 @@ public partial class PraetorClient : IDisposable
     public const string Name = "Praetor.Client";
 
     private readonly HttpClient? _owned;
-    private readonly ApiTransport _transport;
+    private readonly ApiTransport? _transport;
 
     /// <summary>Creates a client from Consul's environment variables. It does not contact the agent yet.</summary>
+    /// <remarks>For a derived class, this constructor creates a mock, which never contacts an agent.</remarks>
     public PraetorClient()
-        : this(new PraetorClientOptions()) { }
+    {
+        if (GetType() == typeof(PraetorClient))
+        {
+            (_owned, _transport) = CreateTransport(new());
+        }
+    }
 
     /// <summary>Creates a client with connections of its own. It does not contact the agent yet.</summary>
     /// <exception cref="ArgumentException">An address, the timeout or a file for TLS is not valid.</exception>
     public PraetorClient(PraetorClientOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        _owned = new HttpClient(new ConnectionPools(options));
-        ApiTransport.Configure(_owned);
-        _transport = new(() => _owned, options) { Identity = options.Identity };
+        (_owned, _transport) = CreateTransport(options);
     }
 
     internal PraetorClient(ApiTransport transport) => _transport = transport;
 
     /// <summary>Locks, semaphores and leader election.</summary>
-    public virtual LockClient Locks => LazyInitializer.EnsureInitialized(ref field, () => new(this, _transport));
+    public virtual LockClient Locks => LazyInitializer.EnsureInitialized(ref field, () => new(this, Transport));
+
+    private ApiTransport Transport => _transport ?? throw ApiTransport.CreateMockError();
 
     /// <summary>Returns the ACL token that a request would send now, or null if there is none.</summary>
     /// <exception cref="PraetorException">The token cannot be read, or the login failed.</exception>
     public virtual Task<string?> GetCurrentTokenAsync(CancellationToken cancellationToken = default) =>
-        _transport.GetTokenAsync(cancellationToken);
+        Transport.GetTokenAsync(cancellationToken);
 
     /// <summary>Applies all operations on keys, nodes, instances and checks, or none. <c>PUT /v1/txn</c>.</summary>
     /// <exception cref="PraetorConflictException">An operation failed, so nothing was changed.</exception>
@@ -46,7 +52,7 @@ public partial class PraetorClient : IDisposable
         IEnumerable<TransactionOperation> operations,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => Transaction.ApplyAsync(_transport, operations, options, cancellationToken);
+    ) => Transaction.ApplyAsync(Transport, operations, options, cancellationToken);
 
     /// <summary>Closes the connections. Release locks and end watches first.</summary>
     public void Dispose()
@@ -62,5 +68,12 @@ public partial class PraetorClient : IDisposable
         {
             _owned?.Dispose();
         }
+    }
+
+    private static (HttpClient Http, ApiTransport Transport) CreateTransport(PraetorClientOptions options)
+    {
+        var http = new HttpClient(new ConnectionPools(options));
+        ApiTransport.Configure(http);
+        return (http, new(() => http, options) { Identity = options.Identity });
     }
 }

@@ -31,8 +31,8 @@ public sealed partial class PraetorClientOptions
 
     /// <summary>
     /// Returns the token, and takes precedence over <see cref="TokenFile"/>. It is called for each request, so it
-    /// should cache the token. It is never called concurrently, must complete within 10 seconds, and must not use this
-    /// client.
+    /// should cache the token. It must not use this client. A call is abandoned after 10 seconds, and only an
+    /// abandoned call can overlap with another call.
     /// </summary>
     public Func<CancellationToken, ValueTask<string>>? TokenProvider { get; set; }
 
@@ -101,6 +101,8 @@ public sealed partial class PraetorClientOptions
             // The proxy of HTTP_PROXY cannot reach an agent on this host, and would see the token.
             UseProxy = !agents.Any(it => it.IsLoopback),
             ConnectCallback = SocketPath is { } path ? (_, token) => ConnectAsync(path, token) : null,
+            // A write can leave a host that drops packets only if connecting fails before the request times out.
+            ConnectTimeout = agents.Length > 1 ? TimeSpan.FromSeconds(3) : System.Threading.Timeout.InfiniteTimeSpan,
             UseCookies = false,
             // So that a name in an address is resolved again.
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),

@@ -7,6 +7,26 @@ public sealed class ConnectionTests
     private static readonly LockOptions Patient = new() { SessionTtl = Eventually.Limit };
 
     [Fact]
+    public async Task Write_goes_to_the_next_address_after_a_connect_timeout()
+    {
+        using var client = new PraetorClient(
+            new()
+            {
+                Addresses = { new("http://127.0.0.1:1"), new("http://127.0.0.1:2") },
+                Timeout = Eventually.Limit,
+                ConfigureHandler = it =>
+                {
+                    Assert.Equal(TimeSpan.FromSeconds(3), it.ConnectTimeout);
+                    it.ConnectTimeout = TimeSpan.FromMilliseconds(10);
+                    it.ConnectCallback = (_, token) => new(new TaskCompletionSource<Stream>().Task.WaitAsync(token));
+                },
+            }
+        );
+        var failure = await Assert.ThrowsAsync<PraetorUnreachableException>(() => client.KeyValue.DeleteAsync("k"));
+        Assert.Contains("127.0.0.1:2 cannot be reached: The attempt to connect timed out.", failure.Message);
+    }
+
+    [Fact]
     public async Task Equal_watches_of_two_clients_share_a_connection()
     {
         await using var agent = new AgentProcess();

@@ -133,6 +133,78 @@ public sealed class CredentialTests(AgentProcess agent) : IClassFixture<AgentPro
         async Task<string> IdentifyAsync() => (await client.Acl.GetOwnTokenAsync()).Value.AccessorId;
     }
 
+    [Fact]
+    public async Task Callback_that_hangs_is_called_again()
+    {
+        var clock = new FakeTimeProvider();
+        var called = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var never = new TaskCompletionSource<string>();
+        using var client = new PraetorClient(
+            new() { TimeProvider = clock, TokenProvider = _ => called.TrySetResult() ? new(never.Task) : new("second") }
+        );
+        var first = client.GetCurrentTokenAsync();
+        await called.Task;
+        clock.Advance(TimeSpan.FromSeconds(10));
+        await Assert.ThrowsAsync<PraetorDeniedException>(() => first);
+        await Eventually.TrueAsync(async () => await client.GetCurrentTokenAsync() == "second");
+    }
+
+    [Fact]
+    public async Task Unknown_login_token_is_replaced_after_a_request_passed_it_explicitly()
+    {
+        var clock = new FakeTimeProvider();
+        await using var gateway = await Gateway.StartAsync(agent);
+        gateway.Fault = it => it.Path == "/v1/acl/login" ? IssueToken($"{Guid.NewGuid()}") : null;
+        using var client = CreateLoginClient(new() { Addresses = { gateway.Address }, TimeProvider = clock });
+        var token = await client.GetCurrentTokenAsync();
+        clock.Advance(TimeSpan.FromMinutes(1));
+        await Assert.ThrowsAsync<PraetorDeniedException>(() =>
+            client.Agent.RegisterServiceAsync(new() { Name = "a" }, new() { Token = token })
+        );
+        Assert.NotEqual(token, await client.GetCurrentTokenAsync());
+    }
+
+    [Fact]
+    public async Task Login_goes_to_the_datacenter_of_the_agent()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        gateway.Fault = it => IssueToken($"dc={it.Query["dc"]}");
+        using var client = CreateLoginClient(new() { Addresses = { gateway.Address }, Datacenter = "dc2" });
+        Assert.Equal("dc=", await client.GetCurrentTokenAsync());
+    }
+
+    [Fact]
+    public async Task Login_and_the_request_that_waits_for_it_leave_an_agent_that_hangs()
+    {
+        var clock = new FakeTimeProvider();
+        await using var frozen = await Gateway.StartAsync(agent);
+        await using var working = await Gateway.StartAsync(agent);
+        frozen.Fault = _ => Gateway.HangAsync;
+        working.Fault = it => it.Path == "/v1/acl/login" ? IssueToken(AgentProcess.RootToken) : null;
+        using var client = CreateLoginClient(
+            new()
+            {
+                Addresses = { frozen.Address, working.Address },
+                TimeProvider = clock,
+                ConfigureHandler = it => it.ConnectTimeout = Eventually.Limit,
+            }
+        );
+        var arrived = frozen.FaultsAsync(1);
+        var write = client.KeyValue.DeleteAsync("k");
+        await arrived;
+        clock.Advance(TimeSpan.FromSeconds(3));
+        await write.WaitAsync(Eventually.Limit);
+    }
+
+    private static RequestDelegate IssueToken(string secret) => Gateway.Answer(200, $$"""{"SecretID":"{{secret}}"}""");
+
+    private static PraetorClient CreateLoginClient(PraetorClientOptions options)
+    {
+        options.Login.AuthMethod = "platform";
+        options.Login.BearerTokenProvider = _ => new("proof");
+        return new(options);
+    }
+
     private string WriteCertificate(string file, string name)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

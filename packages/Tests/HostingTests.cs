@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Grpc.Health.V1;
 using Grpc.HealthCheck;
@@ -58,6 +59,21 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         await RespondsAsync(staying, leaving.Urls.Single(), leaving);
         shutdown.Cancel();
         await stopped;
+    }
+
+    [Fact]
+    public async Task Instance_drains_although_its_deregistration_fails()
+    {
+        var clock = new RecordingClock();
+        var drainTime = TimeSpan.FromMilliseconds(7);
+        await using var gateway = await Gateway.StartAsync(Agent);
+        var builder = Applications.Builder(Agent);
+        builder.Configuration["Praetor:Address"] = $"{gateway.Address}";
+        builder.Services.AddPraetorClient(it => it.TimeProvider = clock);
+        await using var app = await StartAsync(builder, "draining", it => it.DrainTime = drainTime);
+        gateway.Fault = _ => Gateway.Answer(502, "");
+        await app.StopAsync();
+        Assert.Contains(drainTime, clock.Delays);
     }
 
     [Fact]
@@ -187,5 +203,16 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         app.MapGet("/", () => app.Urls.Single());
         await app.StartAsync();
         return app;
+    }
+
+    private sealed class RecordingClock : TimeProvider
+    {
+        public ConcurrentQueue<TimeSpan> Delays { get; } = new();
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Delays.Enqueue(dueTime);
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
     }
 }

@@ -56,14 +56,22 @@ internal sealed partial class ConnectionPools : HttpMessageHandler
             _ => ConnectionPool.Requests,
         };
 
-    protected override Task<HttpResponseMessage> SendAsync(
+    protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
         CancellationToken cancellationToken
     )
     {
         ReloadTls();
         var pool = request.Options.TryGetValue(Key, out var chosen) ? chosen : ConnectionPool.Waiting;
-        return _pools[(int)pool].SendAsync(request, cancellationToken);
+        try
+        {
+            return await _pools[(int)pool].SendAsync(request, cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException late) when (late.InnerException is TimeoutException)
+        {
+            // This is ConnectTimeout. To a caller it would look like HttpClient.Timeout, which can end a sent request.
+            throw new HttpRequestException(HttpRequestError.ConnectionError, "The attempt to connect timed out.");
+        }
     }
 
     protected override void Dispose(bool disposing)

@@ -17,14 +17,22 @@ internal sealed class ExternalToken(
     public static ExternalToken FromFile(string path) =>
         new(path, $"the file {path}", "Check its file system.", _ => new(File.ReadAllText(path)));
 
+    // A call that ignores its cancellation is abandoned, so that the next request calls again.
     public static ExternalToken FromCallback(Func<CancellationToken, ValueTask<string>> callback) =>
-        new($"{Guid.NewGuid()}", "the callback", "Let the callback cache the token.", callback);
+        new(
+            $"{Guid.NewGuid()}",
+            "the callback",
+            "Let the callback cache the token.",
+            deadline => new(Task.Run(() => callback(deadline).AsTask(), deadline).WaitAsync(deadline))
+        );
 
     public override async Task<string?> GetAsync(ApiTransport transport, CancellationToken cancellationToken)
     {
         try
         {
-            var token = await JoinReadAsync().WaitAsync(ReadMax, cancellationToken).ConfigureAwait(false);
+            var token = await JoinReadAsync(transport.Time)
+                .WaitAsync(ReadMax, transport.Time, cancellationToken)
+                .ConfigureAwait(false);
 
             // A file is empty while it is being rewritten. Without a token the request would succeed, with empty lists.
             return string.IsNullOrWhiteSpace(token) ? throw new IOException("The token is empty.") : token.Trim();
@@ -41,17 +49,17 @@ internal sealed class ExternalToken(
     }
 
     // Opening a file blocks its thread. Concurrent requests share one read, so a hanging file blocks only one thread.
-    private Task<string> JoinReadAsync()
+    private Task<string> JoinReadAsync(TimeProvider time)
     {
         lock (_gate)
         {
-            return _reading = _reading is { IsCompleted: false } ? _reading : Task.Run(ReadAsync);
+            return _reading = _reading is { IsCompleted: false } ? _reading : Task.Run(() => ReadAsync(time));
         }
     }
 
-    private async Task<string> ReadAsync()
+    private async Task<string> ReadAsync(TimeProvider time)
     {
-        using var deadline = new CancellationTokenSource(ReadMax);
+        using var deadline = new CancellationTokenSource(ReadMax, time);
         return await read(deadline.Token).ConfigureAwait(false);
     }
 }

@@ -68,7 +68,13 @@ internal sealed partial class LoginToken(string authMethod, TokenSource bearer, 
                         BearerToken = proof ?? "",
                         Meta = meta,
                     },
-                    new() { Token = "", IsRenewal = true }
+                    // The agent would not know a local token of another datacenter.
+                    new()
+                    {
+                        Token = "",
+                        Datacenter = "",
+                        IsRenewal = true,
+                    }
                 )
                 .ConfigureAwait(false);
             lock (_gate)

@@ -7,58 +7,58 @@ namespace Praetor.Client;
 public partial class PraetorClient
 {
     /// <summary>ACL tokens, policies, roles, auth methods and login.</summary>
-    public virtual AclClient Acl => field ??= new(_transport);
+    public virtual AclClient Acl => field ??= new(Transport);
 
     /// <summary>The services, checks and state of one agent. These calls do not fail over.</summary>
-    public virtual AgentClient Agent => field ??= new(_transport);
+    public virtual AgentClient Agent => field ??= new(Transport);
 
     /// <summary>The certificate authority of the mesh.</summary>
-    public virtual CAClient CA => field ??= new(_transport);
+    public virtual CAClient CA => field ??= new(Transport);
 
     /// <summary>The nodes and services that the servers know.</summary>
-    public virtual CatalogClient Catalog => field ??= new(_transport);
+    public virtual CatalogClient Catalog => field ??= new(Transport);
 
     /// <summary>The config entries of the service mesh.</summary>
-    public virtual ConfigEntryClient ConfigEntries => field ??= new(_transport);
+    public virtual ConfigEntryClient ConfigEntries => field ??= new(Transport);
 
     /// <summary>Network coordinates, which estimate round-trip times.</summary>
-    public virtual CoordinateClient Coordinates => field ??= new(_transport);
+    public virtual CoordinateClient Coordinates => field ??= new(Transport);
 
     /// <summary>User events, which gossip delivers to the agents.</summary>
-    public virtual EventClient Events => field ??= new(_transport);
+    public virtual EventClient Events => field ??= new(Transport);
 
     /// <summary>The instances of services, with the results of their checks.</summary>
-    public virtual HealthClient Health => field ??= new(_transport);
+    public virtual HealthClient Health => field ??= new(Transport);
 
     /// <summary>Which service of the mesh may connect to which.</summary>
-    public virtual IntentionClient Intentions => field ??= new(_transport);
+    public virtual IntentionClient Intentions => field ??= new(Transport);
 
     /// <summary>The history of changes in a Praetor cluster.</summary>
-    public virtual JournalClient Journal => field ??= new(_transport);
+    public virtual JournalClient Journal => field ??= new(Transport);
 
     /// <summary>The key/value (KV) store. A key has no leading slash.</summary>
-    public virtual KeyValueClient KeyValue => field ??= new(_transport);
+    public virtual KeyValueClient KeyValue => field ??= new(Transport);
 
     /// <summary>The discovery chains of the service mesh.</summary>
-    public virtual MeshClient Mesh => field ??= new(_transport);
+    public virtual MeshClient Mesh => field ??= new(Transport);
 
     /// <summary>Raft peers, autopilot, gossip keys, usage and the cluster version.</summary>
-    public virtual OperatorClient Operator => field ??= new(_transport);
+    public virtual OperatorClient Operator => field ??= new(Transport);
 
     /// <summary>Cluster peerings and the services that they share.</summary>
-    public virtual PeeringClient Peerings => field ??= new(_transport);
+    public virtual PeeringClient Peerings => field ??= new(Transport);
 
     /// <summary>Stored searches for healthy instances.</summary>
-    public virtual PreparedQueryClient PreparedQueries => field ??= new(_transport);
+    public virtual PreparedQueryClient PreparedQueries => field ??= new(Transport);
 
     /// <summary>Sessions, which hold locks. <c>LockClient</c> creates and renews its own.</summary>
-    public virtual SessionClient Sessions => field ??= new(_transport);
+    public virtual SessionClient Sessions => field ??= new(Transport);
 
     /// <summary>Snapshots and scheduled backups.</summary>
-    public virtual SnapshotClient Snapshots => field ??= new(_transport);
+    public virtual SnapshotClient Snapshots => field ??= new(Transport);
 
     /// <summary>The addresses of the leader and of the other Raft peers.</summary>
-    public virtual StatusClient Status => field ??= new(_transport);
+    public virtual StatusClient Status => field ??= new(Transport);
 }
 
 /// <summary>ACL tokens, policies, roles, auth methods and login.</summary>

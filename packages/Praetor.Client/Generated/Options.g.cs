@@ -9,8 +9,14 @@ public sealed partial class ListBindingRulesOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListBindingRulesOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListBindingRulesOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListBindingRulesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListBindingRulesOptions same)
+        {
+            AuthMethod = same.AuthMethod;
+        }
+    }
 
     /// <summary>Returns only the rules of the auth method with this name.</summary>
     public string? AuthMethod { get; set; }
@@ -25,8 +31,14 @@ public sealed partial class ListRolesOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListRolesOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListRolesOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListRolesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListRolesOptions same)
+        {
+            Policy = same.Policy;
+        }
+    }
 
     /// <summary>Returns only the roles that are linked to the policy with this ID.</summary>
     public string? Policy { get; set; }
@@ -41,8 +53,14 @@ public sealed partial class BootstrapAclOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public BootstrapAclOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public BootstrapAclOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public BootstrapAclOptions(RequestOptions options) : base(options)
+    {
+        if (options is BootstrapAclOptions same)
+        {
+            BootstrapSecret = same.BootstrapSecret;
+        }
+    }
 
     /// <summary>The UUID to use as the token's secret ID. The default is a random UUID.</summary>
     public string? BootstrapSecret { get; set; }
@@ -57,8 +75,17 @@ public sealed partial class ListTokensOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListTokensOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListTokensOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListTokensOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListTokensOptions same)
+        {
+            Policy = same.Policy;
+            Role = same.Role;
+            AuthMethod = same.AuthMethod;
+            ServiceName = same.ServiceName;
+        }
+    }
 
     /// <summary>Returns only the tokens that are linked to the policy with this ID.</summary>
     public string? Policy { get; set; }
@@ -85,8 +112,14 @@ public sealed partial class CloneTokenOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public CloneTokenOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public CloneTokenOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public CloneTokenOptions(RequestOptions options) : base(options)
+    {
+        if (options is CloneTokenOptions same)
+        {
+            Description = same.Description;
+        }
+    }
 
     /// <summary>Your own description of the token.</summary>
     public string? Description { get; set; }
@@ -101,8 +134,15 @@ public sealed partial class ExplainPermissionOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ExplainPermissionOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ExplainPermissionOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ExplainPermissionOptions(QueryOptions options) : base(options)
+    {
+        if (options is ExplainPermissionOptions same)
+        {
+            Name = same.Name;
+            AccessorId = same.AccessorId;
+        }
+    }
 
     /// <summary>The name of the resource, for example the key or the service name.</summary>
     public string? Name { get; set; }
@@ -121,8 +161,14 @@ public sealed partial class ListMembersOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListMembersOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListMembersOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListMembersOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListMembersOptions same)
+        {
+            Wan = same.Wan;
+        }
+    }
 
     /// <summary>
     /// Uses the WAN gossip pool, which only servers join. This flag needs a value, as in <c>wan=true</c>.
@@ -139,8 +185,15 @@ public sealed partial class StreamLogsOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public StreamLogsOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public StreamLogsOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public StreamLogsOptions(QueryOptions options) : base(options)
+    {
+        if (options is StreamLogsOptions same)
+        {
+            Level = same.Level;
+            Json = same.Json;
+        }
+    }
 
     /// <summary>
     /// The lowest level to send, which is <c>trace</c>, <c>debug</c>, <c>info</c>, <c>warn</c> or <c>error</c>. The
@@ -164,8 +217,14 @@ public sealed partial class MaintenanceOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public MaintenanceOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public MaintenanceOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public MaintenanceOptions(RequestOptions options) : base(options)
+    {
+        if (options is MaintenanceOptions same)
+        {
+            Reason = same.Reason;
+        }
+    }
 
     /// <summary>A note that is stored with the maintenance check.</summary>
     public string? Reason { get; set; }
@@ -180,8 +239,14 @@ public sealed partial class JoinClusterOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public JoinClusterOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public JoinClusterOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public JoinClusterOptions(RequestOptions options) : base(options)
+    {
+        if (options is JoinClusterOptions same)
+        {
+            Wan = same.Wan;
+        }
+    }
 
     /// <summary>
     /// Uses the WAN gossip pool, which only servers join. This flag needs a value, as in <c>wan=true</c>.
@@ -198,8 +263,15 @@ public sealed partial class ForceLeaveOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public ForceLeaveOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public ForceLeaveOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ForceLeaveOptions(RequestOptions options) : base(options)
+    {
+        if (options is ForceLeaveOptions same)
+        {
+            Prune = same.Prune;
+            Wan = same.Wan;
+        }
+    }
 
     /// <summary>Also removes the member from the list of members.</summary>
     public bool Prune { get; set; }
@@ -218,8 +290,14 @@ public sealed partial class RegisterServiceOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public RegisterServiceOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public RegisterServiceOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public RegisterServiceOptions(RequestOptions options) : base(options)
+    {
+        if (options is RegisterServiceOptions same)
+        {
+            ReplaceExistingChecks = same.ReplaceExistingChecks;
+        }
+    }
 
     /// <summary>Removes the instance's existing checks that are not in this request.</summary>
     public bool ReplaceExistingChecks { get; set; }
@@ -236,8 +314,14 @@ public sealed partial class CatalogInstancesOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public CatalogInstancesOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public CatalogInstancesOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public CatalogInstancesOptions(QueryOptions options) : base(options)
+    {
+        if (options is CatalogInstancesOptions same)
+        {
+            Tags = same.Tags;
+        }
+    }
 
     /// <summary>Selects the instances that have this tag. Repeat it to require several tags.</summary>
     public IReadOnlyList<string>? Tags { get; set; }
@@ -254,8 +338,14 @@ public sealed partial class DiscoveryChainOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public DiscoveryChainOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public DiscoveryChainOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public DiscoveryChainOptions(QueryOptions options) : base(options)
+    {
+        if (options is DiscoveryChainOptions same)
+        {
+            CompileDatacenter = same.CompileDatacenter;
+        }
+    }
 
     /// <summary>Compiles the chain for a proxy in this datacenter.</summary>
     public string? CompileDatacenter { get; set; }
@@ -270,8 +360,16 @@ public sealed partial class FireEventOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public FireEventOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public FireEventOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public FireEventOptions(RequestOptions options) : base(options)
+    {
+        if (options is FireEventOptions same)
+        {
+            Node = same.Node;
+            Service = same.Service;
+            Tag = same.Tag;
+        }
+    }
 
     /// <summary>A regular expression. Only nodes with a matching name accept the event.</summary>
     public string? Node { get; set; }
@@ -294,8 +392,14 @@ public sealed partial class ListEventsOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListEventsOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListEventsOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListEventsOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListEventsOptions same)
+        {
+            Name = same.Name;
+        }
+    }
 
     /// <summary>Returns only the events with this name.</summary>
     public string? Name { get; set; }
@@ -312,8 +416,17 @@ public sealed partial class HealthInstancesOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public HealthInstancesOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public HealthInstancesOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public HealthInstancesOptions(QueryOptions options) : base(options)
+    {
+        if (options is HealthInstancesOptions same)
+        {
+            Passing = same.Passing;
+            Peer = same.Peer;
+            SamenessGroup = same.SamenessGroup;
+            Tags = same.Tags;
+        }
+    }
 
     /// <summary>
     /// Returns only the instances whose checks are all passing. The parameter without a value means true.
@@ -345,8 +458,14 @@ public sealed partial class ListIngressGatewaysOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListIngressGatewaysOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListIngressGatewaysOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListIngressGatewaysOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListIngressGatewaysOptions same)
+        {
+            Passing = same.Passing;
+        }
+    }
 
     /// <summary>
     /// Returns only the instances whose checks are all passing. The parameter without a value means true.
@@ -363,8 +482,14 @@ public sealed partial class ListChecksOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListChecksOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListChecksOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListChecksOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListChecksOptions same)
+        {
+            Status = same.Status;
+        }
+    }
 
     internal override ApiRequest AddTo(ApiRequest request) => request;
 }
@@ -375,8 +500,23 @@ public sealed partial class ListJournalEventsOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListJournalEventsOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListJournalEventsOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListJournalEventsOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListJournalEventsOptions same)
+        {
+            Kind = same.Kind;
+            Name = same.Name;
+            Prefix = same.Prefix;
+            Node = same.Node;
+            Service = same.Service;
+            Since = same.Since;
+            Failing = same.Failing;
+            Limit = same.Limit;
+            Before = same.Before;
+            Values = same.Values;
+        }
+    }
 
     /// <summary>The kinds of events to return, separated by commas.</summary>
     public string? Kind { get; set; }
@@ -432,8 +572,14 @@ public sealed partial class PurgeJournalValuesOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public PurgeJournalValuesOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public PurgeJournalValuesOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public PurgeJournalValuesOptions(RequestOptions options) : base(options)
+    {
+        if (options is PurgeJournalValuesOptions same)
+        {
+            Recurse = same.Recurse;
+        }
+    }
 
     /// <summary>Purges the values of all keys that start with the prefix.</summary>
     public bool Recurse { get; set; }
@@ -448,8 +594,14 @@ public sealed partial class ListKeysOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListKeysOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListKeysOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListKeysOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListKeysOptions same)
+        {
+            Separator = same.Separator;
+        }
+    }
 
     /// <summary>
     /// With <c>keys</c>, cuts each key after the first separator that follows the prefix. For example, <c>/</c> lists
@@ -470,8 +622,16 @@ public sealed partial class PutKeyOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public PutKeyOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public PutKeyOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public PutKeyOptions(RequestOptions options) : base(options)
+    {
+        if (options is PutKeyOptions same)
+        {
+            Flags = same.Flags;
+            Ttl = same.Ttl;
+            ExpiresAt = same.ExpiresAt;
+        }
+    }
 
     /// <summary>A number to store with the value. The default is 0.</summary>
     public ulong? Flags { get; set; }
@@ -501,8 +661,14 @@ public sealed partial class TransferLeaderOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public TransferLeaderOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public TransferLeaderOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public TransferLeaderOptions(RequestOptions options) : base(options)
+    {
+        if (options is TransferLeaderOptions same)
+        {
+            Id = same.Id;
+        }
+    }
 
     /// <summary>The ID of the new leader. By default, the current leader chooses a server.</summary>
     public string? Id { get; set; }
@@ -517,8 +683,15 @@ public sealed partial class ListGossipKeysOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ListGossipKeysOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ListGossipKeysOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListGossipKeysOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListGossipKeysOptions same)
+        {
+            RelayFactor = same.RelayFactor;
+            LocalOnly = same.LocalOnly;
+        }
+    }
 
     /// <summary>
     /// The number of other members, from 0 to 5, through which each member also sends its reply. The default is 0.
@@ -542,8 +715,14 @@ public sealed partial class GossipKeyOptions : RequestOptions
     /// <summary>Creates the default options.</summary>
     public GossipKeyOptions() { }
 
-    /// <summary>Copies the properties of <see cref="RequestOptions"/>.</summary>
-    public GossipKeyOptions(RequestOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public GossipKeyOptions(RequestOptions options) : base(options)
+    {
+        if (options is GossipKeyOptions same)
+        {
+            RelayFactor = same.RelayFactor;
+        }
+    }
 
     /// <summary>
     /// The number of other members, from 0 to 5, through which each member also sends its reply. The default is 0.
@@ -560,8 +739,14 @@ public sealed partial class GetUsageOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public GetUsageOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public GetUsageOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public GetUsageOptions(QueryOptions options) : base(options)
+    {
+        if (options is GetUsageOptions same)
+        {
+            Global = same.Global;
+        }
+    }
 
     /// <summary>Includes all known datacenters.</summary>
     public bool Global { get; set; }
@@ -576,8 +761,15 @@ public sealed partial class ExecutePreparedQueryOptions : QueryOptions
     /// <summary>Creates the default options.</summary>
     public ExecutePreparedQueryOptions() { }
 
-    /// <summary>Copies the properties of <see cref="QueryOptions"/>.</summary>
-    public ExecutePreparedQueryOptions(QueryOptions options) : base(options) { }
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ExecutePreparedQueryOptions(QueryOptions options) : base(options)
+    {
+        if (options is ExecutePreparedQueryOptions same)
+        {
+            Limit = same.Limit;
+            Connect = same.Connect;
+        }
+    }
 
     /// <summary>The maximum number of instances to return. By default, there is no limit.</summary>
     public int? Limit { get; set; }

@@ -62,6 +62,9 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
     public bool IsChangeStream => Route is "praetor/watch";
 
+    /// <summary>Whether <see cref="LoginToken"/> sends the request. Repeating it only leaves an unused token.</summary>
+    public bool IsOwnLogin => Route is "acl/login" && Options is { IsRenewal: true };
+
     private TimeSpan Wait => Options is QueryOptions { WaitIndex: > 0 } query ? query.WaitTime : TimeSpan.Zero;
 
     private string? Name { get; init; }

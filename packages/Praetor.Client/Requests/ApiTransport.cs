@@ -12,6 +12,7 @@ namespace Praetor.Client;
 internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientOptions options)
 {
     private static readonly ActivitySource Activities = new(PraetorClient.Name);
+    private static readonly TimeSpan LoginMax = TimeSpan.FromSeconds(3);
 
     private readonly Uri[] _agents = options.ResolveAddresses();
     private readonly Uri[] _addresses = [.. options.GetAddresses()];
@@ -49,6 +50,12 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     /// <summary>Returns the response body. It is null if the request allows a missing object, and gets a 404.</summary>
     public async Task<QueryResult<byte[]?>> SendAsync(ApiRequest request, CancellationToken cancellationToken)
     {
+        if (_token is LoginToken && request.Options?.Token is null)
+        {
+            // The login may leave an agent that hangs, so it comes before the choice of the agent.
+            await GetTokenAsync(cancellationToken).ConfigureAwait(false);
+        }
+
         using var activity = Activities.StartActivity($"{request.Method} /v1/{request.Route}", ActivityKind.Client);
         var first = ChooseAgent(request);
         var attempts = request.IsPinned ? 1 : _agents.Length;
@@ -57,6 +64,15 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         {
             var agent = (first + attempt) % _agents.Length;
             activity?.SetTag("server.address", _agents[agent].Host).SetTag("server.port", _agents[agent].Port);
+            if (request.IsOwnLogin && _timeout > LoginMax)
+            {
+                // The last agent gets the whole timeout, so that a slow auth method still works.
+                request = request with
+                {
+                    DefaultTimeout = attempt + 1 < attempts ? LoginMax : null,
+                };
+            }
+
             try
             {
                 var response = await AttemptAsync(agent, request, cancellationToken).ConfigureAwait(false);
@@ -167,7 +183,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
                     or HttpRequestError.SecureConnectionError
             };
         var isUnchanged = wasNotSent || (failure.IsNotApplied && request.Upload is null);
-        return failure.IsOutage && (request.Method == HttpMethod.Get || isUnchanged);
+        return failure.IsOutage && (request.Method == HttpMethod.Get || request.IsOwnLogin || isUnchanged);
     }
 
     private async Task<QueryResult<byte[]?>> RequestAsync(
@@ -181,11 +197,16 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         {
             return await RequestAsync(agent, request, token, cancellationToken).ConfigureAwait(false);
         }
-        catch (PraetorDeniedException denied) when (request is { Upload: null, Options: null or { Token: null } })
+        catch (PraetorDeniedException denied)
         {
             if (denied.ErrorCode == PraetorErrorCode.TokenNotFound || request.Route is "acl/token/self")
             {
                 _token.Reject(token);
+            }
+
+            if (request.Upload is not null || request.Options?.Token is not null)
+            {
+                throw;
             }
 
             // A blocking query can outlive its token. A denied request has changed nothing, so it can be repeated.

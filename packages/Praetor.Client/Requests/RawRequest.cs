@@ -53,6 +53,6 @@ public partial class PraetorClient
         };
         call = rest is [[_, ..] name] ? call.For(name, nameof(request)) : call;
         call = (request.Query ?? []).Aggregate(call, (all, it) => all.With(Uri.EscapeDataString(it.Key), it.Value));
-        return _transport.SendAsync(call, cancellationToken).SelectAsync(static body => body ?? []);
+        return Transport.SendAsync(call, cancellationToken).SelectAsync(static body => body ?? []);
     }
 }

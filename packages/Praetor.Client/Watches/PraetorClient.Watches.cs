@@ -50,7 +50,7 @@ public partial class PraetorClient
     {
         options ??= new();
         ArgumentNullException.ThrowIfNull(read);
-        var time = _transport.Time;
+        var time = _transport?.Time ?? TimeProvider.System; // A mock can watch the reads that it overrides.
         using var connection = new ConnectionReservation();
         var (index, failures) = (options.Query.WaitIndex, 0);
         int? fingerprint = null;

@@ -77,14 +77,14 @@ internal sealed partial class Registration(
 
                 await client.Agent.DeregisterServiceAsync(instance.Id, Brief).ConfigureAwait(false);
             }
-
-            await Task.Delay(instance.Options.DrainTime, _time).ConfigureAwait(false);
         }
         catch (PraetorException failure)
         {
             LogNotDeregistered(logger, instance.Id, failure.Message);
         }
 
+        // A deregistration that failed may still have been applied.
+        await Task.Delay(instance.Options.DrainTime, _time).ConfigureAwait(false);
         await Task.WhenAll(old).ConfigureAwait(false);
     }
 

@@ -56,6 +56,23 @@ public sealed class ShapeTests
         await Assert.ThrowsAsync<NotSupportedException>(() => client.KeyValue.DeleteAsync("mocked"));
     }
 
+    [Fact]
+    public async Task Mock_sends_no_request_from_a_member_that_it_does_not_override()
+    {
+        using var mock = new MockClient();
+        await Assert.ThrowsAsync<NotSupportedException>(() => mock.Catalog.ListDatacentersAsync());
+        await Assert.ThrowsAsync<NotSupportedException>(() => mock.TransactAsync([]));
+    }
+
+    [Fact]
+    public void Copy_of_options_keeps_generated_and_hand_written_properties()
+    {
+        var put = new PutKeyOptions { Ttl = TimeSpan.FromHours(1) };
+        Assert.Equal(put.Ttl, new PutKeyOptions(put).Ttl);
+        var list = new ListChecksOptions { Status = CheckStatus.Critical };
+        Assert.Equal(list.Status, new ListChecksOptions(list).Status);
+    }
+
     private sealed class MockClient : PraetorClient
     {
         public override KeyValueClient KeyValue { get; } = new MockKeys();
