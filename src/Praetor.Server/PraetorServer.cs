@@ -83,7 +83,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>The configuration error that prevents this server from starting, or null.</summary>
     public string? ValidateSettings => _features.AutoConfigError?.Text;
 
-    /// <summary>The roots of the mesh in this server's state, in PEM. From any thread.</summary>
+    /// <summary>
+    /// Returns the mesh CA's root certificates from this server's state, in PEM format. Thread-safe.
+    /// </summary>
     public string MeshRoots() =>
         string.Join('\n', _core.Store.View().StoredCARoots().Roots.Select(static it => it.Value.RootCert));
 

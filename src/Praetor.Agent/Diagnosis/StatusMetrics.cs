@@ -14,7 +14,8 @@ namespace Praetor.Agent.Diagnosis;
 /// </remarks>
 internal sealed class StatusMetrics
 {
-    // The same limit as in the topology. The pairs with the fewest failed and denied calls are omitted and counted.
+    // The maximum number of source-destination pairs, as in the topology. Above this limit, the pairs with the fewest
+    // failed and denied calls are omitted. The metric mesh_pairs_omitted counts them.
     private const int PairsMax = 10_000;
 
     // Twice the length of a DNS label. Longer names are cut, because clients choose them.

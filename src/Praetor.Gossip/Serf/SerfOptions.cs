@@ -70,7 +70,10 @@ public sealed record SerfOptions
     /// </summary>
     public TimeSpan CoalescePeriod { get; init; }
 
-    /// <summary>How long no new event must arrive before delayed events are released; at most the period.</summary>
+    /// <summary>
+    /// Delayed events are released when no new event has arrived for this long. <c>CoalescePeriod</c> still limits the
+    /// total delay.
+    /// </summary>
     public TimeSpan QuiescentPeriod { get; init; }
 
     /// <summary>

@@ -13,7 +13,8 @@ internal sealed class LzwEncoder
     private const int Slots = 1 << 14;
     private const int CodeMax = (1 << LzwDecoder.WidthMax) - 1;
 
-    // A slot holds key and code: 20 bits of key above 12 bits of code; 0 is free, since codes begin at 258.
+    // Each slot holds a key in its upper 20 bits and a code in its lower 12 bits. The value 0 marks a free slot,
+    // because codes begin at 258.
     private readonly uint[] _table = new uint[Slots];
     private uint _held;
     private int _count;

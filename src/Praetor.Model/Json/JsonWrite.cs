@@ -26,7 +26,10 @@ public static class JsonWrite
     public static void Real(Utf8JsonWriter writer, float value) =>
         Real(writer, double.Parse(value.ToString("R", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture));
 
-    /// <summary>Appends a number as Go prints it: shortest digits, an exponent below 1e-6 and from 1e21 on.</summary>
+    /// <summary>
+    /// Writes a number as Go does, with the fewest digits that preserve its value. Uses exponent notation if the
+    /// magnitude of a nonzero number is below 1e-6 or at least 1e21.
+    /// </summary>
     /// <exception cref="JsonFormatException">
     /// The value is infinite or NaN, which JSON cannot represent. Other agents may send such numbers, so this fails the
     /// response and is not a broken invariant.

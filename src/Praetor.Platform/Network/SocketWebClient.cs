@@ -7,8 +7,8 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Network;
 
 /// <summary>
-/// Sends each request on a connection of its own: logins and signatures are rare, and nothing stays in memory between
-/// them.
+/// Opens a new connection for each request. Login and signing requests are rare, so no connection is kept in memory
+/// between requests.
 /// </summary>
 /// <param name="time">Measures the time limit.</param>
 public sealed class SocketWebClient(TimeProvider time) : IWebClient

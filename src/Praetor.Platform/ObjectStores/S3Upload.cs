@@ -60,7 +60,8 @@ internal sealed class S3Upload(IAmazonS3 s3, BackupPlace place, string key)
     }
 
     /// <summary>
-    /// A failure of the writer reaches the reader through the pipe, and one of the reader cancels the writer.
+    /// Uploads the output of <c>write</c> through a pipe. If <c>write</c> fails, the upload throws its exception. If
+    /// the upload fails, <c>write</c> is cancelled.
     /// </summary>
     private async Task<List<PartETag>> SendAllAsync(
         string upload,

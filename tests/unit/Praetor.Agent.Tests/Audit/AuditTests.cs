@@ -88,7 +88,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task Event_is_written_at_the_stop_although_no_server_has_resolved_its_token() =>
+    public async Task Event_is_written_at_shutdown_even_if_its_token_is_unresolved() =>
         Assert.Single(
             await WrittenAsync([Read with { Caller = new TaskCompletionSource<RpcResult<Authorizer>>().Task }])
         );

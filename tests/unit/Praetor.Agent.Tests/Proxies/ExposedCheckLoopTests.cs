@@ -31,7 +31,7 @@ public sealed class ExposedCheckLoopTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Check_keeps_its_port_until_it_is_known_that_no_config_entry_exposes_it(bool isUnknown)
+    public void Exposed_check_keeps_its_port_while_the_central_config_is_pending(bool isUnknown)
     {
         var loop = Expose();
         var sidecar = _world.Local.View.Services["web-sidecar-proxy"];

@@ -70,7 +70,7 @@ public sealed class SessionEndpointsTests
     [InlineData("""{"Checks": ["serfHealth", "a"]}""", Serf, "serfHealth,a")]
     [InlineData("""{"NodeChecks": ["a"], "Checks": ["b"]}""", "a", "b")]
     [InlineData("""{"NodeChecks": ["a"], "Checks": null}""", "", null)]
-    public async Task Checks_are_named_under_the_new_name_and_the_old(string body, string? nodeChecks, string? checks)
+    public async Task Session_accepts_NodeChecks_and_legacy_Checks(string body, string? nodeChecks, string? checks)
     {
         var session = await SessionOf(body);
 

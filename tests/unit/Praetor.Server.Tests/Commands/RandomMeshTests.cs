@@ -59,7 +59,7 @@ public sealed class RandomMeshTests
     ];
 
     [Fact]
-    public async Task Random_entries_and_registrations_are_applied_followed_saved_and_restored()
+    public async Task Subscribers_and_snapshots_match_the_state_after_random_mesh_changes()
     {
         for (var seed = 0; seed < Seeds; seed++)
         {

@@ -58,7 +58,7 @@ public sealed class KeyringEndpointTests
     [InlineData("use", Second, "1/1 nodes reported failure", "Requested key is not in the keyring")]
     [InlineData("install", "c2hvcnQ=", "1/1 nodes reported failure", "key size must be 16, 24 or 32 bytes")]
     [InlineData("install", "not base64!", "illegal base64 data at input byte 3", null)]
-    public async Task Rejections_of_members_are_reported_for_each_pool(
+    public async Task Keyring_errors_are_reported_for_each_gossip_pool(
         string operation,
         string key,
         string error,

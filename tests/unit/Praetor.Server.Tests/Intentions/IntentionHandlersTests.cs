@@ -56,7 +56,7 @@ public sealed class IntentionHandlersTests
     [Theory]
     [InlineData(IntentionRequest.Upsert)]
     [InlineData(IntentionRequest.Delete)]
-    public async Task Change_of_a_local_source_never_touches_that_of_a_peer(string op)
+    public async Task Change_of_a_local_source_is_rejected_if_a_peer_source_has_the_same_name(string op)
     {
         await using var server = await StartAsync();
         await server.CallAsync(

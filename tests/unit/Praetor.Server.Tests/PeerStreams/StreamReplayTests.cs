@@ -140,7 +140,7 @@ public sealed class StreamReplayTests
     /// </summary>
     [Fact]
     [FuzzTarget(typeof(PeerResources))]
-    public void Broken_messages_of_a_peer_are_rejected_or_imported() =>
+    public void Fuzzed_peer_messages_do_not_crash_the_decoder_or_the_import() =>
         DecoderFuzz.Run<InvalidProtocolBufferException>(
             [
                 .. RecordedStream

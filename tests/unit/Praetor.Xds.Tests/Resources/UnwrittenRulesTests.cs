@@ -18,7 +18,7 @@ public sealed class UnwrittenRulesTests
     [InlineData("'ResponseHeaders':{'Add':{':status':'200'}}", false)]
     [InlineData("'ResponseHeaders':{'Remove':['host']}", false)]
     [InlineData("'RequestHeaders':{'Set':{'x-host':'x'}}", true)]
-    public void Route_or_split_that_changes_a_fixed_header_is_not_sent(string changes, bool isSent)
+    public void Route_or_split_that_changes_Host_or_a_pseudo_header_is_not_sent(string changes, bool isSent)
     {
         ConfigEntry[] entries =
         [

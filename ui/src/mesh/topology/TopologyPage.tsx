@@ -57,7 +57,8 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
     return observe(routed).filter(({ Name }) => shown.has(Name));
   }, [routed, topology]);
   const isFocused = topology !== routed;
-  // The table keeps the two ends of each call, because intentions and the diagnosis refer to them.
+  // The graph routes calls through gateways. The table shows each call's original source and destination instead,
+  // because intentions and the diagnosis refer to those services.
   const calls = [...new Set([...around(whole, focus, hops).Edges, ...callsOf(whole, focus)])];
   const isLarge = !isFocused && services.length > drawnMax;
   const isList = isLarge && view !== 'graph';
