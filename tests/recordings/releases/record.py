@@ -26,12 +26,16 @@ def free_ports(*names):
     return ports
 
 
-def call(method, path, body=None):
+def send(method, path, body=None):
     data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
     request = urllib.request.Request(
         f"http://127.0.0.1:{ports['http']}{path}", data, {"X-Consul-Token": MANAGEMENT}, method=method
     )
-    return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60).read()
+    return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60)
+
+
+def call(method, path, body=None):
+    return send(method, path, body).read()
 
 
 def put(path, body=None):
@@ -55,7 +59,7 @@ def wait_for_ca():
 
 
 def write_records(name):
-    """Writes one record of each kind, and returns the paths that read them. No record expires or refers to the server's own node."""
+    """Writes one record of each kind, and returns the paths that read them. No record expires soon or refers to the server's own node."""
     put(
         "/v1/catalog/register",
         {
@@ -70,6 +74,7 @@ def write_records(name):
     )
     session = put("/v1/session/create", {"Node": name, "Name": name, "NodeChecks": ["alive"]})["ID"]
     put(f"/v1/kv/{name}/value?flags=7", b"\x00binary\xff")
+    put(f"/v1/kv/{name}/expiring?ttl={CENTURY}", b"temporary")
     put(f"/v1/kv/{name}/lock?acquire={session}", b"held")
     policy = put("/v1/acl/policy", {"Name": name, "Rules": f'key_prefix "{name}/" {{ policy = "read" }}'})["ID"]
     role = put("/v1/acl/role", {"Name": name, "Policies": [{"ID": policy}]})["ID"]
@@ -135,7 +140,9 @@ with tempfile.TemporaryDirectory() as scratch:
     server = subprocess.Popen([executable, "agent", "-config-file", config], stdout=subprocess.DEVNULL)
     try:
         wait_for_ca()
-        paths = ["/v1/connect/ca/roots", *write_records("early")]
+        put("/v1/praetor/external-checks", {"Networks": ["192.0.2.0/24"]})
+        send("GET", "/v1/praetor/watch?prefix=").close()  # The first stream stores its epoch.
+        paths = ["/v1/connect/ca/roots", "/v1/praetor/external-checks", *write_records("early")]
         snapshot = call("GET", "/v1/snapshot")  # The server also keeps this snapshot in its Raft directory.
         expected = {"snapshot": read(paths)}
         raft_snapshots = sorted(data.glob("raft/snapshots/*"))
