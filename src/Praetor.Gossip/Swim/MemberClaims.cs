@@ -214,7 +214,7 @@ internal sealed class MemberClaims(SwimCore core)
 
             if (core.Table.Find(name) is { } node)
             {
-                MarkDead(node, new SwimMessage.Dead(node.Incarnation, name, core.Options.Name));
+                DeclareDead(node);
             }
         }
     }
@@ -339,6 +339,17 @@ internal sealed class MemberClaims(SwimCore core)
         else if (isNews)
         {
             core.Application.Updated(believed.ToMember());
+        }
+    }
+
+    private void DeclareDead(SwimNode node)
+    {
+        MarkDead(node, new SwimMessage.Dead(node.Incarnation, node.Name, core.Options.Name));
+        if (core.Awareness.Score > 0)
+        {
+            // This node may be the isolated one, and the others would apply its dead message as soon as it returns.
+            // A suspect message replaces the dead message in the queue, and leaves the accused node time to refute.
+            Enqueue(node.Name, new SwimMessage.Suspect(node.Incarnation, node.Name, core.Options.Name));
         }
     }
 

@@ -83,6 +83,38 @@ public sealed class FaultTests
         Assert.Equal(1, partition.ByGossip + partition.ByReconnect + partition.ByPushPull, 3);
     }
 
+    /// <summary>The leader invalidates the sessions of a member that has failed, even for a moment.</summary>
+    [Fact]
+    public void A_member_that_returns_from_isolation_rarely_makes_a_healthy_member_fail()
+    {
+        var harmful = new HashSet<int>();
+        for (var seed = 0; seed < 200; seed++)
+        {
+            var network = SimPool.Settled(seed, 6, SwimProfile.Lan);
+            var isolated = network.Members[0];
+            foreach (var member in network.Members.Skip(1))
+            {
+                member.OnEvent = happened =>
+                {
+                    if (happened is SerfEvent.Member(MemberChange.Failed, var failed) && failed.Name != isolated.Name)
+                    {
+                        harmful.Add(seed);
+                    }
+                };
+            }
+
+            network.SideOf = member => member == isolated ? 1 : 0;
+            network.Run(TimeSpan.FromSeconds(2 + seed * 0.3));
+            network.SideOf = static _ => 0;
+            network.Run(TimeSpan.FromMinutes(3));
+
+            Assert.All(network.Members, member => Assert.Equal(6, member.Core.Members.CountOf(MemberStatus.Alive)));
+        }
+
+        // Gossip is probabilistic, so a member can still miss a refutation. With dead messages, 104 seeds failed.
+        Assert.True(harmful.Count <= 4, $"{harmful.Count} seeds had a false failure: {string.Join(' ', harmful)}");
+    }
+
     [Fact]
     public void Idle_node_sends_one_probe_and_one_ack_per_second()
     {

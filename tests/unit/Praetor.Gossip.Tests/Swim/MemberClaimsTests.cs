@@ -94,8 +94,10 @@ public sealed class MemberClaimsTests
         Assert.Equal(0, bench.Core.Awareness.Score);
     }
 
-    [Fact]
-    public void A_suspect_is_dead_when_its_time_is_over_and_alive_again_with_a_newer_incarnation()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_suspect_is_dead_when_its_time_is_over_and_alive_again_with_a_newer_incarnation(int healthScore)
     {
         var bench = WithNodes(2);
         bench.Hear(Suspect(2, from: 3));
@@ -110,10 +112,12 @@ public sealed class MemberClaimsTests
         bench.Hear(Suspect(2, from: 3, incarnation: 2));
         bench.Pass(Deadline(bench) - bench.Now - TimeSpan.FromTicks(1));
         Assert.Equal(NodeState.Suspect, bench.StateOf(2));
+        bench.Core.Awareness.Apply(healthScore - bench.Core.Awareness.Score);
         bench.Pass(TimeSpan.FromTicks(1));
         Assert.Equal(NodeState.Dead, bench.StateOf(2));
         Assert.Equal(["left n2 Dead"], bench.Events);
-        Assert.Contains(bench.Told(), message => message is SwimMessage.Dead { Node: "n2", From: "n1" });
+        SwimMessage expected = healthScore == 0 ? new SwimMessage.Dead(2, "n2", "n1") : Suspect(2, 1, incarnation: 2);
+        Assert.Equal(expected, Assert.Single(bench.Told()));
     }
 
     /// <summary>
