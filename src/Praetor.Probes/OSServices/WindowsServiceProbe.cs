@@ -1,10 +1,10 @@
-using Praetor.Model.Checks;
 using System.ComponentModel;
 using System.Runtime.Versioning;
 using System.ServiceProcess;
 using Praetor.Agent.Checks;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Checks;
 
 namespace Praetor.Probes.OSServices;
 

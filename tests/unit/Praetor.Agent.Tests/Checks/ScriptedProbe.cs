@@ -1,5 +1,5 @@
-using Praetor.Model.Checks;
 using Praetor.Agent.Checks;
+using Praetor.Model.Checks;
 
 namespace Praetor.Agent.Tests.Checks;
 

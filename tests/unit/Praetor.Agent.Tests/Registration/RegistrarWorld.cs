@@ -1,4 +1,3 @@
-using Praetor.Model.Checks;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Checks;
@@ -7,6 +6,7 @@ using Praetor.Agent.Persistence;
 using Praetor.Agent.Registration;
 using Praetor.Agent.Tests.Checks;
 using Praetor.Foundation.Storage;
+using Praetor.Model.Checks;
 using Praetor.Model.Services;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
