@@ -5,7 +5,8 @@ hosts server01=10.77.1.11 server02=10.77.1.12 server03=10.77.1.13 client01=10.77
 
 server() { start "server0$1" -server -bootstrap-expect 2 -data-dir "$work/data0$1" -bind="10.77.1.1$1" -node="server0$1" "${@:2}"; }
 for n in 1 2 3; do server "$n"; done
-eventually "server03 joins two" on server03 consul join 10.77.1.11 10.77.1.12
+# The command also succeeds if only one of the two servers listens yet.
+eventually "server03 joins two" output 'contacting 2 nodes' on server03 consul join 10.77.1.11 10.77.1.12
 eventually "three servers are members" count 3 'alive +server' on server01 consul members
 eventually "a leader is elected" output ':8300' on server01 curl -fs http://127.0.0.1:8500/v1/status/leader
 

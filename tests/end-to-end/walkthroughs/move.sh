@@ -43,4 +43,5 @@ on m3 consul leave
 wait "$(cat "$work/m3.pid")" 2>/dev/null || true
 old m3
 eventually "a server moves back and votes" count 3 ' true ' on m2 consul operator raft list-peers
-eventually "it has the key" output "$(printf kept | od -An -tx1 | tr -d ' ')" on m3 curl -fs 'http://10.77.7.13:8400/entries?from=1'
+# The leader has lowered the cluster version for this server, and therefore sends it a snapshot instead of the earlier log entries.
+eventually "it has the key" on m3 sh -c 'curl -fs http://10.77.7.13:8400/snapshot | grep -q kept'

@@ -125,6 +125,8 @@ run "$binary" "$first"
 logs "$first" "have a leader .*$second: not the leader"
 count 0 ':8300 ' on "$first" ss -ltn >/dev/null
 is_unchanged "$first"
+# A server with a log would never bootstrap, so the new server must receive no log until that is checked below.
+on "$first" iptables -A INPUT -p tcp --dport 8300 -j REJECT
 link "$third" master bridge
 
 echo "- The takeover is killed at each of its steps."
@@ -141,6 +143,7 @@ exits "$first" 'raft.db: is a directory'
 run "$binary" "$first" -bootstrap-expect=1
 eventually "$first does not bootstrap while it is alone" output '^\[\]$' api "$first" status/peers
 stop "$first" KILL
+on "$first" iptables -F INPUT
 link "$first" master bridge
 run "$binary" "$first"
 eventually "$first receives the log" output 8300 api "$first" status/peers
