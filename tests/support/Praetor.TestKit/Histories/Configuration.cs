@@ -17,6 +17,9 @@ internal sealed class SeenConfigurations
 
     public int Count { get; private set; }
 
+    /// <summary>An upper bound of how many pairs of configurations <see cref="TryAdd"/> has compared.</summary>
+    public long Comparisons { get; private set; }
+
     /// <summary>
     /// Adds a configuration. False if an equal one was tried, or one that had used fewer of the unanswered operations:
     /// whatever can follow this one could follow that one too. Without this rule each write that was lost would double
@@ -30,6 +33,7 @@ internal sealed class SeenConfigurations
             _effective[reached] = sets = [];
         }
 
+        Comparisons += sets.Count;
         if (sets.Exists(fewer => (fewer & configuration.Effective) == fewer))
         {
             return false;

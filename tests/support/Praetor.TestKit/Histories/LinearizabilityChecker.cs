@@ -17,27 +17,31 @@ public static class LinearizabilityChecker
     /// </summary>
     private const int ConfigurationsMax = 5_000_000;
 
-    /// <returns>The keys whose operations are not linearizable, with what explains it.</returns>
-    public static IReadOnlyList<Violation> Check(IEnumerable<Operation> history) =>
-        [
-            .. history
-                .GroupBy(static operation => operation.Key, StringComparer.Ordinal)
-                .OrderBy(static key => key.Key, StringComparer.Ordinal)
-                .Select(static key => CheckKey(key.Key, key))
-                .OfType<Violation>(),
-        ];
-
     /// <summary>
-    /// The first search lets an unanswered operation take effect more than once. It misses some violations, but finds
-    /// most without trying each set of unanswered operations, of which there are exponentially many.
+    /// Bounds the time for one key. Each new configuration is compared with earlier ones, so a search can run for hours
+    /// without reaching <see cref="ConfigurationsMax"/>.
     /// </summary>
-    private static Violation? CheckKey(string key, IEnumerable<Operation> operations)
+    private const long ComparisonsMax = 2_000_000_000;
+
+    /// <returns>At least one violation, unless the history is linearizable.</returns>
+    /// <exception cref="InvalidOperationException">The search of a key has reached one of its limits.</exception>
+    public static IReadOnlyList<Violation> Check(IEnumerable<Operation> history, long comparisonsMax = ComparisonsMax)
     {
-        var search = new KeySearch(operations);
-        return Search(key, search, mayRepeat: true) ?? Search(key, search, mayRepeat: false);
+        var keys = history
+            .GroupBy(static operation => operation.Key, StringComparer.Ordinal)
+            .OrderBy(static key => key.Key, StringComparer.Ordinal)
+            .ToList();
+
+        // The first pass lets an operation without a response take effect more than once. It misses some violations,
+        // but it need not try each set of those operations, of which there are exponentially many.
+        var violations = SearchAll(mayRepeat: true);
+        return violations.Count > 0 ? violations : SearchAll(mayRepeat: false);
+
+        List<Violation> SearchAll(bool mayRepeat) =>
+            [.. keys.Select(key => Search(key.Key, new KeySearch(key), mayRepeat, comparisonsMax)).OfType<Violation>()];
     }
 
-    private static Violation? Search(string key, KeySearch search, bool mayRepeat)
+    private static Violation? Search(string key, KeySearch search, bool mayRepeat, long comparisonsMax)
     {
         var seen = new SeenConfigurations();
         var open = new Stack<Configuration>([default]);
@@ -63,10 +67,10 @@ public static class LinearizabilityChecker
                 }
             }
 
-            if (seen.Count > ConfigurationsMax)
+            if (seen.Count > ConfigurationsMax || seen.Comparisons > comparisonsMax)
             {
                 throw new InvalidOperationException(
-                    $"The history of {key} is undecided after {ConfigurationsMax} configurations: too many operations have no answer."
+                    $"The history of {key} is undecided after {seen.Count} configurations: too many operations have no response."
                 );
             }
         }

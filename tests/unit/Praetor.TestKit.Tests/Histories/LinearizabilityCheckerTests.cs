@@ -60,16 +60,27 @@ public sealed class LinearizabilityCheckerTests
     /// Bug: any of the unanswered writes explains each refusal, and the search tried all their combinations, for hours.
     /// </summary>
     [Fact]
-    public void A_stale_read_is_found_after_many_writes_without_a_response()
-    {
-        var history = Enumerable.Range(0, 40).Select(static at => new Put($"lost {at}").At(at)).ToList();
-        for (var at = 100; at < 300; at += 10)
-        {
-            history.Add(new Put($"{at}").At(at, at + 1));
-            history.Add(new CompareAndSet($"{at}", "refused", false).At(at + 2, at + 3));
-        }
+    public void A_stale_read_is_found_after_many_writes_without_a_response() =>
+        Rejects([.. CreateAmbiguousHistory(), new Read("100", null).At(300, 301)]);
 
-        Rejects([.. history, new Read("100", null).At(300, 301)]);
+    /// <summary>Bug: the search of one such key stopped the stage `mutants` for more than an hour.</summary>
+    [Fact]
+    public void Costly_key_stops_at_the_limit_and_does_not_hide_a_violation_of_another_key()
+    {
+        var comparisonsMax = 1_000_000;
+        Operation[] costly =
+        [
+            .. CreateAmbiguousHistory(),
+            new Put("a").At(300),
+            new Read("a", null).At(301, 302),
+            new Put("b").At(303, 304),
+            new Read("a", null).At(305, 306),
+        ];
+        var neverWritten = new Read("a", null).At(1, 2) with { Key = "other" };
+
+        Assert.Throws<InvalidOperationException>(() => LinearizabilityChecker.Check(costly, comparisonsMax));
+        var found = Assert.Single(LinearizabilityChecker.Check([.. costly, neverWritten], comparisonsMax));
+        Assert.Equal("other", found.Key);
     }
 
     [Fact]
@@ -114,6 +125,19 @@ public sealed class LinearizabilityCheckerTests
         );
         Assert.Equal(("bad", lost), (found.Key, found.Unexplained));
         Assert.Contains("bad is not linearizable", found.ToString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Any of 40 writes without a response explains each of 20 failed compare-and-set operations.</summary>
+    private static List<Operation> CreateAmbiguousHistory()
+    {
+        var history = Enumerable.Range(0, 40).Select(static at => new Put($"lost {at}").At(at)).ToList();
+        for (var at = 100; at < 300; at += 10)
+        {
+            history.Add(new Put($"{at}").At(at, at + 1));
+            history.Add(new CompareAndSet($"{at}", "refused", false).At(at + 2, at + 3));
+        }
+
+        return history;
     }
 
     private static void Accepts(params Operation[] history) => Assert.Empty(LinearizabilityChecker.Check(history));
