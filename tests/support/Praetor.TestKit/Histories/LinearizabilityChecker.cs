@@ -18,8 +18,9 @@ public static class LinearizabilityChecker
     private const int ConfigurationsMax = 5_000_000;
 
     /// <summary>
-    /// Bounds the time for one key. Each new configuration is compared with earlier ones, so a search can run for hours
-    /// without reaching <see cref="ConfigurationsMax"/>.
+    /// Stops the search of one key after about three minutes, at ten million comparisons per second. Each new
+    /// configuration is compared with earlier ones, so a search could otherwise run for hours without reaching
+    /// <see cref="ConfigurationsMax"/>.
     /// </summary>
     private const long ComparisonsMax = 2_000_000_000;
 
