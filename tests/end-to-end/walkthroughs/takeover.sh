@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Three real Consul servers with ACLs, TLS and gossip encryption move to Praetor under writes, and only their executables are replaced.
-# The takeovers are killed and partitioned on the way. `eng/setup.sh consul` installs Consul 1.7.3.
+# The takeovers are killed and partitioned on the way. `eng/setup.sh consul firewalls` installs Consul 1.7.3 and iptables.
 source "$(dirname "$0")/guides.bash"
 real=${CONSUL_BINARY:-$root/artifacts/programs/consul/bin/consul}
 hosts s1=10.77.14.11 s2=10.77.14.12 s3=10.77.14.13 single=10.77.14.14
@@ -125,7 +125,7 @@ run "$binary" "$first"
 logs "$first" "have a leader .*$second: not the leader"
 count 0 ':8300 ' on "$first" ss -ltn >/dev/null
 is_unchanged "$first"
-# A server with a log would never bootstrap, so the new server must receive no log until that is checked below.
+# A later step checks that the new server does not bootstrap. That check needs an empty Raft log, so the Raft port is blocked.
 on "$first" iptables -A INPUT -p tcp --dport 8300 -j REJECT
 link "$third" master bridge
 
