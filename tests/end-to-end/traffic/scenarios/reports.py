@@ -1,5 +1,7 @@
 """What people have reported of Envoy under Consul, of YARP and of Kestrel. A check names its report: yarp 618 is issue 618 of dotnet/yarp."""
 
+import re
+
 from traffic import *
 
 
@@ -197,10 +199,17 @@ def reported_early_answers(t):
 def reported_early_answers_http2(t):
     "yarp 1090, 1624: an application of HTTP/2 answers an open request and resets it, as nginx and servers of gRPC do. With NO_ERROR the answer counts."
 
+    # The library h2 resets a stream again, with STREAM_CLOSED, for each DATA frame that was already in flight.
+    # RFC 9113, section 5.1, says to discard those frames, so this application omits the second reset.
+    # A second reset can make the proxy lose the response. docs/compatibility/proxy.md describes that defect.
+    second_reset = re.compile(rb"\0\0\x04\x03\0.{4}\0\0\0\x05", re.DOTALL)
+
     def refuse(sock):
         link = Link(sock, client=False)
         while data := sock.recv(65536):
-            for event in link.take(data):
+            events = link.take(data)
+            sock.sendall(second_reset.sub(b"", link.h2.data_to_send()))
+            for event in events:
                 if isinstance(event, h2.events.RequestReceived):
                     fails = Fields(event.headers).get(":path") == "/fails"
                     if not fails:
