@@ -38,7 +38,7 @@ new m1
 eventually "all servers have moved" count 3 ' true ' on m2 consul operator raft list-peers
 eventually "their state is the same" on m2 consul operator state-hash
 eventually "the key is there" output '^1$' on m1 consul kv get kept
-eventually "the leader has raised the cluster version" grep 'Set the cluster version.* to=[1-9]' "$work"/m?.log
+eventually "the leader has raised the cluster version" output '^Cluster version: [1-9]' on m2 consul operator cluster-version
 
 on m3 consul leave
 wait "$(cat "$work/m3.pid")" 2>/dev/null || true

@@ -202,6 +202,7 @@ def reported_early_answers_http2(t):
     # The library h2 resets a stream again, with STREAM_CLOSED, for each DATA frame that was already in flight.
     # RFC 9113, section 5.1, says to discard those frames, so this application omits the second reset.
     # A second reset can make the proxy lose the response. docs/compatibility/proxy.md describes that defect.
+    # The pattern is one frame: length 4, type 3 (RST_STREAM), no flags, any stream, and error code 5 (STREAM_CLOSED).
     second_reset = re.compile(rb"\0\0\x04\x03\0.{4}\0\0\0\x05", re.DOTALL)
 
     def refuse(sock):
