@@ -88,6 +88,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need unzip unzip
     ;;
   format) programs+=(ruff=0.16.9) ;;
+  pytest) programs+=("pytest=9.1.1 pytest-xdist=3.8.0 pytest-timeout=2.4.0 pytest-forked=1.6.0 h2=4.4.1 python=3.11") ;;
   workflows) programs+=(actionlint) ;;
   other-tools) programs+=(vault nomad terraform terraform-provider-consul traefik) ;;
   mesh)
@@ -178,11 +179,13 @@ for folder in "${folders[@]}"; do
   npm ci --prefix "$folder" --loglevel error --no-audit --no-fund
 done
 
+# Each item lists the packages of one environment, which is named after the first package.
 for program in "${programs[@]}"; do
+  read -ra packages <<<"$program"
   name=${program%%=*}
   [ ! -d "artifacts/programs/$name/conda-meta" ] || continue
   echo "Installing $name of conda-forge into artifacts/programs, with micromamba"
-  micromamba create -q -y -p "$PWD/artifacts/programs/$name" -c conda-forge "$program" >/dev/null
+  micromamba create -q -y -p "$PWD/artifacts/programs/$name" -c conda-forge "${packages[@]}" >/dev/null
 done
 
 if [ -n "${dashboard:-}" ] && [ ! -d "$dashboard/bin" ]; then
