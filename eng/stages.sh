@@ -35,10 +35,9 @@ stage_field() {
   eng/setup.sh clients
   if is_full; then eng/setup.sh other-tools firewalls; fi
   use_executable
-  suite tests/end-to-end/field/run "$PRAETOR_BINARY"
   # The trial takes too long for CI, but the tests of its rules do not.
   once build
-  check python3 -B -m unittest discover tests/end-to-end/trial
+  pytest -n 4 tests/end-to-end/field tests/end-to-end/trial tests/support/harness
 }
 
 # Traffic through the built-in proxy. CI runs the scenarios that need no long wait and no large transfer.

@@ -16,7 +16,7 @@ def encode_frame(kind, flags, stream, payload=b""):
     return len(payload).to_bytes(3, "big") + struct.pack(">BBI", kind, flags, stream) + payload
 
 
-def _encode_literal(text):
+def encode_literal(text):
     text = text.encode()
     return (bytes([len(text)]) if len(text) < 127 else b"\x7f" + encode_varint(len(text) - 127)) + text
 
@@ -26,7 +26,7 @@ def encode_headers(fields, ends=False, stream=1):
         HEADERS,
         END_HEADERS | ends,
         stream,
-        b"".join(b"\0" + _encode_literal(name) + _encode_literal(value) for name, value in fields.items()),
+        b"".join(b"\0" + encode_literal(name) + encode_literal(value) for name, value in fields.items()),
     )
 
 

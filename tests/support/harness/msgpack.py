@@ -17,7 +17,7 @@ CONSTANTS = {0xC0: None, 0xC2: False, 0xC3: True}
 
 
 def unpack(file):
-    """The next value. A string is text if it is UTF-8, and bytes otherwise. A key, which may be a map, becomes text."""
+    """Returns the next value. A string is text if it is UTF-8, and bytes otherwise. A key, which may be a map, becomes text."""
     first = file.read(1)[0]
     if first < 0x80 or first >= 0xE0:
         return first - 256 * (first >= 0xE0)
