@@ -57,6 +57,16 @@ def wait_for_value(read, expected, what, **options):
     wait_until(matches, what, show=lambda: f"{last!r}, instead of {expected!r}", **options)
 
 
+def happens_within(condition, *, seconds, pause=0.1):
+    """Returns whether `condition` becomes true in time. Use it only for what must not happen, or need not happen."""
+    deadline = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(pause)
+    return True
+
+
 def run_in_background(work):
     """Calls `work` in a thread, and returns a Future. Unlike the threads of an executor, this thread may run forever."""
     future = Future()
