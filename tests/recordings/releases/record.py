@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """record.py EXECUTABLE: stores a data directory and a snapshot of that Praetor version in a new directory beside this script. See README.md."""
 
+import http.client
 import json
 import pathlib
 import socket
@@ -8,9 +9,10 @@ import subprocess
 import sys
 import tarfile
 import tempfile
-import time
-import urllib.error
-import urllib.request
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from harness.agents import AgentProcess
+from harness.waiting import WAIT_SECONDS
 
 # StoredReleaseTests knows this secret too.
 MANAGEMENT = "00000000-0000-4000-8000-000000000001"
@@ -26,36 +28,29 @@ def free_ports(*names):
     return ports
 
 
-def send(method, path, body=None):
-    data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
-    request = urllib.request.Request(
-        f"http://127.0.0.1:{ports['http']}{path}", data, {"X-Consul-Token": MANAGEMENT}, method=method
-    )
-    return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60)
+class Server(AgentProcess):
+    management_headers = {"X-Consul-Token": MANAGEMENT}
 
-
-def call(method, path, body=None):
-    return send(method, path, body).read()
+    def is_ready(self):
+        """Whether the server has created its CA and its management token."""
+        roots = self.try_get("/v1/connect/ca/roots", headers=self.management_headers)
+        return roots and roots["Roots"] and self.try_get("/v1/acl/token/self", headers=self.management_headers)
 
 
 def put(path, body=None):
-    return json.loads(call("PUT", path, body) or "null")
+    return server.manage("PUT", path, body)
 
 
 def read(paths):
-    return {path: json.loads(call("GET", path)) for path in paths}
+    return {path: server.manage("GET", path) for path in paths}
 
 
-def wait_for_ca():
-    deadline = time.monotonic() + 60
-    while time.monotonic() < deadline:
-        try:
-            if json.loads(call("GET", "/v1/connect/ca/roots"))["Roots"] and call("GET", "/v1/acl/token/self"):
-                return
-        except OSError:
-            pass  # The server is still starting.
-        time.sleep(0.1)
-    sys.exit("The server has not created its CA within 60 seconds.")
+def open_stream():
+    """Reads only the headers, because the change stream has no end."""
+    connection = http.client.HTTPConnection(server.address, server.http_port, timeout=WAIT_SECONDS)
+    connection.request("GET", "/v1/praetor/watch?prefix=", headers=server.management_headers)
+    assert connection.getresponse().status == 200, "the server opens the change stream"
+    connection.close()
 
 
 def write_records(name):
@@ -79,7 +74,7 @@ def write_records(name):
     policy = put("/v1/acl/policy", {"Name": name, "Rules": f'key_prefix "{name}/" {{ policy = "read" }}'})["ID"]
     role = put("/v1/acl/role", {"Name": name, "Policies": [{"ID": policy}]})["ID"]
     token = put("/v1/acl/token", {"Roles": [{"ID": role}]})["AccessorID"]
-    query = json.loads(call("POST", "/v1/query", {"Name": name, "Service": {"Service": name}}))["ID"]
+    query = server.manage("POST", "/v1/query", {"Name": name, "Service": {"Service": name}})["ID"]
     entries = {
         "service-defaults": {"Protocol": "http"},
         "service-resolver": {"RequestTimeout": "-1s"},
@@ -137,22 +132,20 @@ with tempfile.TemporaryDirectory() as scratch:
             }
         )
     )
-    server = subprocess.Popen([executable, "agent", "-config-file", config], stdout=subprocess.DEVNULL)
+    server = Server("alpha", ["-config-file", config], http_port=ports["http"], binary=executable, log=f"{scratch}/log")
     try:
-        wait_for_ca()
+        server.start()
         put("/v1/praetor/external-checks", {"Networks": ["192.0.2.0/24"]})
-        send("GET", "/v1/praetor/watch?prefix=").close()  # The first stream stores its epoch.
+        open_stream()  # The first stream stores its epoch.
         paths = ["/v1/connect/ca/roots", "/v1/praetor/external-checks", *write_records("early")]
-        snapshot = call("GET", "/v1/snapshot")  # The server also keeps this snapshot in its Raft directory.
+        # The server also keeps this snapshot in its Raft directory.
+        snapshot = server.get("/v1/snapshot", headers=server.management_headers).require_ok().body
         expected = {"snapshot": read(paths)}
         raft_snapshots = sorted(data.glob("raft/snapshots/*"))
         put("/v1/agent/service/register", {"Name": "local", "Ports": PORTS})
         expected["data"] = read([*paths, *write_records("late"), "/v1/agent/services"])
-    except urllib.error.HTTPError as error:
-        sys.exit(f"{error.url}: {error.code} {error.read().decode()}")
     finally:
-        server.terminate()
-        server.wait()
+        server.stop()
 
     if not raft_snapshots or raft_snapshots != sorted(data.glob("raft/snapshots/*")):
         sys.exit(

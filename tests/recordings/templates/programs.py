@@ -22,17 +22,20 @@ import threading
 import time
 import types
 import urllib.request
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "support"))
+from harness.waiting import wait_until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 cases = types.ModuleType("cases")
 cases.__file__ = f"{HERE}/run"
 importlib.machinery.SourceFileLoader("cases", cases.__file__).exec_module(cases)
-Folder, Wrong, until, end = cases.Folder, cases.Wrong, cases.until, cases.end
+Folder, Wrong, end = cases.Folder, cases.Wrong, cases.end
 
 
 def expect(what, condition, seconds=cases.TIMEOUT):
-    if not until(condition, seconds):
-        raise Wrong(f"not within {seconds} s: {what}")
+    wait_until(condition, what, seconds=seconds, pause=0.05)
 
 
 def serve(port, answer, headers=lambda request: {}):
@@ -49,7 +52,9 @@ def serve(port, answer, headers=lambda request: {}):
             self.wfile.write(body)
 
         do_POST = do_GET
-        log_message = lambda *_: None
+
+        def log_message(self, *_):
+            pass
 
     server = http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -61,38 +66,30 @@ def nginx(bench, folder, stack):
     for path in ("/etc/nginx/conf.d", "/etc/nginx/sites-enabled", "/run", "/var/log/nginx", "/var/lib/nginx"):
         subprocess.run(["mount", "-t", "tmpfs", "none", path], check=True)
     os.symlink(bench.binary, folder / "praetor")
-    shell = lambda text: folder.start(
-        ["sh", "-ec", text],
-        "a",
-        {"PATH": f"{folder.path}:{os.environ['PATH']}:/usr/sbin", "CONSUL_HTTP_ADDR": cases.ADDRESSES["live"]},
-    )
+
+    def shell(text):
+        return folder.start(
+            ["sh", "-ec", text],
+            "a",
+            {"PATH": f"{folder.path}:{os.environ['PATH']}:/usr/sbin", "CONSUL_HTTP_ADDR": cases.ADDRESSES["live"]},
+        )
 
     def run(text):
         if shell(text).wait(cases.TIMEOUT) != 0:
             raise Wrong(f"it failed: {text}")
 
     def start_agent():
-        agent = folder.start(
-            [
-                bench.binary,
-                "agent",
-                "-server",
-                "-bootstrap",
-                "-data-dir=data",
-                "-bind=127.0.0.3",
-                "-client=127.0.0.3",
-                "-node=one",
-            ],
-            "agent",
-        )
+        agent = bench.start_server("live", folder, ["-server", "-bootstrap", "-data-dir=data", "-node=one"])
         stack.callback(end, agent)
-        cases.send("live", {"http": "GET /v1/health/state/passing", "has": "serfHealth"})
         return agent
 
     agent = start_agent()
     instances = {port: serve(port, lambda _, port=port: str(port)) for port in (9001, 9002, 9003, 9004)}
     stack.callback(subprocess.run, ["/usr/sbin/nginx", "-s", "stop"], stderr=subprocess.DEVNULL)
-    start_nginx = lambda: run("nginx -g 'error_log /var/log/nginx/notices.log notice;'")
+
+    def start_nginx():
+        return run("nginx -g 'error_log /var/log/nginx/notices.log notice;'")
+
     start_nginx()
     with open(f"{HERE}/../../../docs/howto/render-templates.md", encoding="utf-8") as page:
         for language, text in re.findall(r"^```(\w+)\n(.*?)^```", page.read(), re.S | re.M):
@@ -122,7 +119,7 @@ def nginx(bench, folder, stack):
             f"nginx spreads over {ports}",
             lambda: len(answers) >= since + 30 and set(answers[-30:]) == set(map(str, ports)),
         )
-        expect(f"{count} reloads", lambda: reloads() == count)
+        expect(f"nginx has been reloaded {count} times", lambda: reloads() == count)
 
     def reloads():
         return open("/var/log/nginx/notices.log", encoding="utf-8").read().count(": reconfiguring")
@@ -198,9 +195,12 @@ def lease(bench, folder, stack):
     vault("POST /v1/consul/roles/app", {"consul_policies": ["global-management"], "ttl": "6s", "max_ttl": "20s"})
     own = vault("POST /v1/auth/token/create", {"period": "6s"})["auth"]["client_token"]
     render(bench, folder, stack, '{{ with secret "consul/creds/app" }}{{ .Data.token }}{{ end }}', VAULT_TOKEN=own)
-    expect("the first secret", lambda: folder.read("out.txt"))
+    expect("the first secret is rendered", lambda: folder.read("out.txt"))
     first, began = folder.read("out.txt"), time.monotonic()
-    works = lambda token: cases.request("live", "GET /v1/acl/token/self", None, {"X-Consul-Token": token})[0] == 200
+
+    def works(token):
+        return cases.request("live", "GET /v1/acl/token/self", None, {"X-Consul-Token": token})[0] == 200
+
     expect("the secret ends or is replaced", lambda: not works(first) or folder.read("out.txt") != first)
     if folder.read("out.txt") == first or time.monotonic() - began < 12 or not works(folder.read("out.txt")):
         raise Wrong(
@@ -231,7 +231,7 @@ def certificate(bench, folder, stack):
         .split("=")[1]
     )
     render(bench, folder, stack, template, CT_LOCAL_CONFIG="vault { lease_renewal_threshold = 0.7 }")
-    expect("a new certificate", lambda: folder.read("out.txt") != texts[0])
+    expect("a new certificate is rendered", lambda: folder.read("out.txt") != texts[0])
     if not ends - 10 < time.time() < ends:
         raise Wrong(f"it was replaced {ends - time.time():.0f} s before its end")
     ssl.create_default_context().load_cert_chain(folder / "out.txt")  # fails unless the key is the certificate's
@@ -266,9 +266,10 @@ def logins(bench, folder, stack):
             for part in ({"alg": "RS256"}, claims, "signature")
         ),
     )
-    wrapped = lambda: vault("POST /v1/auth/token/create", {"policies": ["old"]}, **{"X-Vault-Wrap-TTL": "5m"})[
-        "wrap_info"
-    ]
+
+    def wrapped():
+        return vault("POST /v1/auth/token/create", {"policies": ["old"]}, **{"X-Vault-Wrap-TTL": "5m"})["wrap_info"]
+
     folder.write("sink", json.dumps(wrapped()))
     for args, env in (
         (["-vault-unwrap-token"], {"VAULT_TOKEN": wrapped()["token"]}),
@@ -369,8 +370,13 @@ def tls(bench, folder, stack):
 
 def staleness(bench, folder, stack):
     """A simulated server lags by three seconds, and only the leader has the new value."""
-    is_stale = lambda request: "stale" in request.path
-    entry = lambda request: json.dumps([{"Value": base64.b64encode(b"old" if is_stale(request) else b"new").decode()}])
+
+    def is_stale(request):
+        return "stale" in request.path
+
+    def entry(request):
+        return json.dumps([{"Value": base64.b64encode(b"old" if is_stale(request) else b"new").decode()}])
+
     serve(8600, entry, lambda request: {"X-Consul-Index": 1, "X-Consul-LastContact": 3000 if is_stale(request) else 0})
     for limit, expected in (("2s", "new"), ("4s", "old"), ("0", "new")):
         render(
@@ -426,7 +432,10 @@ def certificate_parts(bench, folder, stack):
     """What a restart does with a destination that has some parts of a certificate. The numbers are reports at
     https://github.com/hashicorp/consul-template/issues/NUMBER."""
     bench.load("vault")
-    apart = lambda part: '{{ %s | writeToFile "apart" "" "" "0600" }}' % part
+
+    def apart(part):
+        return '{{ %s | writeToFile "apart" "" "" "0600" }}' % part
+
     for body, is_kept, text_apart in (
         ("{{ .Cert }}", True, ""),
         ("{{ .CA }}", True, ""),  # 1607
@@ -463,19 +472,22 @@ def certificate_names(bench, folder, stack):
     One changes while the process runs, and one between two processes."""
     bench.load("vault")
     template = '{{ with pkiCert "pki/issue/web" (printf "common_name=%sx.example.test" (file "name")) (printf "alt_names=%sx.example.test" (file "other")) }}{{ .Cert }}{{ end }}'
-    shown = lambda: (
-        subprocess.run(
+
+    def shown():
+        return subprocess.run(
             ["openssl", "x509", "-noout", "-text", "-in", folder / "out.txt"], capture_output=True, text=True
         ).stdout
-    )
-    issued = lambda: len(vault("GET /v1/pki/certs?list=true")["data"]["keys"])
+
+    def issued():
+        return len(vault("GET /v1/pki/certs?list=true")["data"]["keys"])
+
     before = issued()
     folder.write("name", "a")
     folder.write("other", "b")
     process = render(bench, folder, stack, template)
-    expect("the first names", lambda: "DNS:ax." in shown() and "DNS:bx." in shown())
+    expect("the certificate has the first names", lambda: "DNS:ax." in shown() and "DNS:bx." in shown())
     folder.write("other", "c")
-    expect("the changed alternative name", lambda: "DNS:cx." in shown())
+    expect("the certificate has the changed alternative name", lambda: "DNS:cx." in shown())
     end(process)
     for name in "a", "d":
         folder.write("name", name)
@@ -500,12 +512,20 @@ def haproxy(bench, folder, stack):
             bench.program + ["-consul-addr", cases.ADDRESSES["live"], "-template", f"in.tpl:out.txt:{command}"], "a"
         ),
     )
-    pids = lambda: (folder.read("pids") or "").split()
-    runs = lambda pid: subprocess.run(["grep", "-qs", "^State:.[^Z]", f"/proc/{pid}/status"]).returncode == 0
+
+    def pids():
+        return (folder.read("pids") or "").split()
+
+    def runs(pid):
+        return subprocess.run(["grep", "-qs", "^State:.[^Z]", f"/proc/{pid}/status"]).returncode == 0
+
     stack.callback(lambda: [os.kill(int(pid), signal.SIGKILL) for pid in pids() if runs(pid)])
     for count in 1, 2, 3:
         cases.send("live", {"http": "PUT /v1/kv/k", "body": f"v{count}"})
-        expect("one process, the newest", lambda: len(pids()) == count and list(filter(runs, pids())) == pids()[-1:])
+        expect(
+            "only the newest process of haproxy runs",
+            lambda: len(pids()) == count and list(filter(runs, pids())) == pids()[-1:],
+        )
         if (
             urllib.request.build_opener(urllib.request.ProxyHandler({})).open("http://127.0.0.1:8088").read().decode()
             != f"v{count}"
@@ -539,7 +559,7 @@ def main():
             try:
                 with contextlib.ExitStack() as stack:
                     tests[name](bench, folder, stack)
-            except (Wrong, OSError, subprocess.SubprocessError) as wrong:
+            except (AssertionError, OSError, subprocess.SubprocessError) as wrong:
                 failed += 1
                 print(f"== {name}\n{wrong}\nstderr: {(folder.read('.a.err') or '')[-1000:]}", flush=True)
         for server in bench.servers:
