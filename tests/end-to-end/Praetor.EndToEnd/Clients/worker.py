@@ -3,8 +3,9 @@
 import sys
 import threading
 
-import consul
 from consul.base import CB
+
+import consul
 
 port, name = int(sys.argv[1]), sys.argv[2]
 check = f"service:{name}"
