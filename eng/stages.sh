@@ -225,18 +225,15 @@ stage_containers() {
   use_native_executable
   PRAETOR_BASE=$(eng/image-base.sh amd64)
   export PRAETOR_BASE
-  for case in tests/end-to-end/containers/*; do
-    [ "${case##*/}" != engine.py ] || continue
-    echo "= ${case##*/}"
-    check python3 -B "$case" "$PRAETOR_BINARY"
-  done
+  pytest tests/end-to-end/containers -v
 }
 
 # The acceptance test for overload. It measures latencies, so it runs only when it is named.
 stage_overload() {
   eng/setup.sh clients
   use_executable
-  suite tests/end-to-end/overload/run "$PRAETOR_BINARY"
+  # With -rP, pytest also prints the figures of the tests that have passed.
+  pytest tests/end-to-end/overload -v -rfEsP
 }
 
 # The production trial of docs/reliability.md. It takes half an hour, so it runs only when it is named.

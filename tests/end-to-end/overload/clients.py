@@ -1,14 +1,20 @@
 """HTTP clients for asyncio. The loads with thousands of connections use them, because a thread for each is too slow."""
 
 import asyncio
+import base64
+import collections
+import os
 import random
+import re
 from time import monotonic as now
 
-from harness import *
+from harness.acl import ROOT, build_acl_config
+from harness.files import encode
+from harness.waiting import wait_until
 
 Reply = collections.namedtuple("Reply", "status index body seconds")
 MANY_CONNECTIONS = {"limits": {"http_max_conns_per_client": 19_000}}
-WITH_ACLS = {**MANY_CONNECTIONS, **acl_config()}
+WITH_ACLS = {**MANY_CONNECTIONS, **build_acl_config()}
 READ_CONFIG = 'key_prefix "config/" { policy = "read" }'
 
 
@@ -18,7 +24,7 @@ class Connection:
     PIECE_BYTES = 128 << 10
 
     def __init__(self, agent, token=ROOT, source=None):
-        self.host, self.source, self.writer = agent.host, source and (source, 0), None
+        self.address, self.source, self.writer = agent.address, source and (source, 0), None
         self.token = f"X-Consul-Token: {token['X-Consul-Token']}\r\n" if token and agent.has_acls else ""
 
     def __enter__(self):
@@ -37,7 +43,7 @@ class Connection:
         began, kept = now(), b""
         try:
             async with asyncio.timeout(timeout):
-                head = await self._send(method, path, body if isinstance(body, bytes) else json.dumps(body).encode())
+                head = await self._send(method, path, encode(body))
                 async for length in self._chunk_lengths(head):
                     for at in range(0, length, self.PIECE_BYTES):
                         piece = await self.reader.readexactly(min(self.PIECE_BYTES, length - at))
@@ -54,7 +60,7 @@ class Connection:
     async def _send(self, method, path, body):
         if not self.writer:
             self.reader, self.writer = await asyncio.open_connection(
-                self.host, 8500, local_addr=self.source, limit=2 * self.PIECE_BYTES
+                self.address, 8500, local_addr=self.source, limit=2 * self.PIECE_BYTES
             )
         head = f"{method} {path} HTTP/1.1\r\nHost: x\r\n{self.token}Content-Length: {len(body)}\r\n\r\n"
         self.writer.write(head.encode() + body)
@@ -141,9 +147,9 @@ async def cancel(tasks):
     await asyncio.gather(*tasks, return_exceptions=True)
 
 
-async def eventually(seconds, condition):
-    """Like `within`, but the clients keep running."""
-    return await asyncio.to_thread(within, seconds, condition)
+async def wait_in_thread(condition, what, **options):
+    """Calls `wait_until` while the clients keep running."""
+    return await asyncio.to_thread(wait_until, condition, what, pause=0.5, **options)
 
 
 async def call_once(agent, *request, token=ROOT, **options):
@@ -151,7 +157,7 @@ async def call_once(agent, *request, token=ROOT, **options):
         return await connection.call(*request, **options)
 
 
-async def insist(agent, *request):
+async def call_with_retries(agent, *request):
     """Repeats a request until it succeeds, the agent has exited or a minute has passed. Returns the last reply."""
     end = now() + 60
     while (reply := await call_once(agent, *request, timeout=30)).status != 200 and agent.is_running() and now() < end:
@@ -159,10 +165,10 @@ async def insist(agent, *request):
     return reply
 
 
-async def need_write(agent, when):
+async def assert_writable(agent, when):
     """Fails for an agent that hangs, and for an agent that has crashed."""
-    reply = await insist(agent, "PUT", "/v1/kv/probe", b"1")
-    need(reply.status == 200, f"{agent.node} accepts no write {when}: {reply}")
+    reply = await call_with_retries(agent, "PUT", "/v1/kv/probe", b"1")
+    assert reply.status == 200, f"{agent.node} accepts a write {when}: {reply}"
 
 
 async def send_all(agent, requests, connections=4, may_fail=False):
@@ -178,11 +184,14 @@ async def send_all(agent, requests, connections=4, may_fail=False):
                 tally.add(reply)
 
     await asyncio.gather(*[send() for _ in range(connections)])
-    need(may_fail or not tally.failed, f"the data was not written: {tally}")
+    assert may_fail or not tally.failed, f"all data is written: {tally}"
 
 
 async def write_keys(agent, prefix, count, size, **options):
     value, step = base64.b64encode(os.urandom(size)).decode(), min(100, 300_000 // size)
-    operation = lambda n: {"KV": {"Verb": "set", "Key": f"{prefix}{n:08}", "Value": value}}
+
+    def build_operation(n):
+        return {"KV": {"Verb": "set", "Key": f"{prefix}{n:08}", "Value": value}}
+
     batches = (range(at, min(at + step, count)) for at in range(0, count, step))
-    await send_all(agent, (("PUT", "/v1/txn", [operation(n) for n in it]) for it in batches), **options)
+    await send_all(agent, (("PUT", "/v1/txn", [build_operation(n) for n in it]) for it in batches), **options)

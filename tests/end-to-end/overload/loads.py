@@ -1,11 +1,26 @@
 """The hostile loads. A load's `prepare` gets the cluster, and returns functions that are each called in a loop on their own thread."""
 
+import collections
+import functools
 import itertools
-import multiprocessing
+import os
+import socket
 import ssl
+import struct
+import threading
+import time
 import urllib.parse
+from concurrent.futures import as_completed
 
-from harness import *
+from harness import pki
+from harness.acl import READ_ALL
+from harness.files import write_file
+from harness.http2 import PREFACE, SETTINGS, encode_data, encode_frame, encode_headers, encode_message
+from harness.protobuf import encode_field
+from harness.waiting import run_in_background
+from harness.xds import URLS
+from overload.agents import Lost, assert_all_succeed, build_proxy, call, register
+from overload.cluster import QuickEnvoy
 
 Load = collections.namedtuple("Load", "prepare clean has_acls", defaults=[lambda cluster: None, True])
 ADDRESSES = [f"127.9.1.{n}" for n in range(1, 17)]
@@ -14,23 +29,24 @@ RULES = READ_ALL + "".join(
     f'{kind}_prefix "a" {{ policy = "write" }}\n' for kind in ("key", "node", "service", "session", "query")
 )
 LETTERS = [f"{n:x}" for n in range(20000)]
-accepted, rejected = multiprocessing.RawValue("l"), multiprocessing.RawValue("l")
 
 
-def run(steps):
+def run(steps, accepted, rejected):
+    """Repeats the steps forever, and counts their results in two shared values."""
+
     def repeat(step):
         while True:
             try:
-                got = step()
+                response = step()
             except OSError:
-                got = Lost("")
+                response = Lost("")
             # A request that a token may not send, or whose response is never read, counts as accepted.
-            is_rejected = got is not None and got.status not in (200, 403)
+            is_rejected = response is not None and response.status not in (200, 403)
             (rejected if is_rejected else accepted).value += 1
             time.sleep(0.1 * is_rejected)
 
-    for join in [background(lambda step=step: repeat(step)) for step in steps]:
-        join()
+    for loop in as_completed([run_in_background(functools.partial(repeat, step)) for step in steps]):
+        loop.result()
 
 
 def connect(agent, port, source):
@@ -38,11 +54,11 @@ def connect(agent, port, source):
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
     connection.settimeout(20)
     connection.bind((source, 0))
-    connection.connect((agent.host, port))
+    connection.connect((agent.address, port))
     return connection
 
 
-def keeps_sending(agent, source, request, port=8500):
+def keep_sending(agent, source, build_request, port=8500):
     """Opens as many connections as the agent allows, and then replaces the oldest. Sends the request on each and reads nothing."""
     kept = collections.deque(maxlen=CONNECTIONS)
 
@@ -50,7 +66,7 @@ def keeps_sending(agent, source, request, port=8500):
         time.sleep(0.2 if len(kept) == CONNECTIONS else 0.02)
         kept.append(connect(agent, port, source))
         kept[-1].setblocking(False)
-        kept[-1].send(request())
+        kept[-1].send(build_request())
 
     return step
 
@@ -60,35 +76,38 @@ def let_anonymous_read(cluster):
     cluster.leader.manage(
         "PUT",
         "/v1/acl/token/00000000-0000-0000-0000-000000000002",
-        {"Policies": [{"ID": cluster.leader.policy(READ_ALL)["ID"]}]},
+        {"Policies": [{"ID": cluster.leader.create_policy(READ_ALL)["ID"]}]},
     )
     checks = [{"CheckID": "c", "ServiceID": "web", "Notes": "a" * 4000}]
-    all_succeed(lambda n: register(cluster.leader, f"web{n}", {"Service": "web"}, Checks=checks), range(500))
+    assert_all_succeed(lambda n: register(cluster.leader, f"web{n}", {"Service": "web"}, Checks=checks), range(500))
 
 
 def costly_handshakes(cluster):
     key = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-521")
     chain = [
-        pki.issue(f"link{n}", f"link{n}", pki.AUTHORITY, f"link{n - 1}" if n else None, key=key) for n in range(50)
+        pki.issue_certificate(f"link{n}", f"link{n}", pki.CA_EXTENSIONS, f"link{n - 1}" if n else None, key=key)
+        for n in range(50)
     ]
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    context.load_cert_chain(write(f"{pki.PKI}/chain.pem", "".join(reversed(chain))), f"{pki.PKI}/link49.key")
+    context.load_cert_chain(write_file("chain.pem", "".join(reversed(chain))), "link49.key")
 
     def shake(port, source):
         with connect(cluster.leader, port, source) as plain:
-            plain.sendall(b"\x03" * (port == pki.RPC))
+            plain.sendall(b"\x03" * (port == pki.RPC_PORT))
             try:
                 context.wrap_socket(plain).recv(1)
             except OSError:
                 pass  # The agent does not trust the chain.
 
-    return [functools.partial(shake, port, source) for source in ADDRESSES for port in (pki.RPC, pki.HTTPS) * 8]
+    return [
+        functools.partial(shake, port, source) for source in ADDRESSES for port in (pki.RPC_PORT, pki.HTTPS_PORT) * 8
+    ]
 
 
 def unfinished_requests(cluster):
     request = b"POST /v1/acl/login HTTP/1.1\r\nHost: x\r\nContent-Length: 250000\r\n\r\n" + b" " * 249_000
-    return [keeps_sending(cluster.leader, it, lambda: request) for it in ADDRESSES]
+    return [keep_sending(cluster.leader, it, lambda: request) for it in ADDRESSES]
 
 
 def growing_bodies(cluster):
@@ -101,34 +120,35 @@ def growing_bodies(cluster):
 
 
 def waiting_queries(cluster):
-    request = lambda: (
-        f"GET /v1/kv/{os.urandom(7500).hex()}?recurse&index=999999&wait=10m HTTP/1.1\r\nHost: x\r\n\r\n".encode()
-    )
-    return [keeps_sending(agent, it, request) for it in ADDRESSES for agent in (cluster.leader, cluster.client)]
+    def build_request():
+        return f"GET /v1/kv/{os.urandom(7500).hex()}?recurse&index=999999&wait=10m HTTP/1.1\r\nHost: x\r\n\r\n".encode()
+
+    return [keep_sending(agent, it, build_request) for it in ADDRESSES for agent in (cluster.leader, cluster.client)]
 
 
 def unread_responses(cluster):
     let_anonymous_read(cluster)
     request = b"GET /v1/health/state/any HTTP/1.1\r\nHost: x\r\n\r\n" * 3
     return [
-        keeps_sending(agent, it, lambda: request)
+        keep_sending(agent, it, lambda: request)
         for it, agent in zip(ADDRESSES, itertools.cycle((cluster.leader, cluster.follower, cluster.client)))
     ]
 
 
 def costly_filters(cluster):
     let_anonymous_read(cluster)
-    path = lambda: (
-        "/v1/health/state/any?filter=" + urllib.parse.quote(f"Notes matches `[ab]{{990}}c{os.urandom(4).hex()}`")
-    )
+
+    def build_path():
+        return "/v1/health/state/any?filter=" + urllib.parse.quote(f"Notes matches `[ab]{{990}}c{os.urandom(4).hex()}`")
+
     return [
-        lambda agent=agent, it=it: call(agent, "GET", path(), None, {}, it)
+        lambda agent=agent, it=it: call(agent, "GET", build_path(), None, {}, it)
         for it in ADDRESSES
         for agent in (cluster.leader, cluster.client) * 2
     ]
 
 
-def instance(name, checks=(), **service):
+def build_registration(name, checks=(), **service):
     return (
         "PUT",
         "/v1/catalog/register",
@@ -139,9 +159,9 @@ def instance(name, checks=(), **service):
 SHAPES = {
     "values": lambda name: ("PUT", f"/v1/kv/{name}", "x" * 500_000),
     "keys": lambda name: ("PUT", "/v1/txn", [{"KV": {"Verb": "set", "Key": f"{name}/{n}"}} for n in range(128)]),
-    "tags": lambda name: instance(name, Tags=LETTERS),
-    "checks": lambda name: instance(name, [{"CheckID": it, "ServiceID": name} for it in LETTERS[:500]]),
-    "settings": lambda name: instance(
+    "tags": lambda name: build_registration(name, Tags=LETTERS),
+    "checks": lambda name: build_registration(name, [{"CheckID": it, "ServiceID": name} for it in LETTERS[:500]]),
+    "settings": lambda name: build_registration(
         name,
         Kind="connect-proxy",
         Port=1,
@@ -170,23 +190,27 @@ SHAPES = {
 }
 
 
-def writers(cluster, request_of, count=8):
+def build_writers(cluster, request_of, count=8):
     """Sends request_of(0), request_of(1), ... with one token, which may write the names that begin with `a`."""
-    token, numbers = cluster.token(RULES), itertools.count()
+    token, numbers = cluster.create_token_header(RULES), itertools.count()
     return [lambda: call(cluster.leader, *request_of(next(numbers)), token, ADDRESSES[0])] * count
 
 
 def delete_records(cluster):
     agent = cluster.leader
-    own = lambda path, field: [it for it in agent.manage("GET", path) if it[field].startswith("a")]
-    all_succeed(lambda _: call(agent, "DELETE", "/v1/kv/a?recurse"), [0])
-    all_succeed(
-        lambda it: call(agent, "PUT", "/v1/catalog/deregister", {"Node": it["Node"]}), own("/v1/catalog/nodes", "Node")
+
+    def list_own(path, field):
+        return [it for it in agent.manage("GET", path) if it[field].startswith("a")]
+
+    assert_all_succeed(lambda _: call(agent, "DELETE", "/v1/kv/a?recurse"), [0])
+    assert_all_succeed(
+        lambda it: call(agent, "PUT", "/v1/catalog/deregister", {"Node": it["Node"]}),
+        list_own("/v1/catalog/nodes", "Node"),
     )
-    all_succeed(lambda it: call(agent, "DELETE", f"/v1/query/{it['ID']}"), own("/v1/query", "Name"))
+    assert_all_succeed(lambda it: call(agent, "DELETE", f"/v1/query/{it['ID']}"), list_own("/v1/query", "Name"))
     for kind in "service-router", "service-splitter", "service-resolver":
-        all_succeed(
-            lambda it: call(agent, "DELETE", f"/v1/config/{kind}/{it['Name']}"), own(f"/v1/config/{kind}", "Name")
+        assert_all_succeed(
+            lambda it: call(agent, "DELETE", f"/v1/config/{kind}/{it['Name']}"), list_own(f"/v1/config/{kind}", "Name")
         )
 
 
@@ -202,29 +226,32 @@ def open_mesh(cluster):
 def nested_splitters(cluster):
     """Each level splits to both services of the level below, which doubles the splits."""
     open_mesh(cluster)
-    splits = lambda level: [{"Weight": 50, "Service": f"a{level}-{side}"} for side in (0, 1)]
-    return writers(
+
+    def build_splits(level):
+        return [{"Weight": 50, "Service": f"a{level}-{side}"} for side in (0, 1)]
+
+    return build_writers(
         cluster,
         lambda n: (
             "PUT",
             "/v1/config",
-            {"Kind": "service-splitter", "Name": f"a{n // 2 % 120 + 1}-{n % 2}", "Splits": splits(n // 2 % 120)},
+            {"Kind": "service-splitter", "Name": f"a{n // 2 % 120 + 1}-{n % 2}", "Splits": build_splits(n // 2 % 120)},
         ),
     )
 
 
-def large_router(version):
-    """Just below the size limit of a discovery chain."""
+def build_large_router(version):
+    """The router is just below the size limit of a discovery chain."""
     routes = [{"Match": {"HTTP": {"PathPrefix": f"/{version}/{n}/" + "p" * 200}}} for n in range(1400)]
     return "PUT", "/v1/config", {"Kind": "service-router", "Name": "a", "Routes": routes}
 
 
-def xds_requests(proxy, token, window):
-    """The bytes with which a proxy on the node `a` asks for its clusters, its listeners and the routes to `a`."""
-    node = text_field(
+def encode_xds_requests(proxy, token, window):
+    """Returns the bytes with which a proxy on the node `a` asks for its clusters, its listeners and the routes to `a`."""
+    node = encode_field(
         1,
-        text_field(1, proxy)
-        + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, "a")))),
+        encode_field(1, proxy)
+        + encode_field(3, encode_field(1, encode_field(1, "node_name") + encode_field(2, encode_field(3, "a")))),
     )
     head = {
         ":method": "POST",
@@ -235,23 +262,23 @@ def xds_requests(proxy, token, window):
         ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
     }
     wanted = [
-        text_field(2, URLS["routes"]) + text_field(3, "a"),
-        text_field(2, URLS["clusters"]),
-        text_field(2, URLS["listeners"]),
+        encode_field(2, URLS["routes"]) + encode_field(3, "a"),
+        encode_field(2, URLS["clusters"]),
+        encode_field(2, URLS["listeners"]),
     ]
     return (
         PREFACE
-        + frame(SETTINGS, 0, 0, struct.pack(">HI", 4, window))
-        + headers(dict(sorted(head.items())))
-        + b"".join(data(message(node + it)) for it in wanted)
+        + encode_frame(SETTINGS, 0, 0, struct.pack(">HI", 4, window))
+        + encode_headers(dict(sorted(head.items())))
+        + b"".join(encode_data(encode_message(node + it)) for it in wanted)
     )
 
 
 def prepare_callers(cluster):
     open_mesh(cluster)
-    token = cluster.token(RULES)
-    all_succeed(lambda n: call(cluster.leader, *large_router(n), token), [0])
-    all_succeed(lambda n: register(cluster.leader, "a", proxy_of(f"a{n}", ["a"])), range(200))
+    token = cluster.create_token_header(RULES)
+    assert_all_succeed(lambda n: call(cluster.leader, *build_large_router(n), token), [0])
+    assert_all_succeed(lambda n: register(cluster.leader, "a", build_proxy(f"a{n}", ["a"])), range(200))
     return token
 
 
@@ -263,20 +290,29 @@ def largest_entry(cluster):
             QuickEnvoy(cluster.leader, f"a{n}-proxy", "a", token["X-Consul-Token"], source=ADDRESSES[n % 16])
         threading.Event().wait()
 
-    return [follow, *writers(cluster, large_router, count=2)]
+    return [follow, *build_writers(cluster, build_large_router, count=2)]
 
 
 def service_names(cluster):
     open_mesh(cluster)
-    service = lambda n: proxy_of(f"a{n // 2 % 10_000}") if n % 2 else {"Service": f"a{n // 2 % 10_000}"}
-    all_succeed(lambda n: register(cluster.leader, f"a{n}", None), range(400))
-    return writers(
+
+    def build_service(n):
+        return build_proxy(f"a{n // 2 % 10_000}") if n % 2 else {"Service": f"a{n // 2 % 10_000}"}
+
+    assert_all_succeed(lambda n: register(cluster.leader, f"a{n}", None), range(400))
+    return build_writers(
         cluster,
         lambda n: (
             "PUT",
             "/v1/txn",
             [
-                {"Service": {"Verb": "set", "Node": f"a{n % 400}", "Service": {"ID": f"{it}", **service(50 * n + it)}}}
+                {
+                    "Service": {
+                        "Verb": "set",
+                        "Node": f"a{n % 400}",
+                        "Service": {"ID": f"{it}", **build_service(50 * n + it)},
+                    }
+                }
                 for it in range(50)
             ],
         ),
@@ -285,18 +321,17 @@ def service_names(cluster):
 
 def unread_streams(cluster):
     token, numbers = prepare_callers(cluster), itertools.count()
-    request = lambda: xds_requests(f"a{next(numbers) % 200}-proxy", token, window=0)
-    return [keeps_sending(cluster.leader, it, request, port=8502) for it in ADDRESSES] + writers(
-        cluster, large_router, count=1
+
+    def build_request():
+        return encode_xds_requests(f"a{next(numbers) % 200}-proxy", token, window=0)
+
+    return [keep_sending(cluster.leader, it, build_request, port=8502) for it in ADDRESSES] + build_writers(
+        cluster, build_large_router, count=1
     )
 
 
-def name_of(prepare):
-    return prepare.__name__.replace("_", "-")
-
-
 LOADS = {
-    f"anonymous/{name_of(it)}": Load(it)
+    f"anonymous/{it.__name__}": Load(it)
     for it in (
         costly_handshakes,
         unfinished_requests,
@@ -307,15 +342,15 @@ LOADS = {
     )
 }
 LOADS |= {
-    f"token/{name_of(it)}": Load(it, delete_records)
+    f"token/{it.__name__}": Load(it, delete_records)
     for it in (nested_splitters, largest_entry, service_names, unread_streams)
 }
 LOADS |= {
     f"{group}/{name}": Load(
-        lambda cluster, shape=shape: writers(cluster, lambda n: shape(f"a{n}-")),
+        lambda cluster, shape=shape: build_writers(cluster, lambda n: shape(f"a{n}-")),
         delete_records,
         has_acls=group == "token",
     )
-    for group in ("token", "no-acls")
+    for group in ("token", "no_acls")
     for name, shape in SHAPES.items()
 }

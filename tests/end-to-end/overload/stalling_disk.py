@@ -3,9 +3,13 @@
 import contextlib
 import ctypes
 import fcntl
+import os
 import select
+import struct
+import threading
+from concurrent.futures import ThreadPoolExecutor
 
-from harness import *
+from harness.waiting import run_in_background
 
 # The constants of <linux/filter.h>, <linux/prctl.h> and <linux/seccomp.h>.
 LOAD, JUMP_IF_EQUAL, RETURN = 0x20, 0x15, 0x06
@@ -26,7 +30,7 @@ class StallingDisk:
         """Starts the agent from a new thread, because a thread can never remove its filter."""
         with ThreadPoolExecutor(1) as thread:
             listener = thread.submit(self._install_filter).result()
-            background(lambda: self._serve(listener))
+            run_in_background(lambda: self._serve(listener))
             return thread.submit(start_agent).result()
 
     @staticmethod
@@ -45,7 +49,7 @@ class StallingDisk:
         listener = libc.syscall(
             seccomp, SET_FILTER, NEW_LISTENER, struct.pack("HP", len(steps), ctypes.addressof(program))
         )
-        need(listener >= 0, f"the seccomp filter was not installed: {os.strerror(ctypes.get_errno())}")
+        assert listener >= 0, f"the kernel installs the seccomp filter: {os.strerror(ctypes.get_errno())}"
         return listener
 
     def _serve(self, listener):
