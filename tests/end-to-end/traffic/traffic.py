@@ -685,7 +685,7 @@ def main(here):
         with open(file) as source:
             exec(compile(source.read(), file, "exec"), {})
         for name in set(SCENARIOS) - known:
-            SCENARIOS[name].group = os.path.basename(file)[:-3]
+            SCENARIOS[name].group = os.path.basename(file)[len("test_") : -3]
     if sys.argv[1:2] == ["--inside"]:
         options, name, folder = json.loads(sys.argv[2])
         inside(argparse.Namespace(**options), name, folder)
