@@ -5,9 +5,11 @@ Own network namespace. Client (this process) -> outbound proxy -> mTLS -> inboun
 One thread a proxy, the same P-256 leaves. Figures of CPU and memory are for ONE proxy (half the pair); latency is what the PAIR adds.
 --envoy adds a pair of that Envoy, --ours a pair of `BINARY connect proxy`. --quick only shows that the script works.
 --profile adds, for one more round at 1,000 requests a second, where the time goes; it needs perf.
+The script needs haproxy and python3-h2.
 """
 
 import argparse
+import contextlib
 import os
 import resource
 import selectors
@@ -16,19 +18,14 @@ import socket
 import statistics
 import subprocess
 import sys
-import tempfile
 import time
-import shutil
-import io
-import contextlib
+from pathlib import Path
 
-sys.dont_write_bytecode = True
-if "INSIDE" not in os.environ:
-    os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
-sys.path.insert(
-    0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "end-to-end", "traffic")
-)
-import traffic
+sys.path.extend(str(Path(__file__).resolve().parents[1] / "tests" / it) for it in ("support", "end-to-end"))
+from harness.files import write_file
+from harness.sandbox import enter_sandbox
+from traffic.mesh import Mesh
+from traffic.wire import Target
 
 p = argparse.ArgumentParser()
 p.add_argument("--quick", action="store_true")
@@ -56,7 +53,9 @@ def cpu(ps):  # seconds, mean of the processes, from the scheduler's nanoseconds
 
 
 def mem(ps):  # MiB: resident, of it anonymous
-    get = lambda p, k: next(int(line.split()[1]) for line in open(f"/proc/{p.pid}/status") if line.startswith(k))
+    def get(p, k):
+        return next(int(line.split()[1]) for line in open(f"/proc/{p.pid}/status") if line.startswith(k))
+
     return [sum(get(p, k) for p in ps) / 1024 / len(ps) for k in ("VmRSS", "RssAnon")]
 
 
@@ -130,13 +129,16 @@ def new(address, ps):
 
 def profile(address, ps):
     """Microseconds a request by program or library, and how often a thread sleeps for one."""
-    sleeps = lambda: sum(
-        int(line.split()[1])
-        for p in ps
-        for k in os.listdir(f"/proc/{p.pid}/task")
-        for line in open(f"/proc/{p.pid}/task/{k}/status")
-        if line.startswith("voluntary")
-    )
+
+    def sleeps():
+        return sum(
+            int(line.split()[1])
+            for p in ps
+            for k in os.listdir(f"/proc/{p.pid}/task")
+            for line in open(f"/proc/{p.pid}/task/{k}/status")
+            if line.startswith("voluntary")
+        )
+
     data, before = os.path.join(folder, "perf.data"), sleeps()
     perf = subprocess.Popen(
         ["perf", "record", "-q", "-e", "cpu-clock", "-F", "2000", "-o", data, "-p", ",".join(str(p.pid) for p in ps)]
@@ -157,20 +159,16 @@ def profile(address, ps):
     )
 
 
-folder = tempfile.mkdtemp(prefix="cost-")
-options = argparse.Namespace(binary=CONSUL, agent=CONSUL, envoy=ENVOY, xds=True, wait=60)
-t = traffic.Run(options, folder)
-try:
-    t.sh("ip", "-batch", "-", input="link set lo up\naddr add 10.77.0.254/16 dev lo\n")
+with enter_sandbox() as folder, contextlib.chdir(folder), Mesh(CONSUL, wait_seconds=60) as mesh:
 
     def haproxy(name, mode, text):
-        return t.spawn(
+        return mesh.start_process(
             name,
             [
                 "haproxy",
                 "-db",
                 "-f",
-                t.write(
+                write_file(
                     name + ".cfg",
                     f"global\n nbthread 1\n maxconn 4000\ndefaults\n mode {mode}\n timeout connect 5s\n timeout client 300s\n timeout server 300s\nlisten l\n{text}\n",
                 ),
@@ -183,44 +181,46 @@ try:
         f" bind 127.0.0.1:7000\n http-request return status 200 content-type text/plain string {'x' * 1021}END",
     )
     pairs = {"direct": (("127.0.0.1", 7000), [])}
-    with contextlib.redirect_stdout(io.StringIO()):
-        agent = t.agent()
-        roots = agent.roots()
-        pem = {n: t.write(n + ".both", "\n".join(map(t.text, agent.leaf(n)))) for n in ("api", "web")}
-        for i, mode in enumerate(("tcp", "http")):
-            reuse = "\n http-reuse always" * (mode == "http")
-            pairs[f"haproxy {mode}"] = (
-                ("127.0.0.1", 7010 + i),
-                [
-                    haproxy(
-                        f"out-{mode}",
-                        mode,
-                        f" bind 127.0.0.1:{7010 + i}{reuse}\n server s 127.0.0.1:{7020 + i} ssl crt {pem['web']} ca-file {roots} verify required no-ssl-reuse",
-                    ),
-                    haproxy(
-                        f"in-{mode}",
-                        mode,
-                        f" bind 127.0.0.1:{7020 + i} ssl crt {pem['api']} ca-file {roots} verify required{reuse}\n server s 127.0.0.1:7000",
-                    ),
-                ],
-            )
-            for kind, binary, envoy in [("envoy", CONSUL, ENVOY)] * bool(ENVOY) + [("ours", a.ours, None)] * bool(
-                a.ours
-            ):
-                options.binary, options.envoy, name = binary, envoy, f"api-{kind}-{mode}"
-                agent.config("service-defaults", name, Protocol=mode)
-                agent.intentions(name, {"*": "deny", f"web-{kind}-{mode}": "allow"})
-                api = agent.service(name, proxy={"LocalServicePort": 7000})
-                web = agent.service(f"web-{kind}-{mode}", [name])
-                pairs[f"{kind} {mode}"] = (web.to(name).address, [api.process, web.process])
-        for name, (address, ps) in pairs.items():
-            t.until(lambda: traffic.Target(address).get().status, name, 200)
+    agent = mesh.start_agent()
+    roots = agent.save_roots()
+    pem = {
+        n: write_file(n + ".both", "\n".join(Path(it).read_text() for it in agent.save_leaf(n))) for n in ("api", "web")
+    }
+    for i, mode in enumerate(("tcp", "http")):
+        reuse = "\n http-reuse always" * (mode == "http")
+        pairs[f"haproxy {mode}"] = (
+            ("127.0.0.1", 7010 + i),
+            [
+                haproxy(
+                    f"out-{mode}",
+                    mode,
+                    f" bind 127.0.0.1:{7010 + i}{reuse}\n server s 127.0.0.1:{7020 + i} ssl crt {pem['web']} ca-file {roots} verify required no-ssl-reuse",
+                ),
+                haproxy(
+                    f"in-{mode}",
+                    mode,
+                    f" bind 127.0.0.1:{7020 + i} ssl crt {pem['api']} ca-file {roots} verify required{reuse}\n server s 127.0.0.1:7000",
+                ),
+            ],
+        )
+        for kind, binary, envoy in [("envoy", CONSUL, ENVOY)] * bool(ENVOY) + [("ours", a.ours, None)] * bool(a.ours):
+            mesh.binary, mesh.envoy, name = binary, envoy, f"api-{kind}-{mode}"
+            agent.write_config("service-defaults", name, Protocol=mode)
+            agent.set_intentions(name, {"*": "deny", f"web-{kind}-{mode}": "allow"})
+            api = agent.add_service(name, proxy={"LocalServicePort": 7000})
+            web = agent.add_service(f"web-{kind}-{mode}", [name])
+            pairs[f"{kind} {mode}"] = (web.get_upstream(name).address, [api.process, web.process])
+    for name, (address, ps) in pairs.items():
+        mesh.wait_for_value(lambda: Target(address).get().status, 200, f"the pair {name} responds")
     print("load average before:", os.getloadavg())
     idle, rows = {n: mem(ps) for n, (_, ps) in pairs.items() if ps}, {n: [] for n in pairs}
     for _ in range(ROUNDS):
         for name, (address, ps) in pairs.items():
             rows[name].append({**paced(address, ps), **full(address, ps), **new(address, ps)})
-    m = lambda n, k: statistics.median(r[k] for r in rows[n])
+
+    def m(n, k):
+        return statistics.median(r[k] for r in rows[n])
+
     print(
         f"direct: p50 {m('direct', 'p50'):.3f} p90 {m('direct', 'p90'):.3f} p99 {m('direct', 'p99'):.3f} ms; medians of {ROUNDS} alternating rounds"
     )
@@ -248,8 +248,3 @@ try:
         "In http mode a new or idle client connection uses pooled mTLS connections. haproxy checks the chain, not the SPIFFE ID, and resumes no TLS session; Envoy may (its default), and has BoringSSL, not OpenSSL 3.0. Load average after:",
         os.getloadavg(),
     )
-finally:
-    for process in list(t.processes):
-        t.end(process)
-    shutil.rmtree(folder, ignore_errors=True)
-os._exit(sys.stdout.flush() or 0)

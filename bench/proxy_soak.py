@@ -2,32 +2,27 @@
 """proxy_soak.py BINARY PLOT.svg [MINUTES]: two sidecars under steady traffic for an hour, in a network namespace of their own.
 
 Instances come and go, the root is rotated ten times, and the leader of three servers and the proxies' client agent are each killed five times. Prints the outcomes of all requests and
-connections, and plots the memory and the descriptors of both proxies. The exit code is 1 if anything failed.
+connections, and plots the memory and the descriptors of both proxies. The exit code is 1 if anything failed. The script needs python3-h2.
 """
 
-import argparse
 import collections
 import contextlib
-import io
 import itertools
 import os
 import shutil
 import sys
-import tempfile
 import time
+from functools import partial
+from pathlib import Path
 
-sys.dont_write_bytecode = True
-if "INSIDE" not in os.environ:
-    os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
-sys.path.insert(
-    0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "end-to-end", "traffic")
-)
-import traffic
+sys.path.extend(str(Path(__file__).resolve().parents[1] / "tests" / it) for it in ("support", "end-to-end"))
+from harness.pki import run_openssl
+from harness.sandbox import enter_sandbox
+from harness.waiting import run_in_background
+from traffic.mesh import Mesh
+from traffic.wire import echo, echoes, encode_request, exchange
 
 binary, plot, minutes = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2]), float((sys.argv[3:] or [60])[0])
-t = traffic.Run(
-    argparse.Namespace(binary=binary, agent=binary, envoy=None, xds=True, wait=120), tempfile.mkdtemp(prefix="soak-")
-)
 outcomes, samples, going = collections.Counter(), collections.defaultdict(list), True
 
 
@@ -36,7 +31,7 @@ def requests(port):
     while going:
         with port.connect() as sock:
             for _ in range(50):
-                reply = traffic.exchange(sock, traffic.request_bytes("/", {}, "POST", b"x" * 1000))
+                reply = exchange(sock, encode_request("/", {}, "POST", b"x" * 1000))
                 outcomes[
                     "requests"
                     if reply.status == 200 and len(reply.body) == 1000
@@ -47,7 +42,7 @@ def requests(port):
 
 def connections(port):
     while going:
-        sock = port.echoing()
+        sock = port.try_echo()
         outcomes["connections" if sock and not sock.close() else "FAILED connection"] += 1
         time.sleep(0.3)
 
@@ -78,62 +73,61 @@ def write_plot():
         )
 
 
-try:
-    with contextlib.redirect_stdout(io.StringIO()):
-        t.sh("ip", "-batch", "-", input="link set lo up\naddr add 10.77.0.254/16 dev lo\n")
-        servers = [t.agent(lasting=True, node_name="s0", performance={})]
-        joining = {"lasting": True, "bootstrap": False, "retry_join": [servers[0].ip], "performance": {}}
-        servers += [t.agent(node_name=f"s{n}", **joining) for n in (1, 2)]
-        agent = t.agent(server=False, **joining)
-        t.until(lambda: len(agent.api("GET", "/v1/status/peers")) == 3, "all servers vote")
-        agent.config("service-defaults", "api", Protocol="http")
-        api, extra, store = (
-            agent.service("api"),
-            agent.service("api", id="extra"),
-            agent.service("store", tcp=traffic.echo),
-        )
-        web = agent.service("web", ["api", "store"])
-        # A restarted agent knows only a status that was reported, and not the initial one.
-        api.health("passing"), store.health("passing")
-        t.reaches(web.to("api"), {"api", "extra"})
-        held = t.until(web.to("store").echoing, "an echo comes")
-        jobs = [traffic.background(requests, web.to("api")), traffic.background(connections, web.to("store"))]
-        start, steps = time.monotonic(), 120
-        for step, health in zip(range(1, steps + 1), itertools.cycle(["critical", "passing"])):
-            time.sleep(max(0, start + step * minutes * 60 / steps - time.monotonic()))
-            extra.health(health)
-            if step % 4 == 2:
-                extra.health("critical"), time.sleep(1), extra.deregister()
-                time.sleep(1), extra.register()
-            if step % 12 == 6:
-                agent.api(
-                    "PUT",
-                    "/v1/connect/ca/configuration",
-                    {
-                        "Provider": "consul",
-                        "Config": {
-                            "PrivateKey": t.sh("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout")
-                        },
-                    },
-                )
-                outcomes["rotations"] += 1
-            if step % 24 == 12:
-                t.end(agent.process), agent.start()
-                outcomes["restarts of the agent"] += 1
-            if step % 24 == 19:
-                leader = next(it for it in servers if agent.api("GET", "/v1/status/leader") == f"{it.ip}:8300")
-                t.end(leader.process)
-                t.until(
-                    lambda: agent.api("GET", "/v1/status/leader") not in ("", f"{leader.ip}:8300"),
-                    "another server leads",
-                )
-                leader.start()
-                outcomes["changes of the leader"] += 1
-            outcomes["echoes on one connection" if traffic.echoes(held) else "FAILED echo"] += 1
-            api.backend.requests.clear(), extra.backend.requests.clear()
-            sample("web", web.process), sample("api", api.process), t.alive()
-        going = False
-        [job.result() for job in jobs]
+with enter_sandbox() as directory, contextlib.chdir(directory), Mesh(binary, wait_seconds=120) as mesh:
+    servers = [mesh.start_agent(persistent=True, node_name="s0", performance={})]
+    joining = {"persistent": True, "bootstrap": False, "retry_join": [servers[0].address], "performance": {}}
+    servers += [mesh.start_agent(node_name=f"s{n}", **joining) for n in (1, 2)]
+    agent = mesh.start_agent(server=False, **joining)
+    mesh.wait_until(lambda: len(agent.manage("GET", "/v1/status/peers")) == 3, "all servers vote")
+    agent.write_config("service-defaults", "api", Protocol="http")
+    api, extra, store = (
+        agent.add_service("api"),
+        agent.add_service("api", id="extra"),
+        agent.add_service("store", tcp=echo),
+    )
+    web = agent.add_service("web", ["api", "store"])
+    # A restarted agent knows only a status that was reported, and not the initial one.
+    api.set_health("passing"), store.set_health("passing")
+    mesh.wait_for_outcome(web.get_upstream("api"), {"api", "extra"})
+    held = mesh.wait_until(web.get_upstream("store").try_echo, "an echo comes")
+    jobs = [
+        run_in_background(partial(requests, web.get_upstream("api"))),
+        run_in_background(partial(connections, web.get_upstream("store"))),
+    ]
+    start, steps = time.monotonic(), 120
+    for step, health in zip(range(1, steps + 1), itertools.cycle(["critical", "passing"])):
+        time.sleep(max(0, start + step * minutes * 60 / steps - time.monotonic()))
+        extra.set_health(health)
+        if step % 4 == 2:
+            extra.set_health("critical"), time.sleep(1), extra.deregister()
+            time.sleep(1), extra.register()
+        if step % 12 == 6:
+            agent.manage(
+                "PUT",
+                "/v1/connect/ca/configuration",
+                {
+                    "Provider": "consul",
+                    "Config": {"PrivateKey": run_openssl("ecparam", "-name", "prime256v1", "-genkey", "-noout")},
+                },
+            )
+            outcomes["rotations"] += 1
+        if step % 24 == 12:
+            mesh.kill(agent), agent.start()
+            outcomes["restarts of the agent"] += 1
+        if step % 24 == 19:
+            leader = next(it for it in servers if agent.manage("GET", "/v1/status/leader") == f"{it.address}:8300")
+            mesh.kill(leader)
+            mesh.wait_until(
+                lambda: agent.manage("GET", "/v1/status/leader") not in ("", f"{leader.address}:8300"),
+                "another server leads",
+            )
+            leader.start()
+            outcomes["changes of the leader"] += 1
+        outcomes["echoes on one connection" if echoes(held) else "FAILED echo"] += 1
+        api.backend.requests.clear(), extra.backend.requests.clear()
+        sample("web", web.process), sample("api", api.process), mesh.assert_running()
+    going = False
+    [job.result() for job in jobs]
     write_plot()
     print(
         dict(outcomes),
@@ -143,12 +137,5 @@ try:
         },
         sep="\n",
     )
-finally:
-    going = False
-    for process in list(t.processes):
-        t.end(process)
-if failed := any(name.startswith("FAILED") for name in outcomes):
-    print("logs in", t.folder)
-else:
-    shutil.rmtree(t.folder)
-os._exit(sys.stdout.flush() or int(failed))
+    if any(name.startswith("FAILED") for name in outcomes):
+        sys.exit(f"The logs are in {shutil.copytree(directory, plot + '.logs', dirs_exist_ok=True)}.")

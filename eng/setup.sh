@@ -96,7 +96,6 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     programs+=(consul vault traefik)
     ;;
   traffic)
-    need /usr/lib/python3/dist-packages/h2 python3-h2
     need openssl openssl
     need nft nftables
     need iptables iptables

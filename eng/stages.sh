@@ -42,19 +42,13 @@ stage_field() {
 
 # Traffic through the built-in proxy. CI runs the scenarios that need no long wait and no large transfer.
 stage_traffic() {
-  require_namespaces --net
   eng/setup.sh traffic
   use_executable
   if is_full; then
     eng/setup.sh proxy-partners
     for program in consul traefik grpcurl aspire-dashboard; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
-    suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3
-  else
-    suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
-      http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
-      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways \
-      connections-full-duplex connections-http2-requests connections-last-words agent-on-another-address agent-through-a-grpc-socket authorizers
   fi
+  pytest -n 3 tests/end-to-end/traffic
 }
 
 # Replays of Consul's xDS responses and of its bootstrap files for Envoy.

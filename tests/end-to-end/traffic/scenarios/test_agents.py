@@ -1,58 +1,72 @@
 """How the built-in proxy finds its agent."""
 
-from traffic import *
+import os
+import socket
+import threading
+from pathlib import Path
+
+import pytest
+
+from traffic.agents import ROOT_TOKEN
+from traffic.wire import Backend
 
 
-def sidecar(t, name, *flags):
-    return t.spawn(name, [t.options.binary, "connect", "proxy", *flags])
+def start_sidecar(mesh, name, *flags):
+    return mesh.start_process(name, [mesh.binary, "connect", "proxy", *flags])
 
 
-@scenario
-def agent_on_another_address(t):
-    "A proxy that has only the HTTP address uses xDS on that host, with or without agent:read, and not a gRPC port on localhost."
-    agent = t.agent(acl=True)
-    agent.protocol("http"), agent.intentions("api", {"*": "allow"}), agent.native("api")
+def test_agent_on_another_address(mesh):
+    """A proxy that has only the HTTP address uses xDS on that host, with or without agent:read, and not a gRPC port on
+    localhost.
+    """
+    agent = mesh.start_agent(acl=True)
+    agent.set_protocol("http")
+    agent.set_intentions("api", {"*": "allow"})
+    agent.add_native("api")
     other = Backend("another agent", ("127.0.0.1", 8502))
     for name, can_read in {"web": False, "cron": True}.items():
-        service = agent.service(name, ["api"], start=False)
-        sidecar(
-            t,
+        service = agent.add_service(name, ["api"], start=False)
+        start_sidecar(
+            mesh,
             name,
             "-sidecar-for",
             name,
             "-http-addr",
-            f"{agent.ip}:8500",
+            f"{agent.address}:8500",
             "-token",
             ROOT_TOKEN if can_read else service.token,
         )
-        t.reaches(service.to("api"), "api")
-        t.check(
-            "x-envoy-upstream-service-time" in dict(service.to("api").get().headers),
-            f"{name} carries HTTP, which needs xDS",
+        mesh.wait_for_outcome(service.get_upstream("api"), "api")
+        assert "x-envoy-upstream-service-time" in dict(service.get_upstream("api").get().headers), (
+            f"{name} carries HTTP, which needs xDS"
         )
-    t.equal(other.accepted, 0, "connections to localhost")
+    assert other.accepted == 0, "no proxy connects to the gRPC port on localhost"
 
 
-@scenario
-def agent_on_an_unusual_port(t):
-    "If the token cannot read the agent's ports and the usual port is closed, the warning recommends -grpc-addr."
-    agent = t.agent(acl=True, ports={"grpc": 9502, "grpc_tls": -1})
-    web = agent.service("web", start=False)
-    sidecar(t, "web", "-sidecar-for", "web", "-http-addr", f"{agent.ip}:8500", "-token", web.token)
-    t.until(
-        lambda: f"{agent.ip}:8502 accepts no connection. Pass the port with -grpc-addr" in t.text("web.log"),
-        "the log gives the advice",
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_agent_on_an_unusual_port(mesh):
+    """If the token cannot read the agent's ports and the usual port is closed, the warning recommends -grpc-addr."""
+    agent = mesh.start_agent(acl=True, ports={"grpc": 9502, "grpc_tls": -1})
+    web = agent.add_service("web", start=False)
+    start_sidecar(mesh, "web", "-sidecar-for", "web", "-http-addr", f"{agent.address}:8500", "-token", web.token)
+    mesh.wait_until(
+        lambda: (
+            f"{agent.address}:8502 accepts no connection. Pass the port with -grpc-addr" in Path("web.log").read_text()
+        ),
+        "the log recommends -grpc-addr",
     )
 
 
-@scenario
-def agent_through_a_grpc_socket(t):
-    "As in Nomad's bridge mode, a proxy runs with only a Unix socket for gRPC. With -service it does not try the HTTP API."
-    agent = t.agent()
-    agent.native("api")
+def test_agent_through_a_grpc_socket(mesh):
+    """As in Nomad's bridge mode, a proxy runs with only a Unix socket for gRPC.
+
+    With -service it does not try the HTTP API.
+    """
+    agent = mesh.start_agent()
+    agent.add_native("api")
 
     def relay(near):
-        far = socket.create_connection((agent.ip, 8502))
+        far = socket.create_connection((agent.address, 8502))
 
         def copy(source, to):
             while data := source.recv(65536):
@@ -61,15 +75,14 @@ def agent_through_a_grpc_socket(t):
         threading.Thread(target=copy, args=[far, near], daemon=True).start()
         copy(near, far)
 
-    path, application = t.path("consul_grpc.sock"), Backend("an application on the HTTP port", ("127.0.0.1", 8500))
+    path = os.path.abspath("consul_grpc.sock")
+    application = Backend("an application on the HTTP port", ("127.0.0.1", 8500))
     Backend("Nomad", path, tcp=relay)
     for name, flags in {"web": ["-service", "web"], "cron": ["-http-addr", "127.0.0.1:1"]}.items():
-        service = agent.service(name, ["api"], start=False)
-        sidecar(t, name, "-proxy-id", f"{name}-sidecar-proxy", "-grpc-addr", f"unix://{path}", *flags)
-        t.reaches(service.to("api"), "api")
-    t.equal(application.accepted, 0, "connections to the HTTP port")
-    t.equal(
-        ["pass -service" in t.text(f"{name}.log") for name in ("web", "cron")],
-        [False, True],
-        "whether the logs recommend -service",
+        service = agent.add_service(name, ["api"], start=False)
+        start_sidecar(mesh, name, "-proxy-id", f"{name}-sidecar-proxy", "-grpc-addr", f"unix://{path}", *flags)
+        mesh.wait_for_outcome(service.get_upstream("api"), "api")
+    assert application.accepted == 0, "no proxy connects to the HTTP port"
+    assert ["pass -service" in Path(f"{name}.log").read_text() for name in ("web", "cron")] == [False, True], (
+        "only the proxy without -service recommends that flag"
     )

@@ -1,24 +1,42 @@
 """Real clients and servers, and public bug reports about HTTP/1.1. A check names its report: envoy 2929 is issue 2929 of envoyproxy/envoy."""
 
-from traffic import *
+import collections
+import http.client
+import os
 import re
+import socket
+import struct
+import subprocess
+import threading
+import time
+from functools import partial
+
+import pytest
+
+from harness.files import write_file
+from harness.waiting import run_in_background
+from traffic.assertions import assert_outcomes
+from traffic.commands import run_command
+from traffic.wire import Backend, Target, compute_digest, encode_request, exchange, make_noise, read, read_head
+
+pytestmark = pytest.mark.full(reason="CI has time for only a sample of the scenarios")
 
 
-def run(t, *command):
+def run(*command):
     """Returns the exit code and the output of a program."""
-    result = subprocess.run(command, capture_output=True, cwd=t.folder, timeout=90)
+    result = subprocess.run(command, capture_output=True, timeout=90)
     return result.returncode, result.stdout
 
 
-def curl(t, *arguments):
-    return run(t, "curl", "-s", "-m", "60", *arguments)
+def run_curl(*arguments):
+    return run("curl", "-s", "-m", "60", *arguments)
 
 
-def url(target, path="/"):
+def build_url(target, path="/"):
     return "http://%s:%d%s" % (*target.address, path)
 
 
-def last_words(target):
+def read_last_words(target):
     """Half-closes a new connection. Returns the first four bytes that arrive, and how the connection ends."""
     with target.connect() as sock:
         sock.shutdown(socket.SHUT_WR)
@@ -29,65 +47,56 @@ def last_words(target):
             return data, "reset"
 
 
-def start_nginx(t, servers):
+def start_nginx(mesh, servers):
     directories = "".join(
-        f"{kind}_temp_path {t.path(kind)};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+        f"{kind}_temp_path {os.path.abspath(kind)};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
     )
     config = f"daemon off; master_process off; pid nginx.pid; events {{ worker_connections 900; }} http {{ access_log off; {directories} {servers} }}"
-    t.spawn("nginx", ["nginx", "-p", t.folder, "-e", "stderr", "-c", t.write("nginx.conf", config)])
+    mesh.start_process("nginx", ["nginx", "-p", os.getcwd(), "-e", "stderr", "-c", write_file("nginx.conf", config)])
 
 
-@scenario(needs=["nginx", "curl", "h2"])
-def clients_reported_messages(t):
-    "nginx with its default settings, and clients that write bytes, call an application that sends unusual responses."
-    agent, api, port = t.pair("http")
-    start_nginx(t, f"server {{ listen 127.0.0.1:7000; location / {{ proxy_pass {url(port, '')}; }} }}")
+def test_clients_reported_messages(mesh):
+    """nginx with its default settings, and clients that write bytes, call an application that sends unusual responses."""
+    agent, api, port = mesh.start_pair("http")
+    start_nginx(mesh, f"server {{ listen 127.0.0.1:7000; location / {{ proxy_pass {build_url(port, '')}; }} }}")
     front = Target(("127.0.0.1", 7000))
-    t.reaches(port, "api"), t.reaches(front, "api")
+    mesh.wait_for_outcome(port, "api")
+    mesh.wait_for_outcome(front, "api")
     for method in ("POST", "PUT", "PATCH", "DELETE"):
-        t.equal(
-            curl(t, "-X", method, "-w", "%{http_code}", url(front)),
-            (0, b"200"),
-            f"Kestrel 1234: curl sends {method} without a body through nginx",
+        assert run_curl("-X", method, "-w", "%{http_code}", build_url(front)) == (0, b"200"), (
+            f"Kestrel 1234: curl sends {method} without a body through nginx"
         )
-    t.equal(
-        front.raw(request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"1\r\na\r\n0\r\n\r\n").body,
-        b"a",
-        "a chunked upload passes nginx",
-    )
-    t.equal(front.who("/", {}, "POST", b""), "api", "an empty upload passes nginx")
+    assert (
+        front.send_raw(encode_request("/", {"transfer-encoding": "chunked"}, "POST") + b"1\r\na\r\n0\r\n\r\n").body
+        == b"a"
+    ), "a chunked upload passes nginx"
+    assert front.fetch_outcome("/", {}, "POST", b"") == "api", "an empty upload passes nginx"
     for connection, stays_open in {
         "Keep-Alive": True,
         "keep-alive, TE": False,
         "TE, close": False,
         "Upgrade, HTTP2-Settings": False,
     }.items():
-        reply = port.raw(f"GET / HTTP/1.0\r\nConnection: {connection}\r\n\r\n".encode())
-        t.equal(
-            (reply.outcome, reply.headers.get("connection") == "keep-alive"),
-            ("api", stays_open),
-            f"HTTP/1.0 with Connection: {connection} stays open",
+        reply = port.send_raw(f"GET / HTTP/1.0\r\nConnection: {connection}\r\n\r\n".encode())
+        assert (reply.outcome, reply.headers.get("connection") == "keep-alive") == ("api", stays_open), (
+            f"HTTP/1.0 with Connection: {connection} succeeds, and stays open only for a plain Keep-Alive"
         )
     with port.connect() as sock:
         sock.sendall(b"POST / HTTP/1.0\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\na")
-        t.equal(head_of(sock)[9:12], b"200", "envoy 2325: an HTTP/1.0 client gets no interim response")
+        assert read_head(sock)[9:12] == b"200", "envoy 2325: an HTTP/1.0 client gets no interim response"
     with port.connect() as sock:
-        sock.sendall(request_bytes("/", {"expect": "100-Continue", "content-length": 1}, "PUT"))
-        t.equal(
-            (head_of(sock)[9:12], exchange(sock, b"a").body),
-            (b"100", b"a"),
-            "envoy 2325: an HTTP/1.1 client waits for status 100",
+        sock.sendall(encode_request("/", {"expect": "100-Continue", "content-length": 1}, "PUT"))
+        assert (read_head(sock)[9:12], exchange(sock, b"a").body) == (b"100", b"a"), (
+            "envoy 2325: an HTTP/1.1 client waits for status 100"
         )
-    reply = port.raw(
-        request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"1;a=b\r\na\r\n0\r\nx-sum: 1\r\n\r\n"
+    reply = port.send_raw(
+        encode_request("/", {"transfer-encoding": "chunked"}, "POST") + b"1;a=b\r\na\r\n0\r\nx-sum: 1\r\n\r\n"
     )
-    t.equal((reply.status, reply.body), (200, b"a"), "a chunked upload with an extension and a trailer")
+    assert (reply.status, reply.body) == (200, b"a"), "a chunked upload with an extension and a trailer passes"
 
-    chunked, chunks, plain = (
-        "transfer-encoding: chunked\r\n",
-        "2\r\nok\r\n0\r\n\r\n",
-        "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok",
-    )
+    chunked = "transfer-encoding: chunked\r\n"
+    chunks = "2\r\nok\r\n0\r\n\r\n"
+    plain = "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok"
     for what, response, status, body in [
         (
             "envoy 10566: an offer of h2 with chunks",
@@ -112,37 +121,41 @@ def clients_reported_messages(t):
         ("a line break after the body", plain + "\r\n", 200, b"ok"),
         ("90 cookies", "HTTP/1.1 200 OK\r\n" + "set-cookie: a=b\r\n" * 90 + "content-length: 2\r\n\r\nok", 200, b"ok"),
     ]:
-        api.backend.answer = lambda request: request.sock.sendall(response.encode()) or "done"
-        for client, get in {"HTTP/1.1": port.get, "HTTP/2": port.get2, "nginx": front.get}.items():
+        api.backend.respond = lambda request: request.sock.sendall(response.encode()) or "done"
+        for client, get in {"HTTP/1.1": port.get, "HTTP/2": port.get_http2, "nginx": front.get}.items():
             reply = get()
-            t.equal((reply.status, reply.error, body and reply.body), (status, None, body), f"{what}, for {client}")
-    api.backend.answer = lambda request: (
+            assert (reply.status, reply.error, body and reply.body) == (status, None, body), (
+                f"{what}: the {client} client gets status {status}"
+            )
+    api.backend.respond = lambda request: (
         request.sock.sendall(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n" + b"content-type: a/b\r\n" * 2 + b"\r\n")
         or "done"
     )
-    t.equal(port.get().headers.all("content-type"), ["a/b"] * 2, "envoy 9019: two content types are not joined")
+    assert port.get().headers.get_all("content-type") == ["a/b"] * 2, "envoy 9019: two content types are not joined"
 
     # The application closes the connection in the middle of a chunked response, after the client has read the first chunk.
     for version in ("1.1", "1.0"):
         has_read = threading.Event()
-        api.backend.answer = lambda request: (
+        api.backend.respond = lambda request: (
             request.sock.sendall(f"HTTP/1.1 200 OK\r\n{chunked}\r\n4\r\nhalf\r\n".encode())
-            or has_read.wait(60)
+            or has_read.wait()
             and "close"
         )
         with port.connect() as sock, http.client.HTTPResponse(sock) as response:
             sock.sendall(f"GET / HTTP/{version}\r\nhost: a\r\n\r\n".encode())
-            response.begin(), response.read(4), has_read.set()
+            response.begin()
+            response.read(4)
+            has_read.set()
             try:
                 outcome = response.read()
             except (ConnectionResetError, http.client.IncompleteRead):
                 outcome = "an error"
-        t.equal(outcome, "an error", f"an HTTP/{version} client can tell that a response is incomplete")
-    api.backend.answer = lambda request: (
+        assert outcome == "an error", f"an HTTP/{version} client can tell that a response is incomplete"
+    api.backend.respond = lambda request: (
         request.sock.sendall(f"HTTP/1.1 200 OK\r\n{chunked}\r\n4\r\nhalf\r\n".encode()) or "close"
     )
     complete = [reply for reply in (front.get() for _ in range(10)) if reply.outcome is None]
-    t.equal(len(complete), 0, "nginx does not pass an incomplete response on as complete")
+    assert len(complete) == 0, "nginx does not pass an incomplete response on as complete"
 
 
 NODE_SERVER = """
@@ -161,43 +174,43 @@ def application(environ, start):
 """
 
 
-@scenario(needs=["nginx", "curl", "node", "gunicorn", "ab", "h2load"], seconds=300)
-def clients_real_programs(t):
-    "curl, ab, h2load and Python's client call nginx, Node and gunicorn through two sidecars."
-    agent, data = t.agent(), noise(3 << 20)
-    agent.protocol("http")
-    with open(t.path("data"), "wb") as file:
+@pytest.mark.timeout(480, func_only=True)
+def test_clients_real_programs(mesh):
+    """curl, ab, h2load and Python's client call nginx, Node and gunicorn through two sidecars."""
+    agent = mesh.start_agent()
+    data = make_noise(3 << 20)
+    agent.set_protocol("http")
+    with open(os.path.abspath("data"), "wb") as file:
         file.write(data)
-    t.write("small", "a" * 2000), t.write("site_wsgi.py", WSGI_APPLICATION)
+    write_file("small", "a" * 2000)
+    write_file("site_wsgi.py", WSGI_APPLICATION)
     start_nginx(
-        t,
-        f"server {{ listen 127.0.0.1:7001; root {t.folder}; keepalive_requests 50; location = / {{ return 200 nginx; }} }}",
+        mesh,
+        f"server {{ listen 127.0.0.1:7001; root {os.getcwd()}; keepalive_requests 50; location = / {{ return 200 nginx; }} }}",
     )
-    t.spawn("node", ["node", "-e", NODE_SERVER])
-    t.spawn("gunicorn", ["gunicorn", "-b", "127.0.0.1:7003", "site_wsgi:application"])
+    mesh.start_process("node", ["node", "-e", NODE_SERVER])
+    mesh.start_process("gunicorn", ["gunicorn", "-b", "127.0.0.1:7003", "site_wsgi:application"])
     servers = {"nginx": 7001, "node": 7002, "gunicorn": 7003}
     for name, number in servers.items():
-        agent.config("service-resolver", name, ConnectTimeout="60s", RequestTimeout="90s")
-        agent.service(
+        agent.write_config("service-resolver", name, ConnectTimeout="60s", RequestTimeout="90s")
+        agent.add_service(
             name,
             proxy={"LocalServicePort": number},
             config={"local_connect_timeout_ms": 60000, "local_request_timeout_ms": 90000},
         )
-    web = agent.service("web", list(servers))
-    nginx, node, gunicorn = map(web.to, servers)
+    web = agent.add_service("web", list(servers))
+    nginx, node, gunicorn = map(web.get_upstream, servers)
     for name in servers:
-        t.until(lambda: web.to(name).get().body, f"{name} is reached", name.encode())
+        mesh.wait_for_value(lambda: web.get_upstream(name).get().body, name.encode(), f"{name} is reached")
     for version in ("--http1.0", "--http1.1", "--http2-prior-knowledge"):
-        t.check(
-            curl(t, version, "-r", "5-2000000", url(nginx, "/data")) == (0, data[5:2000001]),
-            f"curl {version} downloads a range from nginx",
+        code, body = run_curl(version, "-r", "5-2000000", build_url(nginx, "/data"))
+        assert (code, compute_digest(body)) == (0, compute_digest(data[5:2000001])), (
+            f"curl {version} downloads a range from nginx"
         )
         for name in ("node", "gunicorn"):
-            code, body = curl(t, version, "--data-binary", "@data", url(web.to(name), "/echo"))
-            t.check(
-                (code, body) == (0, data),
-                f"envoy 13240: curl {version} gets its upload back from {name}",
-                (code, len(body)),
+            code, body = run_curl(version, "--data-binary", "@data", build_url(web.get_upstream(name), "/echo"))
+            assert (code, compute_digest(body)) == (0, compute_digest(data)), (
+                f"envoy 13240: curl {version} gets its upload back from {name}\nSeen: {len(body)} bytes"
             )
     for report, name, path, status in [
         ("envoy 2929", "nginx", "/data", b"413"),
@@ -205,14 +218,14 @@ def clients_real_programs(t):
         ("envoy 18213", "gunicorn", "/rejects", b"401"),
         ("istio 25734", "gunicorn", "/", b"200"),
     ]:
-        output = curl(t, "-F", "file=@data", "-w", "<%{http_code} %{exitcode}>", *[url(web.to(name), path)] * 20)[1]
-        t.equal(
-            collections.Counter(re.findall(rb"<(\d+ \d+)>", output)),
-            {status + b" 0": 20},
-            f"{report}: {name} responds to an upload that it has not read",
+        output = run_curl(
+            "-F", "file=@data", "-w", "<%{http_code} %{exitcode}>", *[build_url(web.get_upstream(name), path)] * 20
+        )[1]
+        assert collections.Counter(re.findall(rb"<(\d+ \d+)>", output)) == {status + b" 0": 20}, (
+            f"{report}: {name} responds to an upload that it has not read"
         )
 
-    def slow_upload(address):
+    def upload_slowly(address):
         """Python's client reads the response only after it has sent the whole body. A slower machine only makes the upload longer."""
         link = http.client.HTTPConnection(*address, timeout=60)
         try:
@@ -223,38 +236,31 @@ def clients_real_programs(t):
         except OSError as error:
             return error
 
-    direct = background(slow_upload, ("127.0.0.1", 7001))
-    t.equal(
-        (slow_upload(nginx.address), direct.result()),
-        (413, 413),
-        "envoy 2929: Python's client reads the rejection of a slow upload, with and without sidecars",
+    direct = run_in_background(partial(upload_slowly, ("127.0.0.1", 7001)))
+    assert (upload_slowly(nginx.address), direct.result()) == (413, 413), (
+        "envoy 2929: Python's client reads the rejection of a slow upload, with and without sidecars"
     )
 
     for name, flags in [("nginx", ["-k"]), ("gunicorn", ["-p", "small"])]:
-        output = run(t, "ab", "-n", "500", "-c", "20", *flags, url(web.to(name)))[1].decode()
-        t.check(
-            re.search(r"Complete requests: +500\nFailed requests: +0\n", output) and "Non-2xx" not in output,
-            f"ab calls {name} 500 times",
-            output[-900:-500],
+        output = run("ab", "-n", "500", "-c", "20", *flags, build_url(web.get_upstream(name)))[1].decode()
+        assert re.search(r"Complete requests: +500\nFailed requests: +0\n", output) and "Non-2xx" not in output, (
+            f"ab calls {name} 500 times\nSeen: {output[-900:-500]}"
         )
     for name, path, flags in [
         ("nginx", "/small", ["--h1", "-c", "64"]),
         ("node", "/echo", ["-c", "4", "-m", "16", "-d", "small"]),
     ]:
-        output = run(t, "h2load", "-n", "4000", *flags, url(web.to(name), path))[1].decode()
-        t.check(
-            "4000 succeeded" in output and "4000 2xx" in output,
-            f"h2load calls {name} 4,000 times, 64 at a time",
-            re.findall(r"(?:requests|status codes):.*", output),
+        output = run("h2load", "-n", "4000", *flags, build_url(web.get_upstream(name), path))[1].decode()
+        assert "4000 succeeded" in output and "4000 2xx" in output, (
+            f"h2load calls {name} 4,000 times, 64 at a time\nSeen: {re.findall(r'(?:requests|status codes):.*', output)}"
         )
 
 
-@scenario
-def clients_of_an_authorizer(t):
-    "An HTTP authorization service closes connections that it had kept, or denies a request with a large login page."
+def test_clients_of_an_authorizer(mesh):
+    """An HTTP authorization service closes connections that it had kept, or denies a request with a large login page."""
 
     def authorize(sock):
-        head = head_of(sock)
+        head = read_head(sock)
         status, body = (b"401", bytes(int(size[1]))) if (size := re.search(rb" /page/(\d+)", head)) else (b"200", b"")
         closes = b"" if b" /kept " in head else b"connection: close\r\n"
         sock.sendall(
@@ -263,20 +269,21 @@ def clients_of_an_authorizer(t):
         )
         sock.recv(1, socket.MSG_PEEK)
 
-    agent = t.agent()
+    agent = mesh.start_agent()
     Backend("authorizer", ("127.0.0.1", 9191), tcp=authorize)
     config = {"HttpService": {"Target": {"URI": "127.0.0.1:9191", "Timeout": "20s"}}}
-    agent.config(
+    agent.write_config(
         "service-defaults",
         "api",
         Protocol="http",
         EnvoyExtensions=[{"Name": "builtin/ext-authz", "Required": True, "Arguments": {"Config": config}}],
     )
-    web = agent.service("api").called_by("web")
-    t.reaches(web, 401, "/page/1"), t.reaches(web, "api")
+    web = agent.add_service("api").call_as("web")
+    mesh.wait_for_outcome(web, 401, "/page/1")
+    mesh.wait_for_outcome(web, "api")
     for host in ("my_service", "my_service:8080", "a.test.", "[::1]:80", "-a.test", "a" * 70 + ".test"):
-        t.equal(web.who(host=host), "api", f"the host {host}")
-    t.table(
+        assert web.fetch_outcome(host=host) == "api", f"a request for the host {host} is authorized"
+    assert_outcomes(
         web,
         [
             ("api", "/a?b={c}|%ff"),
@@ -287,31 +294,36 @@ def clients_of_an_authorizer(t):
             (401, "/page/200000"),
         ],
     )
-    t.equal(web.count(10, "/kept"), {"api": 10}, "a check is resent when the service closes a kept connection")
+    assert web.count(10, "/kept") == {"api": 10}, "a check is resent when the service closes a kept connection"
 
 
-@scenario(needs=["nginx", "curl", "redis-server", "redis-cli"])
-def clients_that_read_slowly(t):
-    "A client pauses before it reads the end of a response. A slower machine only makes the pause longer. Redis loads data over TCP."
-    agent, size = t.agent(), 1 << 20
-    agent.config("service-defaults", "api", Protocol="http")
-    api = agent.service("api")
-    t.spawn("redis", ["redis-server", "--bind", "127.0.0.1", "--port", "7004", "--save", ""])
-    agent.service("redis", proxy={"LocalServicePort": 7004})
-    store = agent.service("store")
-    web = agent.service("web", ["api", "redis", "store"])
-    port = web.to("api")
+def test_clients_that_read_slowly(mesh):
+    """A client pauses before it reads the end of a response.
+
+    A slower host only makes the pause longer. Redis loads data over TCP.
+    """
+    agent = mesh.start_agent()
+    size = 1 << 20
+    agent.write_config("service-defaults", "api", Protocol="http")
+    api = agent.add_service("api")
+    mesh.start_process("redis", ["redis-server", "--bind", "127.0.0.1", "--port", "7004", "--save", ""])
+    agent.add_service("redis", proxy={"LocalServicePort": 7004})
+    store = agent.add_service("store")
+    web = agent.add_service("web", ["api", "redis", "store"])
+    port = web.get_upstream("api")
     start_nginx(
-        t,
-        f"server {{ listen 127.0.0.1:7000 sndbuf=16k; location / {{ proxy_pass {url(port, '')}; proxy_buffering off; }} }}",
+        mesh,
+        f"server {{ listen 127.0.0.1:7000 sndbuf=16k; location / {{ proxy_pass {build_url(port, '')}; proxy_buffering off; }} }}",
     )
     front = Target(("127.0.0.1", 7000))
-    t.reaches(port, "api"), t.reaches(front, "api")
+    mesh.wait_for_outcome(port, "api")
+    mesh.wait_for_outcome(front, "api")
 
     def download(target, version, header):
         with target.connect(60) as sock:
             sock.sendall(f"GET / HTTP/{version}\r\nhost: a\r\nx-size: {size}\r\n{header}\r\n".encode())
-            head_of(sock), time.sleep(4)
+            read_head(sock)
+            time.sleep(4)
             return len(read(sock, size))
 
     jobs = {
@@ -320,55 +332,57 @@ def clients_that_read_slowly(t):
         "HTTP/1.0": (port, "1.0", ""),
         "nginx without buffering": (front, "1.1", ""),
     }
-    for what, job in {what: background(download, *arguments) for what, arguments in jobs.items()}.items():
-        t.equal(job.result(), size, f"the bytes that a client gets over {what}")
-    code, body = curl(t, "--http1.0", "--limit-rate", "200k", "-H", f"x-size: {size}", url(port))
-    t.equal((code, len(body)), (0, size), "curl downloads with HTTP/1.0 at 200 KiB/s")
-    api.backend.answer = lambda request: (
+    for what, job in {
+        what: run_in_background(partial(download, *arguments)) for what, arguments in jobs.items()
+    }.items():
+        assert job.result() == size, f"a client gets all bytes over {what}"
+    code, body = run_curl("--http1.0", "--limit-rate", "200k", "-H", f"x-size: {size}", build_url(port))
+    assert (code, len(body)) == (0, size), "curl downloads with HTTP/1.0 at 200 KiB/s"
+    api.backend.respond = lambda request: (
         request.sock.sendall(b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n" + bytes(size))
         or "close"
     )
-    t.equal(
-        download(port, "1.1", "connection: upgrade\r\nupgrade: websocket\r\n"),
-        size,
-        "the bytes that a WebSocket server sent before it closed",
+    assert download(port, "1.1", "connection: upgrade\r\nupgrade: websocket\r\n") == size, (
+        "the client gets all bytes that a WebSocket server sent before it closed"
     )
     with port.connect(60) as sock:
-        sock.sendall(request_bytes("/", {"connection": "upgrade", "upgrade": "websocket"}))
-        head_of(sock), time.sleep(4), sock.sendall(b"ping")
-        t.equal(len(read(sock, size)), size, "the same bytes, if the client sends a ping before it has read them")
+        sock.sendall(encode_request("/", {"connection": "upgrade", "upgrade": "websocket"}))
+        read_head(sock)
+        time.sleep(4)
+        sock.sendall(b"ping")
+        assert len(read(sock, size)) == size, (
+            "a WebSocket client that sends a ping before it reads still gets all bytes"
+        )
 
     received = []
 
-    def slow_websocket(request):
+    def read_websocket_slowly(request):
         request.sock.sendall(b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n")
         time.sleep(4)
         return received.append(len(read(request.sock))) or "close"
 
-    api.backend.answer = slow_websocket
+    api.backend.respond = read_websocket_slowly
     with port.connect(60) as sock:
-        sock.sendall(request_bytes("/", {"connection": "upgrade", "upgrade": "websocket"}))
-        head_of(sock), sock.sendall(bytes(size))
-    t.equal(
-        t.until(lambda: received, "the WebSocket has closed"),
-        [size],
-        "the bytes that a WebSocket client sent before it closed",
+        sock.sendall(encode_request("/", {"connection": "upgrade", "upgrade": "websocket"}))
+        read_head(sock)
+        sock.sendall(bytes(size))
+    assert mesh.wait_until(lambda: received, "the WebSocket has closed") == [size], (
+        "the server gets all bytes that a WebSocket client sent before it closed"
     )
 
     def crash(sock):
-        read(sock), sock.sendall(b"half")
+        read(sock)
+        sock.sendall(b"half")
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
 
     store.backend.tcp = crash
-    t.until(lambda: last_words(web.to("store"))[0], "the TCP server is reached", b"half")
-    t.equal(
-        last_words(web.to("store")),
-        (b"half", "reset"),
-        "a TCP client that has half-closed can tell that the server has reset the connection",
+    mesh.wait_for_value(lambda: read_last_words(web.get_upstream("store"))[0], b"half", "the TCP server is reached")
+    assert read_last_words(web.get_upstream("store")) == (b"half", "reset"), (
+        "a TCP client that has half-closed can tell that the server has reset the connection"
     )
 
-    redis = ["redis-cli", "-p", str(web.to("redis").address[1])]
-    t.until(lambda: run(t, *redis, "ping")[1], "Redis is reached", b"PONG\n")
-    output = t.sh(*redis, "--pipe", input="".join(f"RPUSH list {number:0100}\r\n" for number in range(100_000)))
-    t.check("errors: 0, replies: 100000" in output, "redis-cli sends 100,000 commands in a pipeline", output)
-    t.equal(len(t.sh(*redis, "lrange", "list", "0", "-1")), 101 * 100_000, "redis-cli reads all values back")
+    redis = ["redis-cli", "-p", str(web.get_upstream("redis").address[1])]
+    mesh.wait_for_value(lambda: run(*redis, "ping")[1], b"PONG\n", "Redis is reached")
+    output = run_command(*redis, "--pipe", input="".join(f"RPUSH list {number:0100}\r\n" for number in range(100_000)))
+    assert "errors: 0, replies: 100000" in output, f"redis-cli sends 100,000 commands in a pipeline\nSeen: {output}"
+    assert len(run_command(*redis, "lrange", "list", "0", "-1")) == 101 * 100_000, "redis-cli reads all values back"

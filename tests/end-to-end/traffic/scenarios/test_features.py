@@ -1,49 +1,60 @@
 """Further rules of HTTP, and what came to Consul after 1.16."""
 
-from traffic import *
+import collections
+import threading
+import time
+
+import pytest
+
+from harness.http2 import encode_message
+from traffic.agents import allow, deny
+from traffic.assertions import assert_outcomes, assert_status_after
+from traffic.wire import GRPC, closes_within, encode_request, exchange, make_noise, read
 
 
-@scenario
-def http_odd_requests(t):
-    "What the README's table says of requests that are unusual or malformed."
-    agent = t.agent()
-    agent.protocol("http")
-    api = agent.native("api")
-    port = agent.service("web", ["api"]).to("api")
-    t.reaches(port, "api")
-    upgrade = lambda protocol: request_bytes("/", {"connection": "upgrade", "upgrade": protocol})
+def test_http_odd_requests(mesh):
+    """Unusual and malformed requests get the responses in the README's table."""
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    api = agent.add_native("api")
+    port = agent.add_service("web", ["api"]).get_upstream("api")
+    mesh.wait_for_outcome(port, "api")
+
+    def encode_upgrade(protocol):
+        return encode_request("/", {"connection": "upgrade", "upgrade": protocol})
+
     for what, data, outcome in [
         ("HTTP/1.0", b"GET / HTTP/1.0\r\nhost: a\r\n\r\n", "api"),
         ("no host", b"GET / HTTP/1.1\r\n\r\n", 400),
-        ("a fragment", request_bytes("/a#b"), 400),
-        ("a method in lower case", request_bytes(method="get"), 400),
+        ("a fragment", encode_request("/a#b"), 400),
+        ("a method in lower case", encode_request(method="get"), 400),
         ("CONNECT", b"CONNECT a:1 HTTP/1.1\r\nhost: a:1\r\n\r\n", 404),
         ("an unknown coding", b"POST / HTTP/1.1\r\nhost: a\r\ntransfer-encoding: gzip, chunked\r\n\r\n0\r\n\r\n", 501),
-        ("a folded field", b"GET / HTTP/1.1\r\nhost: a\r\nx-a: 1\r\n 2\r\n\r\n", 400),
-        ("two hosts", request_bytes("/", {"host": "b"}), 400),
-        ("an upgrade to h2c", upgrade("h2c"), "api"),
-        ("another upgrade", upgrade("irc"), 403),
-        ("a long path", request_bytes("/" + "a" * 20000), "api"),
-        ("50,000 bytes", request_bytes("/", {"x-a": "a" * 50000}), "api"),
-        ("70,000 bytes", request_bytes("/", {"x-a": "a" * 70000}), 431),
-        ("80 fields", request_bytes("/", {f"x-{n}": n for n in range(80)}), "api"),
-        ("120 fields", request_bytes("/", {f"x-{n}": n for n in range(120)}), 431),
+        ("a folded header", b"GET / HTTP/1.1\r\nhost: a\r\nx-a: 1\r\n 2\r\n\r\n", 400),
+        ("two hosts", encode_request("/", {"host": "b"}), 400),
+        ("an upgrade to h2c", encode_upgrade("h2c"), "api"),
+        ("another upgrade", encode_upgrade("irc"), 403),
+        ("a long path", encode_request("/" + "a" * 20000), "api"),
+        ("50,000 bytes", encode_request("/", {"x-a": "a" * 50000}), "api"),
+        ("70,000 bytes", encode_request("/", {"x-a": "a" * 70000}), 431),
+        ("80 headers", encode_request("/", {f"x-{n}": n for n in range(80)}), "api"),
+        ("120 headers", encode_request("/", {f"x-{n}": n for n in range(120)}), 431),
     ]:
-        t.equal(port.raw(data).outcome, outcome, what)
+        assert port.send_raw(data).outcome == outcome, f"a request with {what} has the outcome {outcome}"
 
-    def arrives(data):
-        t.equal(port.raw(data).outcome, "api", repr(data[:40]))
+    def deliver(data):
+        assert port.send_raw(data).outcome == "api", f"the request {data[:40]} reaches the application"
         return api.backend.requests[-1]
 
-    seen = arrives(b"GET http://shop.test/a?b HTTP/1.1\r\nhost: other\r\n\r\n")
-    t.equal((seen.headers.get("host"), seen.path), ("shop.test", "/a?b"), "an absolute target")
-    t.equal(
-        arrives(request_bytes("/x%2f..%2fa/../%3B%zz//")).path,
-        "/x%2f..%2fa/../%3B%zz//",
-        "a path at an outbound listener",
+    seen = deliver(b"GET http://shop.test/a?b HTTP/1.1\r\nhost: other\r\n\r\n")
+    assert (seen.headers.get("host"), seen.path) == ("shop.test", "/a?b"), (
+        "an absolute target becomes the host and the path"
     )
-    seen = arrives(
-        request_bytes(
+    assert deliver(encode_request("/x%2f..%2fa/../%3B%zz//")).path == "/x%2f..%2fa/../%3B%zz//", (
+        "an outbound listener does not change the path"
+    )
+    seen = deliver(
+        encode_request(
             "/",
             {
                 "x-name": "Zo\xc3\xab",
@@ -54,43 +65,48 @@ def http_odd_requests(t):
             },
         )
     )
-    t.equal(
-        [seen.headers.get(n) for n in ("x-name", "x-hop", "host", "content-type", "x-forwarded-client-cert")],
-        ["Zo\xc3\xab", None, "service.test", "a/b", None],
-        "fields",
-    )
+    assert [seen.headers.get(n) for n in ("x-name", "x-hop", "host", "content-type", "x-forwarded-client-cert")] == [
+        "Zo\xc3\xab",
+        None,
+        "service.test",
+        "a/b",
+        None,
+    ], "the proxy removes only the hop-by-hop header and the forged certificate"
     with port.connect() as sock:
-        sock.sendall(request_bytes("/", {"expect": "100-continue", "content-length": 3}, "POST"))
-        t.equal(read(sock, 25), b"HTTP/1.1 100 Continue\r\n\r\n", "the answer to expect")
-        t.equal(exchange(sock, b"abc").body, b"abc", "and then the body")
+        sock.sendall(encode_request("/", {"expect": "100-continue", "content-length": 3}, "POST"))
+        assert read(sock, 25) == b"HTTP/1.1 100 Continue\r\n\r\n", "the client gets status 100 before it sends the body"
+        assert exchange(sock, b"abc").body == b"abc", "the body passes after status 100"
         sock.sendall(
-            request_bytes("/", {"x-delay": 0.3}, "POST", b"first")
-            + request_bytes("/", {"connection": "close"}, "POST", b"second")
+            encode_request("/", {"x-delay": 0.3}, "POST", b"first")
+            + encode_request("/", {"connection": "close"}, "POST", b"second")
         )
         both = read(sock)
-        t.check(0 < both.find(b"first") < both.find(b"second"), "pipelined requests are answered in order", both)
+        assert 0 < both.find(b"first") < both.find(b"second"), "pipelined requests get their responses in order"
     head = b"HTTP/1.1 200 OK\r\nset-cookie: a=1\r\nset-cookie: b=2\r\nstrict-transport-security: max-age=1\r\nconnection: x-hop\r\nx-hop: 1\r\nx-name: Zo\xc3\xab\r\n\r\n"
-    api.backend.answer = lambda request: request.sock.sendall(head + b"until the end") or "close"
+    api.backend.respond = lambda request: request.sock.sendall(head + b"until the end") or "close"
     reply = port.get()
-    t.equal(
-        [reply.body, *(reply.headers.all(n) for n in ("set-cookie", "strict-transport-security", "x-hop", "x-name"))],
-        [b"until the end", ["a=1", "b=2"], ["max-age=1"], [], ["Zo\xc3\xab"]],
-        "an answer that ends with its connection",
+    assert [
+        reply.body,
+        *(reply.headers.get_all(n) for n in ("set-cookie", "strict-transport-security", "x-hop", "x-name")),
+    ] == [b"until the end", ["a=1", "b=2"], ["max-age=1"], [], ["Zo\xc3\xab"]], (
+        "a response without a length keeps its body and its end-to-end headers"
     )
     left = threading.Event()
-    api.backend.answer = lambda request: ended(request.sock, 60) and left.set() or "close"
+    api.backend.respond = lambda request: closes_within(request.sock, 60) and left.set() or "close"
     with port.connect() as sock:
-        sock.sendall(request_bytes("/leaves"))
-        t.until(lambda: api.backend.seen("/leaves"), "a request is in progress")
-    t.check(left.wait(10), "when the client leaves, so does the proxy")
+        sock.sendall(encode_request("/leaves"))
+        mesh.wait_until(lambda: api.backend.find_requests("/leaves"), "a request is in progress")
+    assert left.wait(10), "the proxy closes the upstream connection when the client leaves"
 
 
-@scenario
-def normalization_settings(t):
-    "Doubled and escaped slashes and underscores, as the entry mesh says. The application gets the path that the intentions have seen, and no forged caller."
-    agent = t.agent()
-    agent.protocol("http")
-    agent.intentions(
+def test_normalization_settings(mesh):
+    """The config entry mesh decides about doubled slashes, escaped slashes and underscores.
+
+    The application gets the path that the intentions have seen, and no forged identity.
+    """
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    agent.set_intentions(
         "api",
         {
             "web": [
@@ -101,41 +117,42 @@ def normalization_settings(t):
             ]
         },
     )
-    rules = lambda **fields: agent.config("mesh", HTTP={"Incoming": {"RequestNormalization": fields}})
-    rules(
+
+    def set_rules(**fields):
+        return agent.write_config("mesh", HTTP={"Incoming": {"RequestNormalization": fields}})
+
+    set_rules(
         MergeSlashes=True,
         PathWithEscapedSlashesAction="UNESCAPE_AND_FORWARD",
         HeadersWithUnderscoresAction="DROP_HEADER",
     )
-    api = agent.service("api")
-    web, key = (
-        api.called_by("web"),
-        {"x-key": "1", "x_low": "1", "x-forwarded-client-cert": 'URI=spiffe://forged;Subject="'},
-    )
-    t.reaches(web, "api", "/open")
-    t.table(
+    api = agent.add_service("api")
+    web = api.call_as("web")
+    key = {"x-key": "1", "x_low": "1", "x-forwarded-client-cert": 'URI=spiffe://forged;Subject="'}
+    mesh.wait_for_outcome(web, "api", "/open")
+    assert_outcomes(
         web,
         [(403, path, key) for path in ("//admin", "/x%2f..%2fadmin", "/x\\..\\admin", "/%2e/%61dmin")]
         + [(400, "/%%361dmin", key), (403, "/", {**key, "connection": "x-key"})],
     )
     web.get("/a//b/./c/../%7Ed%3B?e=/../", key)
     seen = api.backend.requests[-1]
-    t.equal(
-        (seen.path, seen.headers.get("x_low"), "forged" in seen.headers.get("x-forwarded-client-cert")),
-        ("/a/b/~d%3B?e=/../", None, False),
-        "at the application",
-    )
-    rules(PathWithEscapedSlashesAction="REJECT_REQUEST", HeadersWithUnderscoresAction="REJECT_REQUEST")
-    t.reaches(web, 400, "/open%2Fa")
-    t.table(web, [(400, "/open", key), ("api", "/open")])
+    assert (seen.path, seen.headers.get("x_low"), "forged" in seen.headers.get("x-forwarded-client-cert")) == (
+        "/a/b/~d%3B?e=/../",
+        None,
+        False,
+    ), "the application gets the normalized path, and neither x_low nor the forged identity"
+    set_rules(PathWithEscapedSlashesAction="REJECT_REQUEST", HeadersWithUnderscoresAction="REJECT_REQUEST")
+    mesh.wait_for_outcome(web, 400, "/open%2Fa")
+    assert_outcomes(web, [(400, "/open", key), ("api", "/open")])
 
 
-@scenario
-def rate_limits_and_faults(t):
-    "A rate limit of the service and one of a route; an injected status and an injected delay."
-    agent = t.agent()
-    agent.protocol("http")
-    agent.config(
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_rate_limits_and_faults(mesh):
+    """A route has its own rate limit. Fault injection adds a status and a delay."""
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    agent.write_config(
         "service-defaults",
         "api",
         Protocol="http",
@@ -146,19 +163,17 @@ def rate_limits_and_faults(t):
             }
         },
     )
-    web = agent.service("api").called_by("web")
-    t.reaches(web, "api")
+    web = agent.add_service("api").call_as("web")
+    mesh.wait_for_outcome(web, "api")
     start = time.monotonic()
     with web.connect() as sock:
-        counts = collections.Counter(exchange(sock, request_bytes("/scarce")).outcome for _ in range(60))
-    t.check(
-        3 <= counts["api"] <= 4 + time.monotonic() - start and counts["api"] + counts[429] == 60,
-        "the route passes its burst and its rate",
-        counts,
+        counts = collections.Counter(exchange(sock, encode_request("/scarce")).outcome for _ in range(60))
+    assert 3 <= counts["api"] <= 4 + time.monotonic() - start and counts["api"] + counts[429] == 60, (
+        "the route passes its burst and its rate"
     )
-    t.equal(web.count(10), {"api": 10}, "other paths")
+    assert web.count(10) == {"api": 10}, "the route's limit does not apply to other paths"
     faults = {"Abort": {"HTTPStatus": 418, "Percentage": 100}, "Delay": {"Duration": "300ms", "Percentage": 100}}
-    agent.config(
+    agent.write_config(
         "service-defaults",
         "api",
         Protocol="http",
@@ -170,17 +185,17 @@ def rate_limits_and_faults(t):
             }
         ],
     )
-    t.reaches(web, 418)
-    t.timed(web.get(), 418, 0.3, "the delay")
+    mesh.wait_for_outcome(web, 418)
+    assert_status_after(web.get(), 418, 0.3, "the injected status follows the injected delay")
 
 
-@scenario
-def cookie_and_header_changes(t):
-    "A cookie that the proxy sets keeps the instance. Routes and splits change fields, also by Envoy's operators."
-    agent = t.agent()
-    agent.protocol("http")
-    instances = {i: agent.native("api", id=i) for i in "abc"}
-    agent.config(
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_cookie_and_header_changes(mesh):
+    """A cookie that the proxy sets keeps the instance. Routes and splits change headers, also by Envoy's operators."""
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    instances = {i: agent.add_native("api", id=i) for i in "abc"}
+    agent.write_config(
         "service-resolver",
         "api",
         LoadBalancer={
@@ -190,7 +205,7 @@ def cookie_and_header_changes(t):
             ],
         },
     )
-    agent.routes(
+    agent.set_routes(
         "api",
         (
             {"PathPrefix": "/"},
@@ -204,87 +219,94 @@ def cookie_and_header_changes(t):
             },
         ),
     )
-    port = agent.service("web", ["api"]).to("api")
-    t.reaches(port, set("abc"))
+    port = agent.add_service("web", ["api"]).get_upstream("api")
+    mesh.wait_for_outcome(port, set("abc"))
     first = port.get("/", {"x-list": "1", "x-gone": "1", "x-from": "mine"})
-    seen, (cookie, attributes) = (
-        instances[first.who].backend.requests[-1].headers,
-        first.headers.get("set-cookie").split("; ", 1),
+    seen = instances[first.who].backend.requests[-1].headers
+    (cookie, attributes) = first.headers.get("set-cookie").split("; ", 1)
+    assert [seen.get(n) for n in ("x-list", "x-gone", "x-from")] + [first.headers.get("x-backend-note")] == [
+        "1,2",
+        None,
+        "127.0.0.1",
+        "changed",
+    ], "the route adds, removes and sets headers"
+    assert (len(cookie), attributes) == (len('cart=""') + 16, "Max-Age=90; Path=/cart; HttpOnly"), (
+        "the cookie has 16 digits and the configured attributes"
     )
-    t.equal(
-        [seen.get(n) for n in ("x-list", "x-gone", "x-from")] + [first.headers.get("x-backend-note")],
-        ["1,2", None, "127.0.0.1", "changed"],
-        "fields",
+    assert port.count(12, "/", {"cookie": f"a=1; {cookie}"}) == {first.who: 12}, (
+        "requests with the cookie reach the same instance"
     )
-    t.equal((len(cookie), attributes), (len('cart=""') + 16, "Max-Age=90; Path=/cart; HttpOnly"), "the cookie")
-    t.equal(port.count(12, "/", {"cookie": f"a=1; {cookie}"}), {first.who: 12}, "requests with it")
 
 
-@scenario(needs=["h2"])
-def grpc_streams_and_retries(t):
-    "Both directions of a stream move while it is open, and a cancel arrives. A status is retried. A client of HTTP/1.1 gets the status as a field."
-    agent = t.agent()
-    agent.protocol("grpc")
-    agent.routes("api", ({"PathPrefix": "/"}, {"NumRetries": 2, "RetryOn": ["unavailable"]}))
-    api = agent.service("api")
-    port = agent.service("web", ["api"]).to("api")
-    t.until(lambda: port.call("/post.Office/Send").grpc, "a call ends with status 0", "0")
-    client = port.http2()
+def test_grpc_streams_and_retries(mesh):
+    """Both directions of a stream move while it is open, and a cancel arrives.
+
+    A status is retried. A client of HTTP/1.1 gets the status as a header.
+    """
+    agent = mesh.start_agent()
+    agent.set_protocol("grpc")
+    agent.set_routes("api", ({"PathPrefix": "/"}, {"NumRetries": 2, "RetryOn": ["unavailable"]}))
+    api = agent.add_service("api")
+    port = agent.add_service("web", ["api"]).get_upstream("api")
+    mesh.wait_for_value(lambda: port.call("/post.Office/Send").grpc, "0", "a call ends with status 0")
+    client = port.connect_http2()
     reply = client.start("/post.Office/Talk", GRPC, "POST", end=False)
-    t.equal(client.finish(reply, lambda: reply.status).status, 200, "the head, before any message")
+    assert client.finish(reply, lambda: reply.status).status == 200, "the response headers arrive before any message"
     for n in range(1, 4):
-        client.send(reply.stream, frame(b"ping"))
-        t.equal(
-            client.finish(reply, lambda: len(reply.body) >= 9 * n).body, frame(b"ping") * n, f"message {n} comes back"
+        client.send(reply.stream, encode_message(b"ping"))
+        assert client.finish(reply, lambda: len(reply.body) >= 9 * n).body == encode_message(b"ping") * n, (
+            f"message {n} comes back"
         )
     client.h2.reset_stream(reply.stream, 8)
     client.flush()
-    t.until(lambda: api.backend.seen("/post.Office/Talk")[0].reset, "the application sees the cancel")
-    t.equal(
-        (port.call("/post.Office/Fail", headers={"x-code": "14"}).grpc, len(api.backend.seen("/post.Office/Fail"))),
-        ("14", 3),
-        "status and tries",
-    )
-    old = port.get("/post.Office/Send", {"content-type": "application/grpc"}, "POST", frame(b"letter"))
-    t.equal(
-        (old.status, old.headers.get("grpc-status"), old.body), (200, "0", frame(b"letter")), "a client of HTTP/1.1"
+    mesh.wait_until(lambda: api.backend.find_requests("/post.Office/Talk")[0].reset, "the application sees the cancel")
+    assert (
+        port.call("/post.Office/Fail", headers={"x-code": "14"}).grpc,
+        len(api.backend.find_requests("/post.Office/Fail")),
+    ) == ("14", 3), "the client gets status 14 after three attempts"
+    old = port.get("/post.Office/Send", {"content-type": "application/grpc"}, "POST", encode_message(b"letter"))
+    assert (old.status, old.headers.get("grpc-status"), old.body) == (200, "0", encode_message(b"letter")), (
+        "an HTTP/1.1 client gets the gRPC status as a header"
     )
 
 
-@scenario
-def retry_with_large_bodies(t):
-    "A body up to 1 MiB is sent again, and a longer one passes once."
-    agent = t.agent()
-    agent.protocol("http")
-    api = agent.native("api")
-    agent.routes("api", ({"PathPrefix": "/"}, {"NumRetries": 1, "RetryOn": ["5xx"]}))
-    port = agent.service("web", ["api"]).to("api")
-    t.reaches(port, "api")
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_retry_with_large_bodies(mesh):
+    """A body up to 1 MiB is sent again, and a longer one passes once."""
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    api = agent.add_native("api")
+    agent.set_routes("api", ({"PathPrefix": "/"}, {"NumRetries": 1, "RetryOn": ["5xx"]}))
+    port = agent.add_service("web", ["api"]).get_upstream("api")
+    mesh.wait_for_outcome(port, "api")
     for size, tries in [(1 << 20, 2), ((1 << 20) + 1, 1), (5 << 20, 1)]:
-        reply = port.get(f"/{size}", {"x-status": 500}, "POST", noise(size))
-        t.equal(
-            (reply.status, [r.body == noise(size) for r in api.backend.seen(f"/{size}")]),
-            (500, [True] * tries),
-            f"{size} bytes",
-        )
-    api.backend.answer = lambda request: "close" if len(api.backend.seen(request.path)) == 1 else 200
-    t.equal(port.get("/reset", {}, "POST", b"again").body, b"again", "after a connection that was closed")
+        reply = port.get(f"/{size}", {"x-status": 500}, "POST", make_noise(size))
+        assert (reply.status, [r.body == make_noise(size) for r in api.backend.find_requests(f"/{size}")]) == (
+            500,
+            [True] * tries,
+        ), f"a body of {size} bytes is sent {tries} times"
+    api.backend.respond = lambda request: "close" if len(api.backend.find_requests(request.path)) == 1 else 200
+    assert port.get("/reset", {}, "POST", b"again").body == b"again", (
+        "the body is resent after the upstream has closed the connection"
+    )
 
 
-@scenario
-def timeout_with_a_body(t):
-    "RequestTimeout does not run during an upload. It does while a request with a body waits for a connection."
-    agent = t.agent()
-    agent.protocol("http")
-    agent.config(
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_timeout_with_a_body(mesh):
+    """RequestTimeout does not run during an upload, but runs while a request with a body waits for a connection."""
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    agent.write_config(
         "service-defaults", "web", Protocol="http", UpstreamConfig={"Defaults": {"Limits": {"MaxConnections": 1}}}
     )
-    agent.routes("api", ({"PathPrefix": "/brief"}, {"RequestTimeout": "1s"}))
-    api = agent.native("api")
-    port = agent.service("web", ["api"]).to("api")
-    t.reaches(port, "api")
+    agent.set_routes("api", ({"PathPrefix": "/brief"}, {"RequestTimeout": "1s"}))
+    api = agent.add_native("api")
+    port = agent.add_service("web", ["api"]).get_upstream("api")
+    mesh.wait_for_outcome(port, "api")
     with port.connect() as sock:
-        sock.sendall(request_bytes("/brief/upload", {"content-length": 2}, "POST") + b"a")
-        t.until(lambda: api.backend.seen("/brief/upload"), "an upload has the only connection")
-        t.timed(port.get("/brief", {}, "POST", b"waits"), 504, 1, "a second request")
-        t.equal(exchange(sock, b"b").body, b"ab", "the upload, after more than a second")
+        sock.sendall(encode_request("/brief/upload", {"content-length": 2}, "POST") + b"a")
+        mesh.wait_until(lambda: api.backend.find_requests("/brief/upload"), "an upload has the only connection")
+        assert_status_after(
+            port.get("/brief", {}, "POST", b"waits"), 504, 1, "a request that waits for the connection times out"
+        )
+        assert exchange(sock, b"b").body == b"ab", "the upload succeeds after more than a second"

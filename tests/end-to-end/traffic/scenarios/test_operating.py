@@ -1,312 +1,364 @@
-"""What only the built-in proxy has: upgrades, its pages and its log, refusals, several sidecars, and the HTTP API as its source."""
+"""What only the built-in proxy has: upgrades, its pages and its log, rejections, several sidecars, and the HTTP API as its source."""
 
-from traffic import *
+import json
+import os
+import signal
+import threading
+import time
+from functools import partial
+from pathlib import Path
+
+import pytest
+
+from harness.files import write_file
+from harness.waiting import run_in_background
+from traffic.agents import deny
+from traffic.commands import run_command
+from traffic.wire import Backend, Flow, Target, build_tls_context, closes_within, echo, echoes, encode_request, exchange
 
 
-def listeners(t, address):
-    return t.sh("ss", "-Hltn", f"src {address[0]}:{address[1]}").count("\n")
+def count_listeners(address):
+    return run_command("ss", "-Hltn", f"src {address[0]}:{address[1]}").count("\n")
 
 
-def stopped(t, process):
-    del t.processes[process]
-    return process.wait(t.options.wait)
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_upgrade_refuses_nothing(mesh):
+    """A new process takes the ports over, whether it starts before the signal or after it.
 
+    No request fails, and an open connection keeps working.
+    """
+    agent = mesh.start_agent()
+    agent.write_config("service-defaults", "api", Protocol="http")
+    api = agent.add_service("api")
+    agent.add_native("store", tcp=echo)
+    web = agent.add_service("web", ["api", "store"])
+    mesh.wait_for_outcome(web.get_upstream("api"), "api")
+    sock = mesh.wait_until(web.get_upstream("store").try_echo, "a connection echoes")
+    flow = Flow(web.get_upstream("api"))
 
-@scenario
-def upgrade_refuses_nothing(t):
-    "A new process takes the ports over, whether it starts before the signal or after it. No request fails, and an open connection goes on."
-    agent = t.agent()
-    agent.config("service-defaults", "api", Protocol="http")
-    api = agent.service("api")
-    agent.native("store", tcp=echo)
-    web = agent.service("web", ["api", "store"])
-    t.reaches(web.to("api"), "api")
-    sock, flow = t.until(web.to("store").echoing, "an echo comes"), Flow(web.to("api"))
-
-    def flows():
+    def wait_for_requests():
         goal = flow.total + 30
-        t.until(lambda: flow.total > goal, "30 more requests are made")
+        mesh.wait_until(lambda: flow.total > goal, "30 more requests are made")
 
     old = api.process
     api.start()
-    t.until(lambda: listeners(t, api.public), "both of api's proxies listen", 2)
-    old.terminate()
-    t.equal(stopped(t, old), 0, "the exit code of api's first proxy")
-    flows()
+    mesh.wait_for_value(lambda: count_listeners(api.public), 2, "both of api's proxies listen")
+    old.popen.terminate()
+    assert mesh.wait_for_exit(old) == 0, "api's first proxy exits with 0"
+    wait_for_requests()
     old = web.process
-    old.terminate()
-    flows()
+    old.popen.terminate()
+    wait_for_requests()
     web.start()
-    t.until(
+    mesh.wait_for_value(
         lambda: (
-            t.text("web-sidecar-dc1.log").count("Another process listens") >= 2 and listeners(t, web.to("api").address)
+            web.process.read_log().count("Another process listens") >= 2
+            and count_listeners(web.get_upstream("api").address)
         ),
-        "web's first proxy has left the port",
         1,
+        "web's first proxy has left the port",
     )
-    flows()
-    t.check(echoes(sock), "the connection from before goes on")
+    wait_for_requests()
+    assert echoes(sock), "the earlier connection still works"
     sock.close()
-    t.equal(stopped(t, old), 0, "the exit code of web's first proxy")
-    flows()
-    t.equal(set(flow.stop()), {"api"}, "outcomes")
+    assert mesh.wait_for_exit(old) == 0, "web's first proxy exits with 0"
+    wait_for_requests()
+    assert set(flow.stop()) == {"api"}, "no request fails"
 
 
-@scenario
-def drain_has_an_end(t):
-    "A request in progress is answered. A connection that outlasts -drain-time is closed."
-    agent = t.agent()
-    agent.config("service-defaults", "api", Protocol="http")
-    api = agent.native("api")
-    agent.native("store", tcp=echo)
-    web = agent.service("web", ["api", "store"], start=False)
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_drain_has_an_end(mesh):
+    """A request in progress gets a response. A connection that outlasts -drain-time is closed."""
+    agent = mesh.start_agent()
+    agent.write_config("service-defaults", "api", Protocol="http")
+    api = agent.add_native("api")
+    agent.add_native("store", tcp=echo)
+    web = agent.add_service("web", ["api", "store"], start=False)
     web.start(["-sidecar-for", "web", "-drain-time", "6s"])
-    t.reaches(web.to("api"), "api")
-    sock, job = (
-        t.until(web.to("store").echoing, "an echo comes"),
-        background(web.to("api").get, "/slow", {"x-delay": 3}),
-    )
-    t.until(lambda: api.backend.seen("/slow"), "a request is in progress")
-    web.process.terminate()
-    t.equal(
-        (job.result().outcome, stopped(t, web.process), ended(sock, 1)),
-        ("api", 0, True),
-        "the answer, the exit code, and the end of the connection",
+    mesh.wait_for_outcome(web.get_upstream("api"), "api")
+    sock = mesh.wait_until(web.get_upstream("store").try_echo, "a connection echoes")
+    job = run_in_background(partial(web.get_upstream("api").get, "/slow", {"x-delay": 3}))
+    mesh.wait_until(lambda: api.backend.find_requests("/slow"), "a request is in progress")
+    web.process.popen.terminate()
+    assert (job.result().outcome, mesh.wait_for_exit(web.process), closes_within(sock, 1)) == ("api", 0, True), (
+        "the request succeeds, the proxy exits with 0, and the open connection is closed"
     )
 
 
-@scenario
-def drain_serves_new_callers(t):
-    "SIGHUP does nothing. Late in a drain, a new connection has time for its request. The admin pages go to the process that takes over."
-    agent = t.agent()
-    agent.config("service-defaults", "api", Protocol="http")
-    agent.native("api")
-    agent.native("store", tcp=echo)
-    web = agent.service("web", ["api", "store"], start=False)
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_drain_serves_new_callers(mesh):
+    """SIGHUP does nothing.
+
+    Late in a drain, a new connection has time for its request. The admin pages go to the process that takes over.
+    """
+    agent = mesh.start_agent()
+    agent.write_config("service-defaults", "api", Protocol="http")
+    agent.add_native("api")
+    agent.add_native("store", tcp=echo)
+    web = agent.add_service("web", ["api", "store"], start=False)
     web.start(["-sidecar-for", "web", "-drain-time", "5m", "-metrics-bind", "127.0.0.1:7000"])
-    old, port, pages = web.process, web.to("api"), Target(("127.0.0.1", 7000))
-    t.reaches(port, "api")
-    old.send_signal(signal.SIGHUP)
-    sock, idle = t.until(web.to("store").echoing, "an echo comes after SIGHUP"), port.connect()
-    t.equal(exchange(idle, request_bytes()).outcome, "api", "a connection that is then idle")
-    old.terminate()
-    t.check(ended(idle, t.options.wait), "the drain closes it")
+    old, port, pages = web.process, web.get_upstream("api"), Target(("127.0.0.1", 7000))
+    mesh.wait_for_outcome(port, "api")
+    old.popen.send_signal(signal.SIGHUP)
+    sock = mesh.wait_until(web.get_upstream("store").try_echo, "a connection echoes after SIGHUP")
+    idle = port.connect()
+    assert exchange(idle, encode_request()).outcome == "api", "a request succeeds before the drain"
+    old.popen.terminate()
+    assert closes_within(idle, mesh.wait_seconds), "the drain closes the idle connection"
     with port.connect() as late:
         time.sleep(0.2)
-        t.equal(exchange(late, request_bytes()).outcome, "api", "a request that follows its connection after a pause")
-    t.equal(pages.get("/ready").status, 503, "readiness in the drain")
-    web.start(old.args[3:9])
-    t.until(lambda: pages.count(20, "/ready"), "only the new process answers", {None: 20})
-    t.check(echoes(sock), "the old one still runs")
+        assert exchange(late, encode_request()).outcome == "api", (
+            "a request succeeds shortly after its connection has opened"
+        )
+    assert pages.get("/ready").status == 503, "a draining proxy is not ready"
+    web.start(old.command[3:9])
+    mesh.wait_for_value(lambda: pages.count(20, "/ready"), {None: 20}, "only the new process serves /ready")
+    assert echoes(sock), "the old process still serves its connection"
 
 
-@scenario
-def output_that_is_full(t):
-    "With a full pipe as its output, the proxy answers, follows its configuration, and ends at a signal."
-    agent = t.agent()
-    agent.protocol("http", AccessLogs={"Enabled": True})
-    api = agent.service("api", start=False)
-    os.mkfifo(t.path("api-sidecar-dc1.log"))
-    os.open(t.path("api-sidecar-dc1.log"), os.O_RDONLY | os.O_NONBLOCK)
-    api.start()
-    web = api.called_by("web")
-    t.reaches(web, "api")
-    t.equal(web.count(40, "/" + "a" * 5000), {"api": 40}, "requests whose lines fill the pipe")
-    t.equal(web.who("/", {"content-length": "x"}), 400, "a request whose refusal is logged")
-    agent.intentions("api", {"web": "deny"})
-    t.reaches(web, 403)
-    api.process.terminate()
-    t.equal(stopped(t, api.process), 0, "the exit code")
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_output_that_is_full(mesh):
+    """With a full pipe as its output, the proxy responds, follows its configuration, and exits on a signal."""
+    agent = mesh.start_agent()
+    agent.set_protocol("http", AccessLogs={"Enabled": True})
+    api = agent.add_service("api", start=False)
+    os.mkfifo("output.pipe")
+    os.open("output.pipe", os.O_RDONLY | os.O_NONBLOCK)
+    api.start(log="output.pipe")
+    web = api.call_as("web")
+    mesh.wait_for_outcome(web, "api")
+    assert web.count(40, "/" + "a" * 5000) == {"api": 40}, "requests succeed while their log lines fill the pipe"
+    assert web.fetch_outcome("/", {"content-length": "x"}) == 400, (
+        "a malformed request is rejected although the rejection cannot be logged"
+    )
+    agent.set_intentions("api", {"web": "deny"})
+    mesh.wait_for_outcome(web, 403)
+    api.process.popen.terminate()
+    assert mesh.wait_for_exit(api.process) == 0, "the proxy exits with 0"
 
 
-@scenario
-def pages_and_causes(t):
-    "Readiness, the configuration without secrets, and metrics. Each refusal has its cause in the log, and a repeated one only once."
-    agent = t.agent()
-    agent.protocol("http")
-    agent.intentions("api", {"thief": "deny"})
-    agent.config("service-resolver", "api", Subsets={"v2": {"Filter": "v2 in Service.Tags"}})
-    agent.routes(
+def test_pages_and_causes(mesh):
+    """The admin port shows readiness, metrics, and the configuration without secrets.
+
+    The log gives the cause of each rejection, without repeating it.
+    """
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    agent.set_intentions("api", {"thief": "deny"})
+    agent.write_config("service-resolver", "api", Subsets={"v2": {"Filter": "v2 in Service.Tags"}})
+    agent.set_routes(
         "api",
         ({"PathPrefix": "/v2"}, {"ServiceSubset": "v2"}),
         ({"PathPrefix": "/"}, {"RequestHeaders": {"Set": {"authorization": "hunter2"}}}),
     )
-    api, bank = agent.service("api"), agent.native("bank")
-    web = agent.service("web", ["api", "bank"])
-    t.reaches(web.to("api"), "api")
-    bank.backend.tls = context(True, agent.leaf("mallory"), agent.roots())
-    t.equal(
-        [api.called_by("thief").count(5), web.to("api").count(5, "/v2"), web.to("bank").count(2)],
-        [{403: 5}, {503: 5}, {503: 2}],
-        "refusals",
-    )
+    api = agent.add_service("api")
+    bank = agent.add_native("bank")
+    web = agent.add_service("web", ["api", "bank"])
+    mesh.wait_for_outcome(web.get_upstream("api"), "api")
+    bank.backend.tls = build_tls_context(True, agent.save_leaf("mallory"), agent.save_roots())
+    assert [
+        api.call_as("thief").count(5),
+        web.get_upstream("api").count(5, "/v2"),
+        web.get_upstream("bank").count(2),
+    ] == [{403: 5}, {503: 5}, {503: 2}], "the denied client, the empty subset and the wrong certificate cause errors"
     for log, cause in [
         ("api", "denied by intention thief => api"),
         ("web", "no healthy instance of subset v2 of service api"),
-        ("web", f"the upstream presented {agent.spiffe('mallory')} instead of {agent.spiffe('bank')}"),
+        (
+            "web",
+            f"the upstream presented {agent.build_spiffe_id('mallory')} instead of {agent.build_spiffe_id('bank')}",
+        ),
     ]:
-        t.until(lambda: t.text(f"{log}-sidecar-dc1.log").count(cause) in (1, 2), f"the log of {log} says: {cause}")
-    admin = lambda service: Target(("127.0.0.1", int(service.process.args[-1].split(":")[1])), host="localhost")
-    t.equal(admin(web).get("/ready").status, 200, "readiness")
-    page = admin(web).get("/config").body.decode()
-    t.check(
+        mesh.wait_until(
+            lambda: Path(f"{log}-sidecar-dc1.log").read_text().count(cause) in (1, 2), f"the log of {log} says: {cause}"
+        )
+
+    def get_admin_port(service):
+        return Target(("127.0.0.1", int(service.process.command[-1].split(":")[1])), host="localhost")
+
+    assert get_admin_port(web).get("/ready").status == 200, "the proxy is ready"
+    page = get_admin_port(web).get("/config").body.decode()
+    assert (
         len(json.loads(page)["web-sidecar-proxy"]["Listener"]) == 3
         and "PRIVATE KEY" not in page
-        and "hunter2" not in page,
-        "the configuration has three listeners and no secret",
+        and "hunter2" not in page
+    ), "the configuration has three listeners and no secret"
+    assert get_admin_port(web).get("/config", host="evil.test").status == 403, (
+        "the admin port rejects a foreign host name"
     )
-    t.equal(admin(web).get("/config", host="evil.test").status, 403, "the same under a foreign name")
     line = 'praetor_proxy_requests_total{direction="inbound",source="thief",destination="api",status="403",outcome="denied"} 5\n'
-    t.until(lambda: line in admin(api).get("/metrics").body.decode(), "the metrics count the denied requests")
-    Target(api.public).who()
+    mesh.wait_until(
+        lambda: line in get_admin_port(api).get("/metrics").body.decode(), "the metrics count the denied requests"
+    )
+    Target(api.public).fetch_outcome()
     line = 'praetor_proxy_connections_total{direction="inbound",source="",destination="api",outcome="failed"} 1\n'
-    t.until(lambda: line in admin(api).get("/metrics").body.decode(), "and a caller without TLS, as inbound")
+    mesh.wait_until(
+        lambda: line in get_admin_port(api).get("/metrics").body.decode(),
+        "the metrics count a client without TLS as a failed inbound connection",
+    )
 
 
-@scenario
-def refuses_what_it_lacks(t):
-    "A listener with a Lua filter is refused by name and closed, with its connections. It is back when the filter is gone."
-    agent = t.agent()
-    agent.protocol("http")
-    api = agent.service("api")
-    web = api.called_by("web")
-    t.reaches(web, "api")
+def test_refuses_what_it_lacks(mesh):
+    """A listener with a Lua filter is rejected by name and closed, with its connections.
+
+    It is back when the filter is gone.
+    """
+    agent = mesh.start_agent()
+    agent.set_protocol("http")
+    api = agent.add_service("api")
+    web = api.call_as("web")
+    mesh.wait_for_outcome(web, "api")
     sock = web.connect()
-    t.equal(exchange(sock, request_bytes()).outcome, "api", "a connection from before")
+    assert exchange(sock, encode_request()).outcome == "api", "a connection works before the filter is added"
     script = {"ProxyType": "connect-proxy", "Listener": "inbound", "Script": "function envoy_on_request(r) end"}
-    agent.config(
+    agent.write_config(
         "service-defaults",
         "api",
         Protocol="http",
         EnvoyExtensions=[{"Name": "builtin/lua", "Required": True, "Arguments": script}],
     )
-    t.reaches(web, 0)
-    t.check(ended(sock, 5), "the connection from before is closed")
-    t.until(
-        lambda: "lua.v3.Lua is not implemented" in json.dumps(agent.api("GET", "/v1/praetor/proxies")),
-        "the agent has the reason",
+    mesh.wait_for_outcome(web, 0)
+    assert closes_within(sock, 5), "the connection from before is closed"
+    mesh.wait_until(
+        lambda: "lua.v3.Lua is not implemented" in json.dumps(agent.manage("GET", "/v1/praetor/proxies")),
+        "the agent reports why the proxy rejected the listener",
     )
-    agent.config("service-defaults", "api", Protocol="http")
-    t.reaches(web, "api")
+    agent.write_config("service-defaults", "api", Protocol="http")
+    mesh.wait_for_outcome(web, "api")
 
 
-@scenario
-def deny_ends_open_traffic(t):
-    "A new deny ends a caller's open request and no other. A service that turns from tcp to http closes the connections that its permissions cannot see."
-    agent = t.agent()
-    api = agent.service("api")
-    web = api.called_by("web")
-    t.reaches(web, "api")
+def test_deny_ends_open_traffic(mesh):
+    """A new deny intention cancels only the open requests that it matches.
+
+    A change from TCP to HTTP closes the connections that permissions cannot inspect.
+    """
+    agent = mesh.start_agent()
+    api = agent.add_service("api")
+    web = api.call_as("web")
+    mesh.wait_for_outcome(web, "api")
     sock = web.connect()
-    t.equal(exchange(sock, request_bytes()).outcome, "api", "a tcp connection")
-    agent.config("service-defaults", "api", Protocol="http", LocalRequestTimeoutMs=100000)
-    t.check(ended(sock, t.options.wait), "it is closed when the protocol changes")
+    assert exchange(sock, encode_request()).outcome == "api", "a TCP connection works"
+    agent.write_config("service-defaults", "api", Protocol="http", LocalRequestTimeoutMs=100000)
+    assert closes_within(sock, mesh.wait_seconds), "the connection is closed when the protocol changes"
     go = threading.Event()
-    api.backend.answer = lambda request: go.wait(100) and 200
-    jobs = {path: background(web.get, path, timeout=100) for path in ("/admin", "/open")}
-    t.until(lambda: api.backend.seen("/admin") and api.backend.seen("/open"), "two requests are in progress")
-    agent.intentions("api", {"web": [deny(PathPrefix="/admin")]})
-    t.equal(jobs["/admin"].result(t.options.wait).status, 403, "the denied one")
+    api.backend.respond = lambda request: go.wait() and 200
+    jobs = {path: run_in_background(partial(web.get, path, timeout=100)) for path in ("/admin", "/open")}
+    mesh.wait_until(
+        lambda: api.backend.find_requests("/admin") and api.backend.find_requests("/open"),
+        "two requests are in progress",
+    )
+    agent.set_intentions("api", {"web": [deny(PathPrefix="/admin")]})
+    assert jobs["/admin"].result(mesh.wait_seconds).status == 403, "the denied request gets status 403"
     go.set()
-    t.equal(jobs["/open"].result().outcome, "api", "the other one")
+    assert jobs["/open"].result().outcome == "api", "the allowed request succeeds"
 
 
-@scenario
-def several_sidecars(t):
-    "One process is two sidecars, each with its own token and identity."
-    agent = t.agent(acl=True)
-    agent.intentions("api", {"web": "allow"})
-    agent.service("api")
-    web, shop = (agent.service(name, ["api"], start=False) for name in ("web", "shop"))
-    agent.proxy(
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+def test_several_sidecars(mesh):
+    """One process is two sidecars, each with its own token and identity."""
+    agent = mesh.start_agent(acl=True)
+    agent.set_intentions("api", {"web": "allow"})
+    agent.add_service("api")
+    web, shop = (agent.add_service(name, ["api"], start=False) for name in ("web", "shop"))
+    agent.start_proxy(
         "both",
         [
             word
             for it in (web, shop)
-            for word in ("-sidecar-for", it.id, "-sidecar-token-file", f"{it.id}={t.write(it.id + '.token', it.token)}")
+            for word in (
+                "-sidecar-for",
+                it.id,
+                "-sidecar-token-file",
+                f"{it.id}={write_file(it.id + '.token', it.token)}",
+            )
         ],
     )
-    t.reaches(web.to("api"), "api")
-    t.until(shop.to("api").connect, "shop's port is open")
-    t.equal(shop.to("api").count(3), {0: 3}, "shop, which has no intention")
+    mesh.wait_for_outcome(web.get_upstream("api"), "api")
+    mesh.wait_until(shop.get_upstream("api").connect, "shop's port is open")
+    assert shop.get_upstream("api").count(3) == {0: 3}, "shop is denied without an intention"
 
 
-@scenario
-def without_grpc_port(t):
-    "With the agent's gRPC port off, sidecars follow the HTTP API: intentions, instances, prepared queries and their own registration."
-    t.options.xds = False
-    agent = t.agent(acl=True, ports={"grpc": -1, "grpc_tls": -1})
-    agent.intentions("api", {"web": "allow"})
-    api, web = agent.service("api", id="a"), agent.service("web", ["api"])
-    t.reaches(web.to("api"), "a")
-    t.equal(api.called_by("shop").who(), 0, "a caller without an intention")
-    agent.service("api", id="b")
-    t.reaches(web.to("api"), {"a", "b"})
-    api.health("critical")
-    t.reaches(web.to("api"), "b")
-    agent.api("POST", "/v1/query", {"Name": "any", "Service": {"Service": "api"}})
-    agent.api("PUT", "/v1/acl/policy", {"Name": "queries", "Rules": 'query_prefix "" { policy = "read" }'})
+def test_without_grpc_port(mesh):
+    """With the agent's gRPC port off, sidecars follow the HTTP API: intentions, instances, prepared queries and their
+    own registration.
+    """
+    agent = mesh.start_agent(acl=True, ports={"grpc": -1, "grpc_tls": -1})
+    agent.set_intentions("api", {"web": "allow"})
+    api = agent.add_service("api", id="a")
+    web = agent.add_service("web", ["api"])
+    mesh.wait_for_outcome(web.get_upstream("api"), "a")
+    assert api.call_as("shop").fetch_outcome() == 0, "a client without an intention is denied"
+    agent.add_service("api", id="b")
+    mesh.wait_for_outcome(web.get_upstream("api"), {"a", "b"})
+    api.set_health("critical")
+    mesh.wait_for_outcome(web.get_upstream("api"), "b")
+    agent.manage("POST", "/v1/query", {"Name": "any", "Service": {"Service": "api"}})
+    agent.manage("PUT", "/v1/acl/policy", {"Name": "queries", "Rules": 'query_prefix "" { policy = "read" }'})
     too_long = {"DestinationName": "shop", "LocalBindSocketPath": "/" + "a" * 200}
     web.register(["api", {"DestinationType": "prepared_query", "DestinationName": "any"}, too_long])
-    t.reaches(web.to("any"), "b")
-    t.until(
-        lambda: "Rejected shop:/aaa" in t.text("web-sidecar-dc1.log"),
-        "an upstream with an invalid address is refused alone",
+    mesh.wait_for_outcome(web.get_upstream("any"), "b")
+    mesh.wait_until(
+        lambda: "Rejected shop:/aaa" in web.process.read_log(), "an upstream with an invalid address is rejected alone"
     )
-    agent.intentions("api", {"*": "allow", "web": "deny"})
-    t.reaches(web.to("api"), 0)
-    t.reaches(api.called_by("shop"), "a")
-    t.check("without xDS" in t.text("web-sidecar-dc1.log"), "the log says what is missing")
+    agent.set_intentions("api", {"*": "allow", "web": "deny"})
+    mesh.wait_for_outcome(web.get_upstream("api"), 0)
+    mesh.wait_for_outcome(api.call_as("shop"), "a")
+    assert "without xDS" in web.process.read_log(), "the log says that the proxy runs without xDS"
     check = {"Config": {"GrpcService": {"Target": {"URI": "127.0.0.1:9191"}}}}
-    agent.config(
+    agent.write_config(
         "service-defaults", "api", EnvoyExtensions=[{"Name": "builtin/ext-authz", "Required": True, "Arguments": check}]
     )
-    t.reaches(
-        api.called_by("shop"), 0, what="a service whose external authorization cannot be enforced gets no traffic"
+    mesh.wait_for_outcome(
+        api.call_as("shop"), 0, what="a service whose external authorization cannot be enforced gets no traffic"
     )
-    t.until(lambda: "builtin/ext-authz" in t.text("a-sidecar-dc1.log"), "the log says why")
+    mesh.wait_until(lambda: "builtin/ext-authz" in api.process.read_log(), "the log names the extension")
 
 
-@scenario
-def without_registration(t):
-    "-service with -upstream, and with -listen and -register, which the last process of an upgrade undoes at its end."
-    agent = t.agent(watches=[{"type": "connect_roots", "args": ["sh", "-c", "cat >watched.json"]}])
-    t.until(lambda: agent.domain in t.text("watched.json"), "a watch reads the roots with the same client")
+def test_without_registration(mesh):
+    """-service works with -upstream, and with -listen and -register.
+
+    Only the last process of an upgrade deregisters the proxy.
+    """
+    agent = mesh.start_agent(watches=[{"type": "connect_roots", "args": ["sh", "-c", "cat >watched.json"]}])
+    mesh.wait_until(
+        lambda: agent.domain in Path("watched.json").read_text(), "a watch reads the roots with the same client"
+    )
     Backend("db", ("127.0.0.1", 7001))
-    db = agent.proxy(
+    db = agent.start_proxy(
         "db", ["-service", "db", "-listen", "10.77.1.200:7443", "-service-addr", "127.0.0.1:7001", "-register"]
     )
-    agent.proxy("web", ["-service", "web", "-upstream", "db:7002"])
+    agent.start_proxy("web", ["-service", "web", "-upstream", "db:7002"])
     port = Target(("127.0.0.1", 7002))
-    t.reaches(port, "db")
-    first = agent.api("GET", "/v1/agent/services")
-    old, db = db, t.spawn("db", db.args)
-    t.until(lambda: agent.api("GET", "/v1/agent/services") != first, "a second process has registered")
-    old.terminate()
-    t.equal(
-        (stopped(t, old), list(agent.api("GET", "/v1/agent/services"))),
-        (0, ["db-proxy"]),
-        "the first one's exit code, and the services that it leaves",
+    mesh.wait_for_outcome(port, "db")
+    first = agent.manage("GET", "/v1/agent/services")
+    old = db
+    db = mesh.start_process("db", db.command)
+    mesh.wait_until(lambda: agent.manage("GET", "/v1/agent/services") != first, "a second process has registered")
+    old.popen.terminate()
+    assert (mesh.wait_for_exit(old), list(agent.manage("GET", "/v1/agent/services"))) == (0, ["db-proxy"]), (
+        "the first process exits with 0, and keeps the registration"
     )
-    agent.intentions("db", {"web": "deny"})
-    t.reaches(port, 0)
-    db.terminate()
-    t.equal(
-        (stopped(t, db), agent.api("GET", "/v1/agent/services")),
-        (0, {}),
-        "the exit code, and the services that are left",
+    agent.set_intentions("db", {"web": "deny"})
+    mesh.wait_for_outcome(port, 0)
+    db.popen.terminate()
+    assert (mesh.wait_for_exit(db), agent.manage("GET", "/v1/agent/services")) == (0, {}), (
+        "the last process exits with 0, and deregisters the proxy"
     )
 
 
-@scenario(seconds=240)
-def observed_connections(t):
-    "The topology counts a connection while it is open and only once, also of a caller that nothing declares. The counts outlast the agent."
-    agent = t.agent(lasting=True)
-    agent.intentions("store", {"job": "deny"})
-    store = agent.service("store", tcp=echo)
+@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
+@pytest.mark.timeout(420, func_only=True)
+def test_observed_connections(mesh):
+    """The topology counts a connection while it is open and only once, also of a client that nothing declares.
 
-    def counts():
-        edges = agent.api("GET", "/v1/praetor/mesh/topology")["Edges"]
+    The counts outlast the agent.
+    """
+    agent = mesh.start_agent(persistent=True)
+    agent.set_intentions("store", {"job": "deny"})
+    store = agent.add_service("store", tcp=echo)
+
+    def read_counts():
+        edges = agent.manage("GET", "/v1/praetor/mesh/topology")["Edges"]
         return {
             (it["Source"], kind): hits["Count"]
             for it in edges
@@ -314,12 +366,12 @@ def observed_connections(t):
             if (hits := it.get("Traffic", {}).get(kind))
         }
 
-    sock = t.until(store.called_by("web").echoing, "an echo comes")
-    t.until(counts, "the open connection is counted", {("web", "Allowed"): 1})
+    sock = mesh.wait_until(store.call_as("web").try_echo, "a connection echoes")
+    mesh.wait_for_value(read_counts, {("web", "Allowed"): 1}, "the open connection is counted")
     sock.close()
-    t.check(ended(store.called_by("job").connect(), 20), "job is denied")
+    assert closes_within(store.call_as("job").connect(), 20), "job is denied"
     both = {("web", "Allowed"): 1, ("job", "Denied"): 1}
-    t.until(counts, "the denial is counted", both)
-    t.end(agent.process)
+    mesh.wait_for_value(read_counts, both, "the denial is counted")
+    mesh.kill(agent)
     agent.start()
-    t.until(counts, "the restarted agent has the counts", both)
+    mesh.wait_for_value(read_counts, both, "the restarted agent has the counts")
