@@ -9,7 +9,6 @@ asked, the machine was the limit: compare the time for each answer then.
 
 import argparse
 import json
-import os
 import socket
 import struct
 import time
@@ -23,11 +22,7 @@ QUESTIONS = [
 
 
 def cpu_seconds(agents):
-    ticks = 0
-    for a in agents:
-        with open(f"/proc/{a.proc.pid}/stat") as f:
-            ticks += sum(map(int, f.read().rpartition(")")[2].split()[11:13]))
-    return ticks / os.sysconf("SC_CLK_TCK")
+    return sum(agent.read_processor_seconds() for agent in agents)
 
 
 def ask(clients, seconds):
@@ -80,7 +75,7 @@ class Estate(Bench):
                 a.ready()
             seconds_until(
                 "all agents are in the catalog",
-                lambda: len(lead.get("/v1/catalog/nodes") or []) >= SERVICES * INSTANCES + 3 + size,
+                lambda: len(lead.try_get("/v1/catalog/nodes") or []) >= SERVICES * INSTANCES + 3 + size,
             )
             self.measure(self.agents[:3], self.agents[3:])
 
@@ -90,7 +85,7 @@ class Estate(Bench):
             ask(clients[:count], 5)
         before = cpu_seconds(servers)
         answered = ask(clients, self.seconds)
-        used, memory = cpu_seconds(servers) - before, sum(a.rss() for a in servers)
+        used, memory = cpu_seconds(servers) - before, sum(a.read_memory_mib() for a in servers)
         time.sleep(13)  # the subscriptions end
         before = cpu_seconds(servers)
         time.sleep(5)

@@ -15,10 +15,15 @@ import http.client
 import json
 import os
 import shutil
-import subprocess
+import sys
 import tempfile
 import threading
 import time
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/support"))
+from harness.agents import AgentProcess
+from harness.waiting import wait_until
 
 INTERVAL = 10
 PER_SERVICE = 10
@@ -63,12 +68,6 @@ def put(connection, path, body=None):
     response = connection.getresponse()
     text = response.read()
     assert response.status == 200, (path, response.status, text)
-
-
-def get(host, path):
-    connection = http.client.HTTPConnection(host, 8500, timeout=30)
-    connection.request("GET", path)
-    return json.loads(connection.getresponse().read())
 
 
 def in_parallel(host, paths, workers=16):
@@ -137,33 +136,16 @@ def main():
             ("s1", server, ["-server", "-bootstrap"]),
             ("c1", client, ["-retry-join", server, "-config-file", file.name]),
         ):
-            log = open(os.path.join(folder, name + ".log"), "w")
-            agents.append(
-                subprocess.Popen(
-                    [
-                        binary,
-                        "agent",
-                        "-node",
-                        name,
-                        "-bind",
-                        host,
-                        "-client",
-                        host,
-                        "-data-dir",
-                        os.path.join(folder, name),
-                    ]
-                    + more,
-                    stdout=log,
-                    stderr=log,
-                )
-            )
-        while True:
-            try:
-                if len(get(server, "/v1/health/node/c1")) > args.checks:  # With serfHealth.
-                    break
-            except (OSError, ValueError, http.client.HTTPException):
-                pass
-            time.sleep(0.5)
+            flags = ["-node", name, "-bind", host, "-client", host, "-data-dir", os.path.join(folder, name), *more]
+            agent = AgentProcess(name, flags, address=host, binary=binary, log=os.path.join(folder, name + ".log"))
+            agents.append(agent.start(wait=False))
+        wait_until(
+            lambda: len(agents[0].try_get("/v1/health/node/c1") or []) > args.checks,  # With serfHealth.
+            "the catalog has all checks",
+            seconds=600,
+            pause=0.5,
+            show=lambda: agents[1].read_log()[-3000:],
+        )
 
         print(
             "%d checks are in the catalog %.1f s after the start" % (args.checks, time.monotonic() - begun), flush=True
@@ -206,7 +188,7 @@ def main():
                 % (kind, min(inner), max(inner), sum(inner) / len(inner))
             )
         states = collections.Counter(
-            (check["Name"], check["Status"]) for check in get(client, "/v1/agent/checks").values()
+            (check["Name"], check["Status"]) for check in agents[1].get("/v1/agent/checks").json.values()
         )
         print("states: %s" % ", ".join("%d %s %s" % (count, *state) for state, count in sorted(states.items())))
         stopping.set()
@@ -214,7 +196,6 @@ def main():
     finally:
         for agent in agents:
             agent.kill()
-            agent.wait()
         shutil.rmtree(folder)
 
 

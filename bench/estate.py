@@ -188,7 +188,7 @@ def main():
     try:
         agent.ready()
         print("registrations  %8.0f/s" % register(agent, args.nodes), flush=True)
-        print("memory         %8.1f MiB with all instances" % agent.rss(), flush=True)
+        print("memory         %8.1f MiB with all instances" % agent.read_memory_mib(), flush=True)
 
         others = args.clients - WATCHERS
         waiting = Clients(
@@ -198,7 +198,7 @@ def main():
         waiting.read()
         waiting.ask("?wait=10m&index=" + index_of(agent, "/v1/health/service/service-1")[0])
         time.sleep(2)
-        print("memory         %8.1f MiB with %d clients that wait" % (agent.rss(), others), flush=True)
+        print("memory         %8.1f MiB with %d clients that wait" % (agent.read_memory_mib(), others), flush=True)
 
         ours, bare, size = fan_out(agent, floor)
         print(
@@ -211,7 +211,7 @@ def main():
         times = [restart(agent) for _ in range(ROUNDS)]
         print(
             "restart        %8.2f s from kill -9 to the next answer, worst of %d %.2f s; then %.1f MiB"
-            % (statistics.median(times), ROUNDS, max(times), agent.rss())
+            % (statistics.median(times), ROUNDS, max(times), agent.read_memory_mib())
         )
     finally:
         agent.close()

@@ -82,7 +82,11 @@ def first_import(exporter, importer, args):
     )
     # Services are sent in the order of their names. That none is missing is checked afterwards.
     last = "/v1/health/service/s%04d?peer=a" % (args.services - 1)
-    until("the import", lambda: len(ask(importer, "GET", last)) == args.instances or time.sleep(0.02), limit=300)
+    until(
+        "the last service is imported",
+        lambda: len(ask(importer, "GET", last)) == args.instances or time.sleep(0.02),
+        limit=300,
+    )
     took = time.monotonic() - began
     checks = sum(
         len(ask(importer, "GET", "/v1/health/service/s%04d?peer=a&passing" % service))
@@ -128,10 +132,13 @@ def main():
     try:
         for server in servers:
             server.ready()
-        until("a token", lambda: call(exporter.port, "POST", "/v1/peering/token", '{"PeerName": "b"}')[0] == 200)
+        until(
+            "the exporter creates a peering token",
+            lambda: call(exporter.port, "POST", "/v1/peering/token", '{"PeerName": "b"}')[0] == 200,
+        )
         token = ask(exporter, "POST", "/v1/peering/token", {"PeerName": "b"})["PeeringToken"]
         ask(importer, "POST", "/v1/peering/establish", {"PeerName": "a", "PeeringToken": token})
-        until("the stream", lambda: ask(importer, "GET", "/v1/peering/a")["State"] == "ACTIVE")
+        until("the peering is active", lambda: ask(importer, "GET", "/v1/peering/a")["State"] == "ACTIVE")
         fill(exporter, args)
         took = first_import(exporter, importer, args)
         with concurrent.futures.ThreadPoolExecutor(1) as pool:
@@ -142,7 +149,7 @@ def main():
         written = sum(last_index(server) for server in servers) - sum(before)
         print(
             "%d services of %d instances were imported in %.2f s; the importer has %.0f MiB"
-            % (args.services, args.instances, took, importer.rss())
+            % (args.services, args.instances, took, importer.read_memory_mib())
         )
         print(
             "%d changes of health were visible after %.1f ms in the median, and %.1f ms at most"

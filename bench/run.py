@@ -28,8 +28,13 @@ import subprocess
 import sys
 import tempfile
 import time
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/support"))
 import figures
+from harness.agents import CONNECTION_ERRORS, AgentProcess
+from harness.processes import Process
+from harness.waiting import wait_until
 from rivals import Knot, Nginx, free_port
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -50,19 +55,13 @@ def call(port, method, path, body=None, timeout=10):
 
 def until(what, test, limit=60):
     start = time.monotonic()
-    while time.monotonic() - start < limit:
-        try:
-            if test():
-                return time.monotonic() - start
-        except (OSError, http.client.HTTPException):
-            pass
-        time.sleep(0.002)
-    sys.exit("never happened: " + what)
+    wait_until(test, what, seconds=limit, pause=0.002, retry_on=CONNECTION_ERRORS)
+    return time.monotonic() - start
 
 
-class Agent:
+class Agent(AgentProcess):
     def __init__(self, binary, **config):
-        self.binary, self.dir = binary, tempfile.mkdtemp(prefix="praetor-bench-")
+        self.dir = tempfile.mkdtemp(prefix="praetor-bench-")
         self.port = free_port()
         self.ports = ports = {
             "http": self.port,
@@ -89,50 +88,39 @@ class Agent:
         base.update(config)
         with open(self.dir + "/agent.json", "w") as f:
             json.dump(base, f)
-        self.proc = None
+        flags = ["-config-file", self.dir + "/agent.json"]
+        super().__init__(base["node_name"], flags, http_port=self.port, binary=binary, log=self.dir + "/log")
 
-    def start(self, *flags):
-        self.proc = subprocess.Popen(
-            [self.binary, "agent", "-config-file", self.dir + "/agent.json", *flags],
-            stdout=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL,
-        )
-        return self
+    def start(self, wait=False):
+        return super().start(wait)
 
     def ready(self):
-        return until("the agent takes a write", lambda: call(self.port, "PUT", "/v1/kv/ready", "1")[1] == b"true")
+        def accepts_write():
+            self.assert_running()
+            return call(self.port, "PUT", "/v1/kv/ready", "1")[1] == b"true"
+
+        return until(f"{self.name} accepts a write", accepts_write)
 
     def kill(self):
-        self.proc.kill()
-        self.proc.wait()
-
-    def rss(self):
-        with open("/proc/%d/status" % self.proc.pid) as f:
-            return int(re.search(r"VmRSS:\s+(\d+)", f.read())[1]) / 1024
+        """The harness polls for the exit. This method does not, because the time of a failover includes it."""
+        if self.is_running():
+            self.popen.kill()
+            self.popen.wait()
 
     def close(self):
-        if self.proc and self.proc.poll() is None:
-            self.kill()
+        self.kill()
         shutil.rmtree(self.dir, ignore_errors=True)
 
 
-class Floor(Agent):
+class Floor(Process):
     def __init__(self, binary, mode="single"):
-        self.mode = mode
-        self.binary, self.dir, self.port, self.proc = (
-            binary,
-            tempfile.mkdtemp(prefix="praetor-floor-"),
-            free_port(),
-            None,
-        )
+        self.dir = tempfile.mkdtemp(prefix="praetor-floor-")
+        self.port = free_port()
+        super().__init__("floor", [binary, str(self.port), self.dir, str(ENTRY_BYTES), mode], log=os.devnull)
 
-    def start(self):
-        self.proc = subprocess.Popen(
-            [self.binary, str(self.port), self.dir, str(ENTRY_BYTES), self.mode],
-            stdout=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL,
-        )
-        return self
+    def close(self):
+        self.kill()
+        shutil.rmtree(self.dir, ignore_errors=True)
 
 
 PUT_LUA = """
@@ -508,7 +496,9 @@ def idle_rss(args):
     try:
         agent.ready()
         time.sleep(8)
-        report(args, "idle_rss", "%.1f MiB" % agent.rss(), "resident memory of a server, 8 s after its start")
+        report(
+            args, "idle_rss", "%.1f MiB" % agent.read_memory_mib(), "resident memory of a server, 8 s after its start"
+        )
     finally:
         agent.close()
 
@@ -539,7 +529,7 @@ def restart(args):
             args,
             "restart",
             "%.3f s" % (time.monotonic() - start),
-            "kill -9 with 200,000 keys, exec to the first read; then %.1f MiB" % agent.rss(),
+            "kill -9 with 200,000 keys, exec to the first read; then %.1f MiB" % agent.read_memory_mib(),
         )
     finally:
         agent.close()

@@ -14,7 +14,6 @@ The tokens have a policy of 23 rules. The script needs wrk, nginx and openssl.
 import argparse
 import contextlib
 import http.client
-import json
 import pathlib
 import ssl
 import statistics
@@ -48,25 +47,21 @@ class SecureAgent(Agent):
         )
         self.https = free_port()
         self.tls = ssl.create_default_context(cafile=certificate)
-        self.start("-https-port", str(self.https))
+        self.flags += ["-https-port", str(self.https)]
+        self.start()
 
     def prepare(self):
         self.ready()
-        self.put("/v1/acl/policy", {"Name": "application", "Rules": RULES})
+        self.manage("PUT", "/v1/acl/policy", {"Name": "application", "Rules": RULES})
         call(self.port, "PUT", READS["kv_get"], VALUE)
         fill_service(self, 50)
 
-    def put(self, path, body):
-        status, text = call(self.port, "PUT", path, json.dumps(body))
-        assert status == 200, text
-        return json.loads(text)
-
     def create_token(self):
-        return self.put("/v1/acl/token", {"Policies": [{"Name": "application"}]})["SecretID"]
+        return self.manage("PUT", "/v1/acl/token", {"Policies": [{"Name": "application"}]})["SecretID"]
 
     def cpu_seconds(self):
         # This is the ID that clock_getcpuclockid(3) returns on Linux. The times in /proc have a resolution of 10 ms.
-        return time.clock_gettime((~self.proc.pid << 3) | 2)
+        return time.clock_gettime((~self.pid << 3) | 2)
 
     def wait_until_idle(self):
         before = 0
@@ -108,7 +103,7 @@ def register_instances(agent, services):
         for number in range(first, first + 50):
             service = {"ID": f"i{number}", "Service": f"service-{number % services}", "Tags": ["http", "v1", "metrics"]}
             operations.append({"Service": {"Verb": "set", "Node": node, "Service": service}})
-        agent.put("/v1/txn", operations)
+        agent.manage("PUT", "/v1/txn", operations)
 
 
 def measure_registration(agent, watchers, rounds):
@@ -136,7 +131,7 @@ def measure_registration(agent, watchers, rounds):
     for number in range(rounds):
         before = agent.cpu_seconds()
         service = {"Service": f"new-{watchers}-{number}"}
-        agent.put("/v1/catalog/register", {"Node": "host-0", "Address": "10.1.0.1", "Service": service})
+        agent.manage("PUT", "/v1/catalog/register", {"Node": "host-0", "Address": "10.1.0.1", "Service": service})
         read_and_request_again()
         costs.append(agent.cpu_seconds() - before)
     for client in clients.values():

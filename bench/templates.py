@@ -13,9 +13,15 @@ import http.client
 import json
 import os
 import statistics
-import subprocess
+import sys
 import tempfile
 import time
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/support"))
+from harness.agents import AgentProcess
+from harness.processes import Process
+from harness.waiting import wait_until
 
 TEMPLATE = """{{ range services }}upstream {{ .Name }} {
 {{ range service .Name }}  server {{ .Address }}:{{ .Port }};
@@ -23,12 +29,8 @@ TEMPLATE = """{{ range services }}upstream {{ .Name }} {
 {{ end }}"""
 
 
-def until(what, condition, seconds=120):
-    end = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() > end:
-            raise SystemExit(f"not within {seconds} s: {what}")
-        time.sleep(0.002)
+def until(what, condition, process):
+    wait_until(condition, what, seconds=120, pause=0.002, show=process.read_log)
 
 
 def main():
@@ -67,24 +69,12 @@ def main():
             raise SystemExit("the agent refused a registration")
 
     with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
-
-        def start(*command):
-            process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL)
-            stack.callback(process.wait)
-            stack.callback(process.kill)
-            return process
-
-        start(
-            os.path.abspath(options.agent or options.binary),
-            "agent",
-            "-dev",
-            "-log-level=err",
-            f"-bind={host}",
-            f"-client={host}",
-            "-hcl",
-            f"limits {{ http_max_conns_per_client = {options.services + 100} }}",
-        )
-        until("the agent leads", lambda: b"serfHealth" in ask("GET", "/v1/health/state/passing"))
+        limits = f"limits {{ http_max_conns_per_client = {options.services + 100} }}"
+        flags = ["-dev", "-log-level=err", f"-bind={host}", f"-client={host}", "-hcl", limits]
+        binary = os.path.abspath(options.agent or options.binary)
+        agent = AgentProcess("agent", flags, address=host, binary=binary, log=f"{folder}/agent.log").start(wait=False)
+        stack.callback(agent.kill)
+        until("the agent leads", lambda: b"serfHealth" in ask("GET", "/v1/health/state/passing"), agent)
         for service in range(options.services):
             for node in range(options.instances):
                 register(service, node, 8000)
@@ -92,14 +82,16 @@ def main():
             file.write(TEMPLATE)
 
         out, began = f"{folder}/out.conf", time.monotonic()
-        renderer = start(
+        command = [
             os.path.abspath(options.binary),
             "template",
             "-log-level=err",
             f"-consul-addr={host}:8500",
             "-template=in.tpl:out.conf",
-        )
-        until("the first render", lambda: os.path.exists(out))
+        ]
+        renderer = Process("template", command, log=f"{folder}/template.log", cwd=folder).start()
+        stack.callback(renderer.kill)
+        until("the template is rendered", lambda: os.path.exists(out), renderer)
         print(f"first render: {time.monotonic() - began:.2f} s")
 
         delays = []
@@ -107,7 +99,7 @@ def main():
             time.sleep(0.25)  # so that each change finds the renderer idle
             before, began = os.stat(out).st_ino, time.monotonic()
             register(change % options.services, 0, 9000 + change)
-            until("a change", lambda: os.stat(out).st_ino != before)
+            until("the change is rendered", lambda: os.stat(out).st_ino != before, renderer)
             delays.append((time.monotonic() - began) * 1000)
         print(f"a change on disk: median {statistics.median(delays):.0f} ms, longest {max(delays):.0f} ms")
         for when, pause in (("after the changes", 0), ("8 s later", 8)):
