@@ -122,9 +122,10 @@ class Watchers(Tally):
             await asyncio.sleep(0.1)
 
     async def open_until_rejected(self, count, at_once=20, failures_max=0):
-        """Opens queries as fast as the agent replies to their first requests, for at most a minute."""
-        end = now() + 60
-        while len(self.tasks) < count and self.failed <= failures_max and now() < end:
+        """Opens queries as fast as the agent replies to their first requests."""
+        end = now() + 120
+        while len(self.tasks) < count and self.failed <= failures_max:
+            assert now() < end, f"the agent accepts {count} queries or rejects some within two minutes: {self}"
             if len(self.tasks) - self.succeeded - self.failed > at_once:
                 await asyncio.sleep(0.01)
             else:

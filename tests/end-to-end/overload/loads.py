@@ -15,10 +15,10 @@ from concurrent.futures import as_completed
 from harness import pki
 from harness.acl import READ_ALL
 from harness.files import write_file
-from harness.http2 import PREFACE, SETTINGS, encode_data, encode_frame, encode_headers, encode_message
+from harness.http2 import PREFACE, SETTINGS, encode_data, encode_frame, encode_message
 from harness.protobuf import encode_field
 from harness.waiting import run_in_background
-from harness.xds import URLS
+from harness.xds import URLS, encode_node, encode_stream_headers
 from overload.agents import Lost, assert_all_succeed, build_proxy, call, register
 from overload.cluster import QuickEnvoy
 
@@ -248,19 +248,7 @@ def build_large_router(version):
 
 def encode_xds_requests(proxy, token, window):
     """Returns the bytes with which a proxy on the node `a` asks for its clusters, its listeners and the routes to `a`."""
-    node = encode_field(
-        1,
-        encode_field(1, proxy)
-        + encode_field(3, encode_field(1, encode_field(1, "node_name") + encode_field(2, encode_field(3, "a")))),
-    )
-    head = {
-        ":method": "POST",
-        ":scheme": "http",
-        ":authority": "x",
-        "content-type": "application/grpc",
-        "x-consul-token": token["X-Consul-Token"],
-        ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
-    }
+    node = encode_node(proxy, "a")
     wanted = [
         encode_field(2, URLS["routes"]) + encode_field(3, "a"),
         encode_field(2, URLS["clusters"]),
@@ -269,7 +257,7 @@ def encode_xds_requests(proxy, token, window):
     return (
         PREFACE
         + encode_frame(SETTINGS, 0, 0, struct.pack(">HI", 4, window))
-        + encode_headers(dict(sorted(head.items())))
+        + encode_stream_headers(token["X-Consul-Token"])
         + b"".join(encode_data(encode_message(node + it)) for it in wanted)
     )
 

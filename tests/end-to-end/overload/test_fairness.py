@@ -30,7 +30,7 @@ from overload.clients import (
     cancel,
     write_keys,
 )
-from overload.scenarios import scenario
+from overload.decorators import scenario
 
 PATRONI_TIMEOUT = 3.3
 

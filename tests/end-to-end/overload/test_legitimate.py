@@ -27,7 +27,7 @@ from overload.agents import (
     started_agents,
 )
 from overload.clients import READ_CONFIG, WITH_ACLS, Watchers, wait_in_thread, write_keys
-from overload.scenarios import in_event_loop
+from overload.decorators import in_event_loop
 
 NOMAD = 'node_prefix "" { policy = "write" }\nservice_prefix "" { policy = "write" }'
 VAULT = 'key_prefix "vault/" { policy = "write" }\nsession_prefix "" { policy = "write" }'

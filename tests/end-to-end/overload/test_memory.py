@@ -35,7 +35,7 @@ from overload.clients import (
     wait_in_thread,
     write_keys,
 )
-from overload.scenarios import scenario
+from overload.decorators import scenario
 from overload.sidecars import keep_connected, register_pod
 from overload.stalling_disk import StallingDisk
 
@@ -226,6 +226,7 @@ async def test_transparent_proxies():
     while len(tasks) < len(sidecars) and server.is_running() and now() < end:
         await add(2)
         await asyncio.sleep(0.9)
+    assert len(tasks) == len(sidecars), "all sidecars are added within 130 seconds"
     assert not await asyncio.to_thread(happens_within, has_failed, seconds=15, pause=0.5), (
         f"the server does not run out of memory with {len(tasks)} sidecars"
     )

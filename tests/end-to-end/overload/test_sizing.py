@@ -11,7 +11,7 @@ from harness.mesh import write_config_entry
 from harness.waiting import wait_until
 from overload.agents import call, read_gauge, read_rejections, start_agent
 from overload.clients import MANY_CONNECTIONS, Watchers, cancel, wait_in_thread, write_keys
-from overload.scenarios import scenario
+from overload.decorators import scenario
 from overload.sidecars import keep_connected, register_pod
 
 KIB = 1 / 1024

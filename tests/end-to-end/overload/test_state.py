@@ -8,7 +8,7 @@ from harness.acl import build_acl_config, build_token_header
 from harness.waiting import happens_within
 from overload.agents import assert_all_succeed, call, register, start_agent, start_servers
 from overload.clients import MANY_CONNECTIONS, WITH_ACLS, send_all, write_keys
-from overload.scenarios import scenario
+from overload.decorators import scenario
 
 
 @scenario
@@ -27,6 +27,8 @@ async def test_one_small_follower():
         findings = map(json.dumps, leader.manage("GET", "/v1/praetor/status")["Findings"])
         texts = [add_key().text, *(it for it in findings if re.search("quota|memory", it))]
         assert any(small.node in it for it in texts), f"an error or a finding names {small.node}: {texts}"
+    else:
+        print("the cluster kept accepting writes")
 
 
 @scenario

@@ -2,12 +2,12 @@
 
 import os
 
+from harness.acl import ROOT_TOKEN, build_acl_config
 from harness.agents import AgentProcess
 from harness.files import write_file
 from harness.hosts import run_ip
 from traffic.services import Gateway, Service
 
-ROOT_TOKEN = "7a1f0c52-90d4-4be1-8c36-5d2e6f4a9b10"
 # The arguments are Envoy, the path of its bootstrap file, and the command that prints that file.
 ENVOY_SCRIPT = 'e=$1 f=$2; shift 2; "$@" >"$f" && exec "$e" -c "$f" --concurrency 1 --disable-hot-restart -l warn'
 
@@ -38,8 +38,7 @@ class MeshAgent(AgentProcess):
             "connect": {"enabled": True, "ca_config": {"csr_max_per_second": 0, **dict(ca)}},
         }
         if acl:
-            tokens = {"initial_management": ROOT_TOKEN, "agent": ROOT_TOKEN}
-            defaults["acl"] = {"enabled": True, "default_policy": "deny", "tokens": tokens}
+            defaults |= build_acl_config()
         if persistent:
             defaults.update(server=True, bootstrap=True, data_dir=os.path.abspath(name))
             defaults["performance"] = {"raft_multiplier": 1}

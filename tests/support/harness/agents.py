@@ -95,9 +95,12 @@ class AgentProcess(Process):
         return response.json if response.body else None
 
     def dig(self, *query):
-        """Returns the output of dig(1) for a DNS query to port 8600."""
+        """Returns the output of dig(1) for a DNS query to port 8600. Raises ConnectionError if no response comes."""
         command = ["dig", f"@{self.address}", "-p", "8600", f"+time={WAIT_SECONDS}", "+tries=1", *query]
-        return subprocess.run(command, capture_output=True, text=True).stdout
+        result = subprocess.run(command, capture_output=True, text=True)
+        if result.returncode != 0:
+            raise ConnectionError(f"{self.name} did not respond to {query}: {result.stdout}{result.stderr}")
+        return result.stdout
 
     def resolve(self, *query):
         """Returns the data of each record in the answer section."""

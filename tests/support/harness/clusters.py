@@ -70,7 +70,7 @@ def list_voters(agent):
 
 def read_members(agent, query=""):
     """Returns the Serf status of each member by its name: 1 is alive, 2 leaving, 3 left and 4 failed."""
-    return {it["Name"]: it["Status"] for it in agent.try_get("/v1/agent/members" + query) or []}
+    return {it["Name"]: it["Status"] for it in agent.manage("GET", "/v1/agent/members" + query)}
 
 
 def try_write(agent, key="probe", timeout=3):

@@ -4,9 +4,8 @@ import re
 
 
 def parse_status(output):
-    """Returns the response code, such as NOERROR, or "none" if there was no response."""
-    found = re.search(r"status: (\w+)", output)
-    return found[1] if found else "none"
+    """Returns the response code, such as NOERROR."""
+    return re.search(r"status: (\w+)", output)[1]
 
 
 def parse_section(output, name):

@@ -44,8 +44,8 @@ def servers():
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call():
     yield
-    if waiting.timeouts:
-        raise waiting.timeouts[0]
+    if waiting.failures:
+        raise waiting.failures[0]
 
 
 @pytest.hookimpl(wrapper=True)

@@ -10,6 +10,7 @@ class Machine(AclAgent):
     """An agent that does not run yet. Call `init`, or call `set_up("join", TOKEN)` and then `start`.
 
     `config` has the operator's own settings. `bind_address` replaces the host's address for gossip and RPC.
+    All machines and commands use the management token of the last `init`, which is in CONSUL_HTTP_TOKEN.
     """
 
     def __init__(self, host, node, config=None, bind_address=None, env=None):

@@ -7,7 +7,7 @@ GRPC_PORT = {"ports": {"grpc": 8502}}
 
 
 def write_config_entry(agent, kind, name, **fields):
-    agent.put("/v1/config", {"Kind": kind, "Name": name, **fields}).require_ok()
+    agent.manage("PUT", "/v1/config", {"Kind": kind, "Name": name, **fields})
 
 
 def register_sidecar(agent, name, upstreams=(), proxy=None, **fields):

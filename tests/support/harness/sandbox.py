@@ -25,6 +25,7 @@ def enter_sandbox():
     _enter_namespaces()
     network = os.readlink("/proc/thread-self/ns/net")
     _clean_environment()
+    _handle_signals()
     with tempfile.TemporaryDirectory(prefix="praetor-", ignore_cleanup_errors=True) as directory:
         os.chmod(directory, 0o755)  # Some programs run as another user.
         tempfile.tempdir = directory
@@ -63,7 +64,10 @@ def _clean_environment():
     for name in list(os.environ):
         if name.startswith("CONSUL_") or name.upper().endswith("_PROXY"):
             del os.environ[name]
-    # With a handler, these signals lead to the cleanup. Child processes also do not inherit that nohup ignores SIGHUP.
+
+
+def _handle_signals():
+    """Makes these signals lead to the cleanup. Child processes then also do not inherit that nohup ignores SIGHUP."""
     for number in signal.SIGHUP, signal.SIGINT, signal.SIGTERM:
         signal.signal(number, _exit_on_signal)
 

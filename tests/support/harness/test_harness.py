@@ -29,6 +29,11 @@ def test_inner():
             "did not happen within 0 s: it rains",
             id="wait-in-a-thread",
         ),
+        pytest.param(
+            'run_in_background(lambda: exec("assert 0, 6 * 7")).exception()',
+            "AssertionError: 42",
+            id="assertion-in-a-thread",
+        ),
         pytest.param("signal.alarm(1); time.sleep(60)", "from pytest-timeout", id="timeout"),
         pytest.param("os.kill(os.getpid(), signal.SIGTERM); time.sleep(60)", "Interrupted by SIGTERM", id="signal"),
     ],

@@ -1,4 +1,4 @@
-"""Waits for conditions and for background work. A wait that times out always fails the test."""
+"""Waits for conditions and for background work. Only `happens_within` can time out without failing the test."""
 
 import threading
 import time
@@ -7,8 +7,8 @@ from concurrent.futures import Future
 # The limit is generous, because a busy host is slow, and a test that passes never reaches it.
 WAIT_SECONDS = 60
 
-# The waits of this process that have timed out. They fail the test even if a thread or an `except` has lost the exception.
-timeouts = []
+# Timeouts, and failures in other threads. They fail the test even if nobody receives the exception.
+failures = []
 
 
 class WaitTimeout(AssertionError):
@@ -30,8 +30,8 @@ def wait_until(condition, what, *, seconds=WAIT_SECONDS, pause=0.1, show=None, r
         except retry_on as error:
             last = error
         if time.monotonic() > deadline:
-            timeouts.append(WaitTimeout(f"This did not happen within {seconds:g} s: {what}\n{_describe(last, show)}"))
-            raise timeouts[-1]
+            failures.append(WaitTimeout(f"This did not happen within {seconds:g} s: {what}\n{_describe(last, show)}"))
+            raise failures[-1]
         time.sleep(pause)
 
 
@@ -75,6 +75,8 @@ def run_in_background(work):
         try:
             future.set_result(work())
         except Exception as error:
+            if isinstance(error, AssertionError):
+                failures.append(error)
             future.set_exception(error)
 
     threading.Thread(target=run, daemon=True).start()

@@ -2,9 +2,10 @@
 
 import http.server
 import socketserver
+import sys
 
 from harness.files import encode
-from harness.waiting import run_in_background
+from harness.waiting import failures, run_in_background
 
 
 class ThreadedServer(socketserver.ThreadingTCPServer):
@@ -12,7 +13,9 @@ class ThreadedServer(socketserver.ThreadingTCPServer):
     daemon_threads = True
 
     def handle_error(self, *_):
-        """The agent may close a connection at any time."""
+        # The agent may close a connection at any time. Any other error fails the test.
+        if not isinstance(sys.exception(), OSError):
+            failures.append(sys.exception())
 
 
 def serve_http(respond, endpoint, tls=None):
@@ -44,7 +47,7 @@ class _Request(http.server.BaseHTTPRequestHandler):
     def read_body(self):
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         if self.headers.get("Transfer-Encoding") == "chunked":
-            while chunk := self.rfile.read(int(self.rfile.readline(), 16) + 2)[:-2]:
+            while chunk := self.rfile.read(int(self.rfile.readline() or b"0", 16) + 2)[:-2]:
                 body += chunk
         return body
 

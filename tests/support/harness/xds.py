@@ -21,6 +21,8 @@ from harness.http2 import (
 from harness.protobuf import decode_fields, encode_field
 from harness.waiting import wait_until
 
+# The field numbers of DeltaDiscoveryResponse.
+RESOURCES, TYPE_URL, NONCE, REMOVED = 2, 4, 5, 6
 TYPES = {
     "clusters": "cluster.v3.Cluster",
     "endpoints": "endpoint.v3.ClusterLoadAssignment",
@@ -76,34 +78,39 @@ def decode_resource(name, buffer):
     return found
 
 
+def encode_node(proxy, node, program=("", "")):
+    """Returns the field `node` of a request, with the proxy's ID, its node's name, and its program's name and version."""
+    metadata = encode_field(1, encode_field(1, "node_name") + encode_field(2, encode_field(3, node)))
+    user_agent = encode_field(6, program[0]) + encode_field(7, program[1])
+    return encode_field(1, encode_field(1, proxy) + encode_field(3, metadata) + user_agent)
+
+
+def encode_stream_headers(token=""):
+    """Returns the frame that opens a delta xDS stream."""
+    headers = {
+        ":method": "POST",
+        ":scheme": "http",
+        ":authority": "x",
+        ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
+        "content-type": "application/grpc",
+    }
+    return encode_headers(headers | ({"x-consul-token": token} if token else {}))
+
+
 class Envoy:
     """Receives and acknowledges a proxy's resources. `clusters`, `endpoints`, `listeners` and `routes` have them by name."""
 
     def __init__(self, agent, proxy, node="", token="", source="", program=("", "")):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
-        self.node = encode_field(
-            1,
-            encode_field(1, proxy)
-            + encode_field(3, encode_field(1, encode_field(1, "node_name") + encode_field(2, encode_field(3, node))))
-            + encode_field(6, program[0])
-            + encode_field(7, program[1]),
-        )
+        self.node = encode_node(proxy, node, program)
         self.connection = socket.create_connection((agent.address, 8502), source_address=(source, 0))
-        call = {
-            ":method": "POST",
-            ":scheme": "http",
-            ":authority": "x",
-            ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
-            "content-type": "application/grpc",
-        }
-        call |= {"x-consul-token": token} if token else {}
         window = struct.pack(">I", 1 << 30)
         self.connection.sendall(
             PREFACE
             + encode_frame(SETTINGS, 0, 0, b"\0\4" + window)
             + encode_frame(WINDOW_UPDATE, 0, 0, window)
-            + encode_headers(call)
+            + encode_stream_headers(token)
         )
         self.send_request("clusters")
         threading.Thread(target=self.follow, daemon=True).start()
@@ -128,23 +135,27 @@ class Envoy:
             pass  # The agent was stopped.
 
     def apply_response(self, response):
-        kind = next(kind for kind, url in URLS.items() if url.encode() == dict(response)[4])
+        kind = next(kind for kind, url in URLS.items() if url.encode() == dict(response)[TYPE_URL])
         sent = {
             it[3].decode(): decode_resource(".google.protobuf.Any", it[2])
-            for it in (dict(decode_fields(it)) for number, it in response if number == 2)
+            for it in (dict(decode_fields(it)) for number, it in response if number == RESOURCES)
         }
         is_first = not self.received
         self.received.append((kind, sorted(sent)))
         setattr(
             self,
             kind,
-            {name: it for name, it in {**getattr(self, kind), **sent}.items() if (6, name.encode()) not in response},
+            {
+                name: it
+                for name, it in {**getattr(self, kind), **sent}.items()
+                if (REMOVED, name.encode()) not in response
+            },
         )
         if kind == "clusters":
             self.subscribe("endpoints", {name for name, it in self.clusters.items() if "eds_cluster_config" in it})
         if kind == "listeners":
             self.subscribe("routes", set(find_values(self.listeners, "route_config_name")))
-        self.send_request(kind, nonce=dict(response)[5])
+        self.send_request(kind, nonce=dict(response)[NONCE])
         if is_first:
             self.send_request("listeners")
 

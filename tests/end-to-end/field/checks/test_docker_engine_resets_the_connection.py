@@ -29,7 +29,7 @@ def send_and_reset(request):
     os.close(request.connection.detach())
 
 
-@pytest.mark.full(reason="the response is rare")
+@pytest.mark.full(reason="CI has no time for this rare response")
 def test_docker_engine_resets_the_connection():
     seen = run_docker_checks(start_docker_agent({"web": (send_and_reset, {"ExitCode": 0, "Running": False})}), "web")[
         "web"

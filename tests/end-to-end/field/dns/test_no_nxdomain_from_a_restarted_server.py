@@ -5,7 +5,7 @@ https://github.com/hashicorp/consul/issues/1554
 https://github.com/hashicorp/consul/pull/4554
 """
 
-from harness.clusters import read_members, start_cluster, wait_for_leader
+from harness.clusters import start_cluster, wait_for_leader
 from harness.dns import parse_status
 from harness.waiting import wait_until
 
@@ -38,7 +38,7 @@ def test_no_nxdomain_from_a_restarted_server():
         it.kill()
     one.configure({"performance": {"rpc_hold_timeout": "300ms"}}, name="b")
     one.start(wait=False)
-    wait_until(lambda: read_members(one), "the restarted follower serves HTTP")
+    wait_until(lambda: one.try_get("/v1/agent/members"), "the restarted follower serves HTTP")
     got = one.get("/v1/health/service/web?stale")
     assert got.text == "No cluster leader", "without a leader, the server does not respond from its old snapshot"
     got = parse_status(one.dig("web.service.consul"))

@@ -19,20 +19,17 @@ def test_unusual_clients(agent):
         connection = socket.create_connection((agent.address, 8500), WAIT_SECONDS)
         connection.sendall(text.encode() if isinstance(text, str) else text)
         got = b""
-        try:
-            while chunk := connection.recv(65536):
-                got += chunk
-                if stop and got.count(stop) >= 2:
-                    break
-        except TimeoutError:
-            pass
+        while chunk := connection.recv(65536):
+            got += chunk
+            if stop and got.count(stop) >= 2:
+                break
         return got.decode("latin1")
 
     agent.put("/v1/agent/check/register", {"Name": "t", "TTL": "1h"})
     got = send_raw("PUT /v1/agent/check/pass/t HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
     assert got.startswith("HTTP/1.1 200"), "the agent serves a PUT without a length"
     got = send_raw("GET /v1/status/leader HTTP/1.0\r\n\r\n")
-    assert " 200 " in got.split("\r\n")[0] and got.endswith(':8300"') or got.strip().endswith(':8300"'), (
+    assert " 200 " in got.split("\r\n")[0] and got.strip().endswith(':8300"'), (
         f"the agent serves HTTP/1.0 without a Host header: {got}"
     )
     got = send_raw("OPTIONS / HTTP/1.0\r\n\r\n")

@@ -33,6 +33,7 @@ def test_renamed_agents(servers):
     renamed.kill()
     renamed.node = "other"
     renamed.start(wait=False)
+    wait_until(lambda: renamed.try_get("/v1/agent/members"), "the renamed server serves HTTP")
 
     def list_voter_names():
         return sorted(it["Node"] for it in list_raft_peers(first) if it["Voter"])

@@ -27,7 +27,7 @@ def test_sidecars_follow_their_config_entries():
 
     web.wait_until(
         lambda: web.get_listener("public_listener") and web.list_filters("db:") == ["tcp_proxy"],
-        "#10714: the public listener and those of upstreams come",
+        "#10714: the sidecar gets its public listener and the listeners of its upstreams",
     )
     web.wait_until(
         lambda: web.list_ports("near.") == [21000] and "/svc/db'" in str(web.get_cluster("near.")),
@@ -44,7 +44,9 @@ def test_sidecars_follow_their_config_entries():
         lambda: web.get_cluster("local_app")["connect_timeout"] == {"seconds": 7},
         "#8582: a running sidecar follows proxy-defaults",
     )
-    assert web.get_cluster("db.")["connect_timeout"] == {"seconds": 5}, "#16021: upstreams take nothing else from there"
+    assert web.get_cluster("db.")["connect_timeout"] == {"seconds": 5}, (
+        "#16021: upstreams do not take the local timeout from proxy-defaults"
+    )
 
     seen = len(web.received)
     write_config_entry(
@@ -107,7 +109,7 @@ def test_sidecars_follow_their_config_entries():
     )
     web.wait_until(
         lambda: find_values(web.routes["api"], "timeout") + find_values(web.routes["api"], "idle_timeout") == [{}, {}],
-        "#11408, #19992: a negative timeout is none",
+        "#11408, #19992: a negative timeout disables the route's timeout",
     )
 
     write_config_entry(

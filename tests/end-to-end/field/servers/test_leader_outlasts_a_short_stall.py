@@ -31,6 +31,6 @@ def test_leader_outlasts_a_short_stall():
     wait_until(
         lambda: read_members(other).get(leader.node) != 1, "another server learns that the leader leaves", pause=0.02
     )
-    assert other.try_get("/v1/status/leader") != f"{leader.address}:8300", (
+    assert other.manage("GET", "/v1/status/leader") != f"{leader.address}:8300", (
         "the server is no longer the leader when the pool learns that it leaves"
     )

@@ -27,7 +27,7 @@ def test_restarts():
     wait_until(lambda: len(list_voters(leader)) == 2, "the server that has left loses its vote")
     first.stop()
     first.start(wait=False)
-    wait_until(lambda: read_members(first), "the restarted server serves HTTP")
+    wait_until(lambda: first.try_get("/v1/agent/members"), "the restarted server serves HTTP")
     first.run_cli("join", leader.address)
     wait_until(
         lambda: len(list_voters(leader)) == 3,
@@ -38,7 +38,7 @@ def test_restarts():
     for it in servers:
         it.kill()
     first.start(wait=False)
-    wait_until(lambda: read_members(first), "the server that restarts alone serves HTTP")
+    wait_until(lambda: first.try_get("/v1/agent/members"), "the server that restarts alone serves HTTP")
     got = first.get("/v1/kv/k?stale")
     assert got.text == "No cluster leader", "#4554: a server that restarts alone does not report the key as missing"
     leader.start(wait=False)
@@ -53,7 +53,7 @@ def test_restarts():
     # Until its lease expires, a remaining leader would add the new servers, and they would report it as their leader.
     wait_until(lambda: leader.try_get("/v1/status/leader") == "", "the remaining server has no leader")
     fresh = [start_server(n, 3, servers.index(leader)) for n in (6, 7)]
-    wait_until(lambda: all(read_members(it) for it in fresh), "the new servers serve HTTP")
+    wait_until(lambda: all(it.try_get("/v1/agent/members") for it in fresh), "the new servers serve HTTP")
     time.sleep(10)
     got = [it.try_get("/v1/status/leader") for it in fresh]
     assert got == ["", ""], "raft 122: two new servers and an old server do not bootstrap a new cluster"

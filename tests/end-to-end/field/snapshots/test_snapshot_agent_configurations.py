@@ -14,8 +14,7 @@ import os
 
 import pytest
 
-from harness.acl import ROOT
-from harness.agents import Agent
+from harness.acl import AclAgent, build_acl_config
 from harness.files import get_binary, make_directory
 from harness.processes import Process
 from harness.waiting import wait_until
@@ -25,20 +24,15 @@ NO_TEMP = {"TMPDIR": "/nonexistent"}
 
 @pytest.mark.full(reason="it starts an agent with ACLs and waits for three backups")
 def test_snapshot_agent_configurations():
-    agent = Agent(
+    agent = AclAgent(
         env=NO_TEMP,
         config={
             "snapshot_agent": {"snapshot": {"interval": "1m", "retain": 30}, "local_storage": {"path": "."}},
-            "acl": {
-                "enabled": True,
-                "default_policy": "deny",
-                "tokens": {"initial_management": "root", "agent": "root", "default": "root"},
-            },
+            **build_acl_config({"default": "root"}),
         },
     )
     rules = 'acl = "write"\nkey "consul-snapshot/lock" { policy = "write" }\nsession_prefix "" { policy = "write" }\nservice "consul-snapshot" { policy = "write" }'
-    agent.put("/v1/acl/policy", {"Name": "backups", "Rules": rules}, headers=ROOT)
-    token = agent.put("/v1/acl/token", {"Policies": [{"Name": "backups"}]}, headers=ROOT).json["SecretID"]
+    token = agent.create_token(rules)["SecretID"]
     directory = make_directory()
     flags = [f"-http-addr={agent.address}:8500", f"-token={token}", "-interval=100ms", "-retain=1"]
     process = Process("snapshot-agent", [get_binary(), "snapshot", "agent", *flags], cwd=directory, env=NO_TEMP).start()

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from traffic.agents import ROOT_TOKEN
+from harness.acl import ROOT_TOKEN
 from traffic.wire import Backend
 
 

@@ -7,6 +7,7 @@ import queue
 import re
 import resource
 import socket
+import ssl
 import threading
 import time
 from functools import partial
@@ -237,12 +238,12 @@ def test_connections_retry_during_an_upload(mesh):
     mesh.wait_for_outcome(port, "api")
     for round in range(30):
         expects_first.release()
-        with port.connect() as sock, contextlib.suppress(OSError):
+        with port.connect() as sock, contextlib.suppress(ConnectionError, ssl.SSLError):
             sock.sendall(encode_request("/", {"transfer-encoding": "chunked"}, "POST") + b"100000\r\n" + sent + b"\r\n")
             upstream = first.get(timeout=60)
             steps = [(sock, b"4\r\nTAIL\r\n"), (upstream, b"HTTP/1.1 409 Again\r\ncontent-length: 0\r\n\r\n")]
             for side, data in steps[:: 1 if round % 2 else -1]:
                 side.sendall(data)
             time.sleep(0.02)
-            exchange(sock, b"3\r\nEND\r\n0\r\n\r\n")
+            assert exchange(sock, b"3\r\nEND\r\n0\r\n\r\n").outcome != "timeout", "the upload does not hang"
     assert set(lengths) == {len(sent) + 7}, "each retry has the whole body"
