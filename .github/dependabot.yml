@@ -6,8 +6,10 @@ updates:
     schedule: { interval: weekly }
     groups:
       nuget: { patterns: ["*"] }
+    ignore:
+      - dependency-name: Microsoft.CodeAnalysis.CSharp # Directory.Packages.props gives the reason.
   - package-ecosystem: dotnet-sdk
-    directory: /
+    directory: /eng/locks
     schedule: { interval: weekly }
   - package-ecosystem: npm
     directories: [/ui, /site, /tests/end-to-end/Praetor.EndToEnd]

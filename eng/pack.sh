@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 options=(-c Release -clp:ErrorsOnly -v quiet)
 
 dotnet build src/Praetor "${options[@]}"
-dotnet build packages/Packages.slnx -p:RestoreLockedMode=true "${options[@]}"
+dotnet build packages/Packages.slnx "${options[@]}"
 if [ "${1:-}" != release ]; then
   options+=(-p:PackageVersion=0.0.0-local)
   # NuGet would keep using the copy that it has extracted before.

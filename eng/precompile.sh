@@ -13,9 +13,9 @@ framework() { dotnet --list-runtimes | sed -nE "s|^$1 (10\.[^ ]+) \[(.*)\]$|\2/\
 core=$(framework Microsoft.NETCore.App)
 
 # The SDK runs this compiler only as a part of `dotnet publish`, which would build every project again for one platform.
-package=microsoft.netcore.app.crossgen2.$(dotnet --info | awk '$1 == "RID:" { print $2 }')
+package=microsoft.netcore.app.crossgen2.$(dotnet msbuild eng/Download.proj -getProperty:NETCoreSdkPortableRuntimeIdentifier)
 compiler=artifacts/programs/$package/${core##*/}/tools/crossgen2
-[ -e "$compiler" ] || dotnet package download "$package@${core##*/}" --output artifacts/programs --verbosity minimal
+[ -e "$compiler" ] || dotnet restore eng/Download.proj -p:DownloadName="$package" -p:DownloadVersion="${core##*/}" --packages artifacts/programs -v quiet
 chmod +x "$compiler"
 
 echo "Compiling the ordinary build to machine code, into $out."

@@ -5,8 +5,8 @@
 #   eng/publish.sh OUTDIR aot|r2r    the same as NativeAOT, or as trimmed ReadyToRun
 #   eng/publish.sh OUTDIR RUNTIME    for linux-arm64, linux-musl-x64, osx-arm64 or win-x64
 #
-# It restores and builds in a folder of its own with locks of its own, so that the locked restore of the repository is never disturbed.
-# All runtimes share that folder, so the libraries are compiled once.
+# It restores and builds in a directory of its own, so that the ordinary build is never disturbed.
+# All runtimes share that directory, so the libraries are compiled once.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 usage="usage: eng/publish.sh OUTDIR [aot|r2r|linux-x64|linux-arm64|linux-musl-x64|osx-arm64|win-x64]"
@@ -23,15 +23,13 @@ require() {
 
 # publish RUNTIME FORM [OPTION...]
 publish() {
-  local runtime=$1 form=$2 file=praetor locks=$work/locks/$1
+  local runtime=$1 form=$2 file=praetor
   shift 2
   [ "$runtime" != win-x64 ] || file=praetor.exe
-  # One set of locks is committed. The others differ from it by the packs of the SDK only.
-  [ "$runtime $form" != "linux-x64 aot" ] || locks=$(pwd)/eng/locks
-  mkdir -p "$out" "$locks"
+  mkdir -p "$out"
   echo "Compiling for $runtime ($form). This can take a few minutes and prints only errors." >&2
   dotnet publish src/Praetor/Praetor.csproj -c Release -r "$runtime" --self-contained \
-    --artifacts-path "$work" -p:ArtifactsPath="$work" -p:PublishForm="$form" -p:PublishLocks="$locks" \
+    --artifacts-path "$work" -p:ArtifactsPath="$work" -p:PublishForm="$form" \
     -o "$work/out/$runtime-$form" -v quiet -clp:ErrorsOnly "$@"
   install -m 0755 "$work/out/$runtime-$form/$file" "$out/$file"
   ls -l "$out/$file" | awk '{printf "%s: %.1f MB\n", $NF, $5 / 1e6}'

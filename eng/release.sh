@@ -32,9 +32,13 @@ version=$(eng/version.sh)
 # The executables and other intermediate results. The pattern OUTDIR/* does not match this directory.
 build=$out/.build
 umask 022
+export TreatWarningsAsErrors=true
 
 # .build/RUNTIME becomes the contents of that runtime's archive.
-compile() { eng/publish.sh "$build/$1" "$1"; }
+compile() {
+  eng/locks.sh release
+  eng/publish.sh "$build/$1" "$1"
+}
 
 step_notices() {
   list_nuget_packages >"$build/packages.lock.json"
@@ -70,6 +74,7 @@ step_chart() {
 
 step_nuget() {
   require_notices
+  eng/locks.sh release
   ThirdPartyNotices=$out/THIRD-PARTY-NOTICES.txt eng/pack.sh release
   cp artifacts/nuget/*."$version".*nupkg "$out/"
 }

@@ -2,11 +2,7 @@
 # Builds Praetor from the sources and runs it with the given arguments. For example: eng/run.sh demo
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
-
-if ! command -v dotnet >/dev/null; then
-  echo "Praetor needs the .NET SDK 10. Install it from https://dotnet.microsoft.com/download, and run this command again." >&2
-  exit 1
-fi
+"$root/eng/require-sdk.sh"
 
 # Copies the input, and adds a line after every four seconds without input. One project can take half a minute to compile.
 with_progress() {

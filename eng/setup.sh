@@ -190,7 +190,7 @@ done
 if [ -n "${dashboard:-}" ] && [ ! -d "$dashboard/bin" ]; then
   echo "Installing the Aspire dashboard of NuGet into $dashboard"
   package=aspire.dashboard.sdk.linux-x64 version=13.6.5
-  dotnet package download "$package@$version" --output "$dashboard" >/dev/null
+  dotnet restore eng/Download.proj -p:DownloadName="$package" -p:DownloadVersion="$version" --packages "$dashboard" -v quiet
   chmod +x "$dashboard/$package/$version/tools/Aspire.Dashboard"
   ln -s "$package/$version/tools" "$dashboard/bin"
 fi

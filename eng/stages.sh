@@ -97,7 +97,7 @@ stage_dotnet() {
   use_own_network
   # With a second network, an agent can appear to be on another host.
   network+=(sh -c 'ip address add 192.0.2.1/24 dev lo && exec "$@"' sh)
-  dotnet build packages/Packages.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
+  dotnet build packages/Packages.slnx -p:RunAnalyzers=true -clp:ErrorsOnly -v quiet
   OUTPUT=artifacts/dotnet xunit Generator
   # The tests mostly wait.
   OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4 -trait- Needs=Time
@@ -112,6 +112,7 @@ stage_dotnet() {
 stage_samples() {
   eng/setup.sh native
   use_own_network
+  export TreatWarningsAsErrors=true
   RepositoryUrl=https://github.com/example/praetor eng/pack.sh
   local quiet=(-clp:ErrorsOnly -v quiet) published=$PWD/artifacts/samples/published
   for sample in Orders Storefront Worker; do
@@ -155,6 +156,7 @@ stage_format() {
   check dotnet csharpier check .
   check artifacts/programs/ruff/bin/ruff format --check
   check artifacts/programs/ruff/bin/ruff check
+  check eng/locks.sh check
   check eng/envoy-descriptors.sh --check
   for patch in tests/support/mutants/*.patch tests/end-to-end/trial/defects.patch; do check git apply --check "$patch"; done
 }
@@ -279,14 +281,14 @@ once() {
 
 build() {
   echo "Building. The first build takes a few minutes, and prints only errors."
-  dotnet build Praetor.slnx -p:RestoreLockedMode=true ${RunAnalyzers:+-warnaserror} -clp:ErrorsOnly -v quiet
+  dotnet build Praetor.slnx ${RunAnalyzers:+-warnaserror} -clp:ErrorsOnly -v quiet
 }
 
 precompile() { eng/precompile.sh artifacts/precompiled; }
 
 publish() {
   eng/setup.sh native
-  eng/publish.sh artifacts/publish
+  TreatWarningsAsErrors=true eng/publish.sh artifacts/publish
 }
 
 build_go_partner() {
@@ -321,6 +323,8 @@ use_earlier_executable() {
   [ ! -e "$PRAETOR_FROM" ] || return 0
   sources=$(mktemp -d)
   git archive "$commit" | tar -x -C "$sources"
+  # That commit accepts only one version of the SDK.
+  cp global.json "$sources/"
   "$sources/eng/publish.sh" "${PRAETOR_FROM%/*}"
   rm -rf "$sources"
 }

@@ -50,6 +50,8 @@ for word in "${@:-quick}"; do
   fi
 done
 
+eng/require-sdk.sh
+
 # The stages append to the files `counts` (passed, failed) and `failures` in this directory.
 PRAETOR_RUN=$(mktemp -d)
 export PRAETOR_RUN

@@ -20,11 +20,13 @@ jobs:
       - if: ${{ !inputs.artifact }}
         uses: actions/setup-dotnet@v4
         with:
-          global-json-file: global.json
+          global-json-file: eng/locks/global.json
       - if: ${{ !inputs.artifact }}
         run: |
           eng/publish.sh executables win-x64
           eng/publish.sh executables osx-arm64
+        env:
+          TreatWarningsAsErrors: "true"
       - if: ${{ inputs.artifact }}
         uses: actions/download-artifact@v4
         with:

@@ -10,7 +10,7 @@ runs:
         git config --global --add safe.directory "$GITHUB_WORKSPACE"
     - uses: actions/setup-dotnet@v4
       with:
-        global-json-file: global.json
+        global-json-file: eng/locks/global.json
     - uses: actions/setup-node@v4
       with:
         node-version: 20
