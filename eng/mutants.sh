@@ -11,6 +11,8 @@
 # Usage: eng/mutants.sh [NAME...]    for example: eng/mutants.sh F0 P3
 set -euo pipefail
 cd "$(dirname "$0")/.."
+# Each patch names a number of seeds that is known to find its defect. Other seeds could miss the defect.
+unset PRAETOR_SEED
 
 patches=("$PWD"/tests/support/mutants/*.patch)
 if [ $# -gt 0 ]; then mapfile -t patches < <(printf "$PWD/tests/support/mutants/%s.patch\n" "$@"); fi

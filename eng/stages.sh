@@ -224,7 +224,7 @@ stage_containers() {
   pytest tests/end-to-end/containers -v
 }
 
-# The acceptance test for overload. It measures latencies, so it runs only when it is named.
+# The acceptance test for overload. It measures latencies, so it runs alone.
 stage_overload() {
   eng/setup.sh clients
   use_executable
@@ -260,7 +260,12 @@ stage_mutants() {
 # The simulations with many more seeds than the unit tests use.
 stage_hunts() {
   once build
-  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "expiry --seeds 100" "stream --seeds 100" "catch-up --seeds 100" "peering --seeds 100" "versions --seeds 200" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
+  local hunts=(
+    "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100"
+    "servers --seeds 1000" "agent --seeds 200" "expiry --seeds 100" "stream --seeds 100" "versions --seeds 200"
+    "mesh --seeds 100" "peering --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"
+  )
+  for hunt in "${hunts[@]}"; do
     echo "= $hunt"
     # shellcheck disable=SC2086
     check dotnet artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll --scenario $hunt
@@ -409,6 +414,7 @@ xunit() {
   "${network[@]}" dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
   grep -avE '^ *(Starting|Finished|Discovering|Discovered):|^=== TEST' "$out" | tail -n 200 || true
   grep -aF -A 30 "[FAIL]" "$out" | head -n 100 >>"$run/failures" || true
+  print_repeat_commands "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" <"$out" >>"$run/failures"
   read -r total errors failures skipped < <(
     sed -nE 's/.*Total: ([0-9]+), Errors: ([0-9]+), Failed: ([0-9]+), Skipped: ([0-9]+).*/\1 \2 \3 \4/p' "$out" | tail -1
   ) || { total=0 errors=0 failures=0 skipped=0; }
@@ -418,6 +424,17 @@ xunit() {
     echo "[FAIL] $1 ran $total tests and ended with $status" >>"$run/failures"
   fi
   echo "$((total - failures - skipped)) $bad" >>"$run/counts"
+}
+
+# print_repeat_commands ASSEMBLY: reads the output of xunit, and prints a command for each test method that has failed.
+print_repeat_commands() {
+  local name method settings=""
+  for name in PRAETOR_{SEED,TESTS,BINARY,PEER}; do
+    [ -z "${!name:-}" ] || settings+=$(printf '%s=%q ' "$name" "${!name}")
+  done
+  sed -nE 's/^ *([[:alnum:]_.+]+).* \[FAIL\]$/\1/p' | sort -u | while read -r method; do
+    echo "To repeat this test: ${settings}dotnet $1 -method $method"
+  done
 }
 
 "stage_$1"

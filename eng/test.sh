@@ -3,11 +3,12 @@
 #
 #   eng/test.sh                 the stage `quick`, which needs only the .NET SDK
 #   eng/test.sh STAGE...        the named stages of eng/stages.sh; `ci` names all stages that .ci/run runs after `quick`
-#   eng/test.sh full            all stages, with the long versions of the tests, against the native executable
+#   eng/test.sh full            the long versions of the tests against the native executable, and the stages that are too slow for CI
 #   eng/test.sh full STAGE...   the named stages in that form
 #
 #   PRAETOR_BINARY   the executable to test, instead of the ordinary or the native build
 #   PRAETOR_JOBS     how many stages run at a time (default: 2)
+#   PRAETOR_SEED     a number that makes the simulations, fault tests and fuzzers try new cases
 #
 # docs/testing.md describes the levels and the stages.
 set -euo pipefail
@@ -20,7 +21,7 @@ export DOTNET_TieredPGO=0
 # The stages that run alone come first. The longest of the others, `web-ui`, follows, and the shorter ones run beside it.
 # The start of `web-ui` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
 ci=(end-to-end field traffic web-ui docs templates xds go dotnet deploy format)
-only_full=(walkthroughs samples containers packages mutants hunts)
+only_full=(walkthroughs samples containers packages mutants hunts overload)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
 case "${1:-}" in -h | --help) usage && exit ;; esac
@@ -29,6 +30,11 @@ if [[ ! $jobs_max =~ ^[1-9][0-9]*$ ]]; then
   echo "PRAETOR_JOBS must be a number of at least 1, not '$jobs_max'." >&2
   exit 2
 fi
+if [[ ! ${PRAETOR_SEED:-} =~ ^[0-9]{0,9}$ ]]; then
+  echo "PRAETOR_SEED must be a number from 0 to 999999999, not '$PRAETOR_SEED'." >&2
+  exit 2
+fi
+arguments="${*:-quick}"
 
 if [ "${1:-}" = full ]; then
   export PRAETOR_TESTS=full
@@ -103,4 +109,5 @@ done
 # The times and the failures are repeated at the end, where a truncated log still shows them.
 [ "${#stages[@]}" -eq 1 ] || cat "$PRAETOR_RUN/times"
 cat "$PRAETOR_RUN/failures"
+if [ -s "$PRAETOR_RUN/failures" ] && [ -n "${PRAETOR_SEED:-}" ]; then echo "To repeat this run: PRAETOR_SEED=$PRAETOR_SEED eng/test.sh $arguments"; fi
 awk '{ passed += $1; failed += $2 } END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 || passed == 0 }' "$PRAETOR_RUN/counts"

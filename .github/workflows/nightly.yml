@@ -6,7 +6,25 @@ on:
 permissions:
   contents: read
 jobs:
+  seed:
+    runs-on: ubuntu-24.04
+    outputs:
+      seed: ${{ steps.choose.outputs.seed }}
+    steps:
+      - id: choose
+        run: echo "seed=$(shuf -i 1-999999999 -n 1)" | tee -a "$GITHUB_OUTPUT"
   full:
+    needs: seed
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, these jobs are `eng/test.sh full`. A single job could exceed GitHub's limit of six hours.
+        stages:
+          - quick native ci
+          - walkthroughs samples containers packages
+          - mutants
+          - hunts
+          - overload
     runs-on: ubuntu-24.04
     container:
       image: buildpack-deps:bookworm
@@ -17,8 +35,11 @@ jobs:
         with:
           fetch-depth: 0 # The upgrade test builds an earlier commit.
       - uses: ./.github/actions/prepare
-      - run: eng/test.sh full
+      - run: eng/test.sh full ${{ matrix.stages }}
+        env:
+          PRAETOR_SEED: ${{ needs.seed.outputs.seed }}
   trial:
+    needs: seed
     runs-on: ubuntu-24.04
     container:
       image: buildpack-deps:bookworm
@@ -29,7 +50,7 @@ jobs:
       - uses: ./.github/actions/prepare
       - run: eng/test.sh trial
         env:
-          PRAETOR_TRIAL_SEED: ${{ github.run_id }}
+          PRAETOR_SEED: ${{ needs.seed.outputs.seed }}
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.TestKit;
 using Praetor.TestKit.Gossip;
 
 namespace Praetor.Simulation;
@@ -20,7 +21,7 @@ internal sealed record GossipFuzzRun(int Count, int Seed)
     /// <returns>Null if the command line makes no sense.</returns>
     public static GossipFuzzRun? TryParse(string[] args)
     {
-        var run = new GossipFuzzRun(1_000_000, 1);
+        var run = new GossipFuzzRun(1_000_000, TestSeeds.Shift(1));
         for (var at = 0; at + 1 < args.Length; at += 2)
         {
             if (!int.TryParse(args[at + 1], CultureInfo.InvariantCulture, out var value) || value < 0)

@@ -1,18 +1,23 @@
 using System.Diagnostics;
 using System.Globalization;
 using Praetor.Simulation.Servers;
+using Praetor.TestKit;
 using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Gossip;
 
 namespace Praetor.Simulation;
 
 /// <summary>Runs a scenario over a range of seeds, on all processors, and stops at the first that fails.</summary>
-internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed, int Seeds)
+internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, int FirstSeed, int Seeds)
 {
     /// <returns>Null if the command line makes no sense.</returns>
     public static Hunt? TryParse(string[] args)
     {
-        var values = new Dictionary<string, string>(StringComparer.Ordinal) { ["--seed"] = "1", ["--seeds"] = "100" };
+        var values = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["--seed"] = TestSeeds.Shift(1).ToString(CultureInfo.InvariantCulture),
+            ["--seeds"] = "100",
+        };
         for (var at = 0; at + 1 < args.Length; at += 2)
         {
             values[args[at]] = args[at + 1];
@@ -42,7 +47,7 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
             && int.TryParse(values["--seeds"], CultureInfo.InvariantCulture, out var seeds)
             && seed >= 0
             && seeds > 0
-            ? new Hunt(scenario, seed, seeds)
+            ? new Hunt(values["--scenario"], scenario, seed, seeds)
             : null;
     }
 
@@ -50,7 +55,7 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
     {
         var began = Stopwatch.GetTimestamp();
         var reports = new SimulationReport?[Seeds];
-        SimulationException? failure = null;
+        string? failure = null;
         var done = Parallel.For(
             0,
             Seeds,
@@ -65,7 +70,7 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
                 }
                 catch (SimulationException caught)
                 {
-                    Interlocked.CompareExchange(ref failure, caught, null);
+                    Interlocked.CompareExchange(ref failure, Describe(caught, FirstSeed + at), null);
                     state.Stop();
                 }
             }
@@ -77,11 +82,17 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
             done.IsCompleted
         );
     }
+
+    private string Describe(SimulationException failure, int seed) =>
+        $"""
+            {failure.Message}
+            To repeat this simulation: dotnet run --project tests/simulation/Praetor.Simulation -- --scenario {Name} --seed {seed} --seeds 1
+            """;
 }
 
 /// <summary>What a hunt found.</summary>
 internal sealed record HuntOutcome(
-    SimulationException? Failure,
+    string? Failure,
     IReadOnlyList<SimulationReport> Reports,
     TimeSpan Took,
     bool IsComplete
@@ -89,7 +100,7 @@ internal sealed record HuntOutcome(
 {
     public string ToString(IFormatProvider format) =>
         Failure is not null
-            ? "FAILED " + Failure.Message
+            ? "FAILED " + Failure
             : string.Create(
                 format,
                 $"{Reports.Count} seeds, {Reports.Sum(report => (long)report.Steps)} steps, {Reports.Sum(report => report.Acknowledged)} writes acknowledged, {Reports.Sum(report => report.Elections)} elections, {Reports.Sum(report => report.Reads)} reads confirmed, {Reports.Sum(report => report.RestoresUndone)} restores undone, {Took.TotalSeconds:F1} s: no property broken"

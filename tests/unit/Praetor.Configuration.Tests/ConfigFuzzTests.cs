@@ -1,3 +1,4 @@
+using Praetor.TestKit;
 using Praetor.TestKit.Configuration;
 using Xunit;
 
@@ -34,12 +35,12 @@ public sealed class ConfigFuzzTests
 
     /// <summary>
     /// Goal: no configuration, however odd, makes the loader throw: it is accepted or refused with a reason. Method:
-    /// values of a good one are replaced by odd ones, and characters damaged, from fixed seeds.
+    /// values of a good one are replaced by odd ones, and characters damaged.
     /// </summary>
     [Fact]
     public void Odd_configurations_are_rejected_with_a_reason_or_accepted()
     {
-        for (var seed = 0; seed < 3000; seed++)
+        foreach (var seed in TestSeeds.Range(0, 3000))
         {
             var random = new Random(seed);
             var text = seed % 3 == 0 ? Damage(Good, random) : ReplaceValues(Good, random);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.EndToEnd.Processes;
+using Praetor.TestKit;
 using Praetor.TestKit.Histories;
 
 namespace Praetor.EndToEnd.Faults;
@@ -20,7 +21,7 @@ public sealed class FaultTests
     /// <summary>After this time no further fault begins, but a full run has each kind once at least.</summary>
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(Setting("PRAETOR_FAULT_SECONDS", 10));
 
-    // In this order at first, and then shuffled: the short version does the first few.
+    // Without PRAETOR_SEED, the first round has this order. The short version does the first few.
     private static readonly (string Name, Func<FaultyCluster, ClientLoad, Task> RunAsync)[] Faults =
     [
         ("the leader is stopped for a while", (cluster, load) => StopAsync(cluster, load, isLeader: true)),
@@ -41,7 +42,7 @@ public sealed class FaultTests
     [Fact]
     public async Task Operations_stay_linearizable_while_servers_disks_and_network_fail()
     {
-        var seed = Setting("PRAETOR_FAULT_SEED", 1);
+        var seed = TestSeeds.Shift(1);
         await using var cluster = await FaultyCluster.CreateAsync();
         await cluster.StartAsync();
         var load = new ClientLoad(
@@ -92,7 +93,13 @@ public sealed class FaultTests
 
     private static IEnumerable<(string Name, Func<FaultyCluster, ClientLoad, Task> RunAsync)> InOrder(Random random)
     {
+        // A run rarely gets beyond the first round, so a new seed must change that round too.
         var faults = Faults.ToArray();
+        if (TestSeeds.IsShifted)
+        {
+            random.Shuffle(faults);
+        }
+
         while (true)
         {
             foreach (var fault in faults)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Praetor.EndToEnd.Processes;
+using Praetor.TestKit;
 using Praetor.TestKit.Fuzzing;
 
 namespace Praetor.EndToEnd.Gossip;
@@ -36,7 +37,7 @@ public sealed class HostilePeerTests
         await pool.AgreeAsync();
 
         // The first round fills what is bounded, the second must not add to it.
-        var mutator = new Mutator(new Random(1), Frames());
+        var mutator = new Mutator(new Random(TestSeeds.Shift(1)), Frames());
         await AttackAsync(mutator, [one.Address, other.Address]);
         var before = await one.MeasureAsync();
         await AttackAsync(mutator, [one.Address, other.Address]);

@@ -84,7 +84,7 @@ public static class DecoderFuzz
         [CallerMemberName] string test = ""
     )
     {
-        var mutator = new Mutator(new Random(1), corpus);
+        var mutator = new Mutator(new Random(TestSeeds.Shift(1)), corpus);
         var now = (Bytes: Array.Empty<byte>(), Watches: 0);
         using var watch = new Timer(_ => Watch(ref now, test), null, WatchInterval, WatchInterval);
         var read = 0;

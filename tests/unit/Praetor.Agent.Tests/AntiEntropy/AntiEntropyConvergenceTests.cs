@@ -1,6 +1,7 @@
 using Praetor.Agent.Local;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Agent.Tests.AntiEntropy;
@@ -14,7 +15,7 @@ public sealed class AntiEntropyConvergenceTests
 {
     private static readonly string[] Ids = ["a", "b", "c", "d"];
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 40)];
+    public static TheoryData<int> Seeds => [.. TestSeeds.Range(0, 40)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -3,6 +3,7 @@ using Praetor.Agent.Registration;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Services;
+using Praetor.TestKit;
 using Praetor.TestKit.Storage;
 using Xunit;
 
@@ -32,7 +33,7 @@ public sealed class BatchTests
     [Fact]
     public void Concurrent_requests_have_the_same_outcome_as_sequential_requests()
     {
-        for (var seed = 0; seed < 100; seed++)
+        foreach (var seed in TestSeeds.Range(0, 100))
         {
             Assert.Equal(OutcomeOf(seed, isAtOnce: false), OutcomeOf(seed, isAtOnce: true));
         }
@@ -44,7 +45,7 @@ public sealed class BatchTests
         ServiceDefinition[] services = [Service("a"), Service("b"), Service("a"), Service("c")];
         for (var changes = 0; changes < 50; changes++)
         {
-            var disk = new SimDisk(new Random(changes));
+            var disk = new SimDisk(new Random(TestSeeds.Shift(changes)));
             Task<RegistrationFault?>[] responses = [];
             new RegistrarWorld(disk).Live(async registrar =>
             {

@@ -3,6 +3,7 @@ using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
+using Praetor.TestKit;
 using Praetor.TestKit.Storage;
 using Xunit;
 
@@ -107,7 +108,7 @@ public sealed class PersistenceTests
     [Fact]
     public void Registrations_and_deregistrations_survive_any_crash()
     {
-        for (var seed = 0; seed < 50; seed++)
+        foreach (var seed in TestSeeds.Range(0, 50))
         {
             var disk = new SimDisk(new Random(seed));
             new RegistrarWorld(disk).Live(async registrar =>
@@ -137,7 +138,7 @@ public sealed class PersistenceTests
     {
         for (var changes = 0; changes < 60; changes++)
         {
-            var disk = new SimDisk(new Random(changes)) { ChangesUntilPowerFails = changes };
+            var disk = new SimDisk(new Random(TestSeeds.Shift(changes))) { ChangesUntilPowerFails = changes };
             var isRemoved = false;
             try
             {

@@ -22,7 +22,7 @@ public sealed class GoComparisonTests
     [Fact]
     public async Task Certificate_verification_agrees_with_Go()
     {
-        var chains = await GoChain.GenerateAsync(seed: 1, count: 2_000 * Scale);
+        var chains = await GoChain.GenerateAsync(seed: TestSeeds.Shift(1), count: 2_000 * Scale);
 
         AssertSame(chains, [.. chains.AsParallel().AsOrdered().Select(Validate)]);
     }
@@ -30,7 +30,9 @@ public sealed class GoComparisonTests
     [Fact]
     public async Task Accepted_certificate_is_rejected_once_its_signature_is_changed()
     {
-        var accepted = (await GoChain.GenerateAsync(seed: 3, count: 400 * Scale)).FindAll(static it => it.Error == "");
+        var accepted = (await GoChain.GenerateAsync(seed: TestSeeds.Shift(3), count: 400 * Scale)).FindAll(static it =>
+            it.Error == ""
+        );
         var algorithms = new HashSet<string?>(StringComparer.Ordinal);
         foreach (var chain in accepted)
         {
@@ -57,7 +59,7 @@ public sealed class GoComparisonTests
     [Fact]
     public async Task First_and_second_handshake_accept_the_same_certificates_as_Go()
     {
-        var chains = await GoChain.GenerateAsync(seed: 2, count: 200 * Scale);
+        var chains = await GoChain.GenerateAsync(seed: TestSeeds.Shift(2), count: 200 * Scale);
         var (usable, faults) = (new List<GoChain>(), new List<string?>());
         var rejectedByOpenSsl = 0;
         foreach (var chain in chains)

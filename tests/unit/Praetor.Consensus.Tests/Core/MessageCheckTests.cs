@@ -1,5 +1,6 @@
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
+using Praetor.TestKit;
 using Xunit;
 using static Praetor.Consensus.Tests.Core.CoreBench;
 
@@ -80,7 +81,7 @@ public sealed class MessageCheckTests
     [Fact]
     public void Random_messages_break_no_invariant()
     {
-        for (var seed = 0; seed < 3000; seed++)
+        foreach (var seed in TestSeeds.Range(0, 3000))
         {
             var random = new Random(seed);
             var bench = new CoreBench(trailing: random.Next(3));

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Storage;
+using Praetor.TestKit;
 using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
@@ -183,7 +184,7 @@ public sealed class RaftNodeFaultTests
     public void A_power_failure_under_load_loses_nothing_acknowledged()
     {
         var acknowledged = 0;
-        for (var seed = 0; seed < 60; seed++)
+        foreach (var seed in TestSeeds.Range(0, 60))
         {
             var world = new SimWorld(seed);
             var disk = new SimDisk(new Random(seed), world) { SyncTakes = TimeSpan.FromMilliseconds(2) };

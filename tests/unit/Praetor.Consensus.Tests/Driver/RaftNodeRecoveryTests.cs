@@ -2,6 +2,7 @@ using System.Text;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Storage;
+using Praetor.TestKit;
 using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
@@ -35,7 +36,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     {
         for (var changes = 0; changes < 60; changes++)
         {
-            _disk = new SimDisk(new Random(changes), _world)
+            _disk = new SimDisk(new Random(TestSeeds.Shift(changes)), _world)
             {
                 ChangesUntilPowerFails = changes,
                 KeepsReservedSpace = true,

@@ -1,6 +1,7 @@
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Storage;
+using Praetor.TestKit;
 using Praetor.TestKit.Storage;
 using Xunit;
 using static Praetor.Consensus.Tests.Log.LogTesting;
@@ -25,7 +26,7 @@ public sealed class ReplacedRestoreTests
     {
         for (var run = 0; run < 80; run++)
         {
-            var disk = new SimDisk(new Random(run));
+            var disk = new SimDisk(new Random(TestSeeds.Shift(run)));
             var open = await OpenAsync(disk);
             await StoreAsync(open, 500, term: 2);
             await open.PerformAsync(new LogOperation.Reset(new(500), new(2)));

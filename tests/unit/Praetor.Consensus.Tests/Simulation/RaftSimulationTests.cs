@@ -1,3 +1,4 @@
+using Praetor.TestKit;
 using Praetor.TestKit.Consensus;
 using Xunit;
 
@@ -13,7 +14,7 @@ public sealed class RaftSimulationTests
     [Fact]
     public void A_hundred_seeds_of_faults_break_no_property_and_leave_a_cluster_that_works()
     {
-        var reports = Enumerable.Range(1, 100).AsParallel().Select(RaftScenario.Raft).ToList();
+        var reports = TestSeeds.Range(1, 100).AsParallel().Select(RaftScenario.Raft).ToList();
 
         // A simulation in which nothing happens proves nothing.
         Assert.True(reports.Sum(report => report.Acknowledged) > 20_000);
@@ -24,14 +25,14 @@ public sealed class RaftSimulationTests
     [Fact]
     public void Thirty_seeds_of_interrupted_restores_lose_nothing_acknowledged()
     {
-        var reports = Enumerable.Range(1, 30).AsParallel().Select(RaftScenario.Restores).ToList();
+        var reports = TestSeeds.Range(1, 30).AsParallel().Select(RaftScenario.Restores).ToList();
         Assert.True(reports.Sum(report => report.RestoresUndone) >= 3);
     }
 
     [Fact]
     public void Two_hundred_seeds_of_power_failures_lose_nothing_acknowledged()
     {
-        var reports = Enumerable.Range(1, 200).AsParallel().Select(RaftScenario.Disk).ToList();
+        var reports = TestSeeds.Range(1, 200).AsParallel().Select(RaftScenario.Disk).ToList();
         Assert.True(reports.Sum(report => report.Acknowledged) > 5_000);
         Assert.True(reports.Sum(report => report.LossesRejected) > 50);
     }

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Snapshots;
 using Praetor.Consensus.Tests.Captures;
+using Praetor.TestKit;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Storage;
 using Xunit;
@@ -122,7 +123,7 @@ public sealed class SnapshotStoreTests
     [Fact]
     public async Task A_power_failure_at_any_change_leaves_a_whole_snapshot()
     {
-        for (var seed = 0; seed < 300; seed++)
+        foreach (var seed in TestSeeds.Range(0, 300))
         {
             var disk = new SimDisk(new Random(seed));
             var store = new SnapshotStore(disk, "raft", retained: 1);

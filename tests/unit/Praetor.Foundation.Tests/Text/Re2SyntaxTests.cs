@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Foundation.Text;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Foundation.Tests.Text;
@@ -164,7 +165,7 @@ public sealed class Re2SyntaxTests
     [Fact]
     public void Random_simple_expressions_match_as_in_the_engine_of_dotnet()
     {
-        for (var seed = 0; seed < 3_000; seed++)
+        foreach (var seed in TestSeeds.Range(0, 3_000))
         {
             var random = new Random(seed);
             var expression = Plain(random, depth: 4);
@@ -188,7 +189,7 @@ public sealed class Re2SyntaxTests
     [Fact(Timeout = 60_000)]
     public async Task Any_text_is_either_read_or_rejected()
     {
-        for (var seed = 0; seed < 20_000; seed++)
+        foreach (var seed in TestSeeds.Range(0, 20_000))
         {
             var random = new Random(seed);
             var expression = new StringBuilder();

@@ -1,4 +1,5 @@
 using Praetor.Gossip.Coordinates;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Gossip.Tests.Coordinates;
@@ -16,7 +17,7 @@ public sealed class CoordinateModelTests
     [InlineData(3)]
     public void Coordinate_follows_a_reference_model_of_the_formulas(int seed)
     {
-        var random = new Random(seed);
+        var random = new Random(TestSeeds.Shift(seed));
         var (client, model) = (new CoordinateClient(random), new Model());
         for (var n = 0; n < 200; n++)
         {

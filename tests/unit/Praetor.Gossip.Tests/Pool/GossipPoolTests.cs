@@ -4,6 +4,7 @@ using Praetor.Gossip.Encryption;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Wire;
+using Praetor.TestKit;
 using Praetor.TestKit.Pools;
 using Praetor.TestKit.Storage;
 using Xunit;
@@ -437,7 +438,7 @@ public sealed class GossipPoolTests
     [InlineData(2)]
     [InlineData(3)]
     public void Pool_recovers_from_loss_corruption_and_a_partition(int seed) =>
-        new PoolWorld(seed).Run(async world =>
+        new PoolWorld(TestSeeds.Shift(seed)).Run(async world =>
         {
             world.Network.Loss = 0.1;
             world.Network.Garbling = 0.1;

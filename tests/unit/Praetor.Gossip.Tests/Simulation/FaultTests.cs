@@ -1,6 +1,7 @@
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Swim;
 using Praetor.Gossip.Wire;
+using Praetor.TestKit;
 using Praetor.TestKit.Gossip;
 using Xunit;
 
@@ -18,7 +19,7 @@ public sealed class FaultTests
     [InlineData(3)]
     public void Members_agree_once_loss_pauses_and_partitions_stop(int seed)
     {
-        var network = SimPool.Settled(seed, 12, SwimProfile.Lan);
+        var network = SimPool.Settled(TestSeeds.Shift(seed), 12, SwimProfile.Lan);
         var incarnations = new Dictionary<(string Of, string By), uint>();
         for (var round = 0; round < 10; round++)
         {
@@ -45,7 +46,7 @@ public sealed class FaultTests
     /// <summary>A failure names its seed; docs/testing.md says how to replay it.</summary>
     [Fact]
     public void Members_survive_stalls_restarts_and_copies_of_themselves_in_forty_runs() =>
-        Parallel.For(1, 41, static seed => MemberScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, 40), static seed => MemberScenario.Run(seed));
 
     [Theory]
     [InlineData(0, 1.8)]

@@ -2,6 +2,7 @@ using Praetor.Gossip.Encryption;
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Swim;
 using Praetor.Gossip.Wire;
+using Praetor.TestKit;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Gossip.Captures;
@@ -19,12 +20,12 @@ public sealed class HostilePeerTests
     [InlineData("lan-consul", 2)]
     public void Mutated_traffic_neither_crashes_a_member_nor_makes_its_memory_grow_without_bound(string pool, int seed)
     {
-        var network = new GossipNetwork(seed);
+        var network = new GossipNetwork(TestSeeds.Shift(seed));
         var member = new GossipMember(network, 1, SwimProfile.Lan) { OnEvent = static _ => { } };
         var packets = Capture.Frames(pool).Where(frame => frame.Kind == FrameKind.Packet).SelectMany(f => f.Messages);
         var streams = Capture.Frames(pool).Where(frame => frame.Kind != FrameKind.Packet).SelectMany(f => f.Messages);
-        var ofPackets = new Mutator(new Random(seed), [.. packets]);
-        var ofStreams = new Mutator(new Random(seed), [.. streams]);
+        var ofPackets = new Mutator(new Random(TestSeeds.Shift(seed)), [.. packets]);
+        var ofStreams = new Mutator(new Random(TestSeeds.Shift(seed)), [.. streams]);
         for (var round = 0; round < 5000; round++)
         {
             if (TryDecode(ofPackets.Next(), isStream: false) is { } message)
@@ -50,7 +51,7 @@ public sealed class HostilePeerTests
     public void Members_survive_corrupted_traffic_in_every_kind_of_pool()
     {
         // A slice of what the scenario gossip-fuzz does a million times, which measures memory too.
-        foreach (var fuzz in GossipFuzz.OfAllPools(seed: 7))
+        foreach (var fuzz in GossipFuzz.OfAllPools(seed: TestSeeds.Shift(7)))
         {
             for (var round = 0; round < 2000; round++)
             {

@@ -1,5 +1,6 @@
 using Praetor.Gossip.Swim;
 using Praetor.Gossip.Wire;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Gossip.Tests.Swim;
@@ -9,7 +10,7 @@ public sealed class MemberTableTests
     [Fact]
     public void Table_finds_each_node_by_name_and_lists_it_once_after_any_additions_and_removals()
     {
-        var random = new Random(1);
+        var random = new Random(TestSeeds.Shift(1));
         var table = new MemberTable("self", random);
         table.Insert(new SwimNode("self") { State = NodeState.Left });
         var expected = new HashSet<string>(StringComparer.Ordinal) { "self" };

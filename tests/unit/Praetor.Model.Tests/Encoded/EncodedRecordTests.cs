@@ -3,6 +3,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
 using Praetor.Model.Tests.Captures;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Model.Tests.Encoded;
@@ -121,7 +122,7 @@ public sealed class EncodedRecordTests
     [Fact]
     public void Arbitrary_bytes_are_decoded_or_rejected()
     {
-        var random = new Random(5);
+        var random = new Random(TestSeeds.Shift(5));
         for (var round = 0; round < 20_000; round++)
         {
             var bytes = new byte[random.Next(1, 40)];

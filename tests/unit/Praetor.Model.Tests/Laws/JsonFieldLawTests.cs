@@ -5,6 +5,7 @@ using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Model.Tests.Laws;
@@ -46,7 +47,7 @@ public sealed class JsonFieldLawTests
         var test = typeof(JsonFieldLawTests)
             .GetMethod(nameof(Check), BindingFlags.NonPublic | BindingFlags.Static)!
             .MakeGenericMethod(type);
-        for (var seed = 0; seed < Seeds; seed++)
+        foreach (var seed in TestSeeds.Range(0, Seeds))
         {
             test.Invoke(null, BindingFlags.DoNotWrapExceptions, null, [seed], null);
         }

@@ -3,13 +3,14 @@ using System.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
 using Praetor.Model.Tests.Captures;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Model.Tests.Laws;
 
 /// <summary>
 /// Goal: what the generator writes holds for every record there is. Method: each record type in the assembly, filled
-/// at random from fixed seeds, goes through the same laws.
+/// at random, goes through the same laws.
 /// </summary>
 public sealed class RecordLawTests
 {
@@ -136,7 +137,7 @@ public sealed class RecordLawTests
         var type = typeof(GoJson).Assembly.GetType(record, throwOnError: true)!;
         var method = typeof(RecordLawTests).GetMethod(law, BindingFlags.NonPublic | BindingFlags.Static)!;
         var run = method.MakeGenericMethod(type).CreateDelegate<Action<int>>();
-        for (var seed = 0; seed < Seeds; seed++)
+        foreach (var seed in TestSeeds.Range(0, Seeds))
         {
             run(seed);
         }

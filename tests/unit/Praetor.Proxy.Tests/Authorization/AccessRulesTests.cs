@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Praetor.Proxy.Authorization;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Tls;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Proxy.Tests.Authorization;
@@ -17,7 +18,7 @@ public sealed class AccessRulesTests
     [Fact]
     public void Random_rules_decide_as_a_naive_model()
     {
-        var random = new Random(1);
+        var random = new Random(TestSeeds.Shift(1));
         for (var trial = 0; trial < 1000; trial++)
         {
             var rbac = new RBAC { Action = random.Next(2) == 0 ? RBAC.Types.Action.Allow : RBAC.Types.Action.Deny };

@@ -2,6 +2,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Endpoint.V3;
 using Praetor.Proxy.Clusters;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Proxy.Tests.Clusters;
@@ -15,7 +16,7 @@ public sealed class UpstreamClusterTests
     [Fact]
     public void Round_robin_gives_each_host_its_weight_in_each_round()
     {
-        var random = new Random(1);
+        var random = new Random(TestSeeds.Shift(1));
         for (var trial = 0; trial < 200; trial++)
         {
             var weights = Enumerable.Range(0, random.Next(1, 7)).Select(_ => random.Next(1, 20)).ToList();

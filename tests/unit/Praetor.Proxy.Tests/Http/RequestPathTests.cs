@@ -1,4 +1,5 @@
 using Praetor.Proxy.Http;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Proxy.Tests.Http;
@@ -23,7 +24,7 @@ public sealed class RequestPathTests
     [Fact]
     public void Normalized_path_does_not_change_again()
     {
-        var random = new Random(1);
+        var random = new Random(TestSeeds.Shift(1));
         string[] pieces = ["/", "/", ".", "..", "%2e", "%2E", "%25", "%2f", "%", "2", "e", "%32", "%65", "\\", "a"];
         for (var trial = 0; trial < 50_000; trial++)
         {

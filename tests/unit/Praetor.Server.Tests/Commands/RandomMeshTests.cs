@@ -61,7 +61,7 @@ public sealed class RandomMeshTests
     [Fact]
     public async Task Subscribers_and_snapshots_match_the_state_after_random_mesh_changes()
     {
-        for (var seed = 0; seed < Seeds; seed++)
+        foreach (var seed in TestSeeds.Range(0, Seeds))
         {
             await RunAsync(seed);
         }

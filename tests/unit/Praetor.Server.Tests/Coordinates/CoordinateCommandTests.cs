@@ -10,6 +10,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Sessions;
 using Praetor.Server.Verification;
 using Praetor.State;
+using Praetor.TestKit;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
@@ -75,7 +76,7 @@ public sealed class CoordinateCommandTests
     public void Broken_batches_are_applied_or_rejected_and_leave_the_state_whole(int seed)
     {
         Register("c1", 1);
-        var mutator = new Mutator(new Random(seed), [.. Captured.Select(entry => entry.Bytes[1..])]);
+        var mutator = new Mutator(new Random(TestSeeds.Shift(seed)), [.. Captured.Select(entry => entry.Bytes[1..])]);
         var index = 1UL;
         for (var round = 0; round < 5_000; round++)
         {

@@ -1,4 +1,5 @@
 using Praetor.Server.Takeover;
+using Praetor.TestKit;
 using Praetor.TestKit.Storage;
 using Xunit;
 
@@ -11,7 +12,7 @@ public sealed class TakeoverFilesTests
     [InlineData("raft/wal/segment")]
     public void Takeover_resumes_after_a_power_failure_at_any_point(string log)
     {
-        for (var seed = 0; seed < 10; seed++)
+        foreach (var seed in TestSeeds.Range(0, 10))
         {
             var wasInterrupted = true;
             for (var changes = 0; wasInterrupted; changes++)

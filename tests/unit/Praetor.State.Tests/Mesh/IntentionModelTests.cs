@@ -2,6 +2,7 @@ using Praetor.Mesh.Intentions;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.State.Tests.Mesh;
@@ -23,7 +24,7 @@ public sealed class IntentionModelTests
     [InlineData(3)]
     public void Matches_and_decisions_equal_those_of_a_naive_model(int seed)
     {
-        var random = new Random(seed);
+        var random = new Random(TestSeeds.Shift(seed));
         var http = new ProxyDefaults
         {
             Name = ProxyDefaults.Global,

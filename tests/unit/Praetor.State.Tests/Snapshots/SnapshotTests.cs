@@ -8,6 +8,7 @@ using Praetor.Model.Encoded;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.State.Watches;
+using Praetor.TestKit;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
 
@@ -201,7 +202,7 @@ public sealed class SnapshotTests
     [Fact]
     public void Length_of_a_msgpack_value_is_measured_safely_in_random_bytes()
     {
-        var random = new Random(7);
+        var random = new Random(TestSeeds.Shift(7));
         for (var round = 0; round < 2000; round++)
         {
             var bytes = new byte[random.Next(40)];

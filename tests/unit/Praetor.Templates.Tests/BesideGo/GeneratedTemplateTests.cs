@@ -20,7 +20,7 @@ public sealed class GeneratedTemplateTests
         var count = Effort.IsFull ? 500_000 : 20_000;
         var start = new ProcessStartInfo(
             "/usr/lib/go-1.19/bin/go",
-            ["run", Path.Combine(AppContext.BaseDirectory, "templates.go"), "1", $"{count}"]
+            ["run", Path.Combine(AppContext.BaseDirectory, "templates.go"), $"{TestSeeds.Shift(1)}", $"{count}"]
         )
         {
             RedirectStandardOutput = true,

@@ -14,7 +14,7 @@ public sealed class LinearizabilityPropertyTests
     public void Verdict_on_short_histories_matches_an_exhaustive_search()
     {
         var verdicts = new int[2];
-        for (var seed = 0; seed < 30_000; seed++)
+        foreach (var seed in TestSeeds.Range(0, 30_000))
         {
             var history = ShortHistory(new Random(seed));
             var expected = IsExplained([], [.. history]);
@@ -35,7 +35,11 @@ public sealed class LinearizabilityPropertyTests
     [InlineData(3)]
     public void Long_histories_of_a_correct_register_pass_and_fail_with_one_stale_read(int seed)
     {
-        var history = LongHistory(new Random(seed), clients: 10, operations: Effort.IsFull ? 3_000 : 600);
+        var history = LongHistory(
+            new Random(TestSeeds.Shift(seed)),
+            clients: 10,
+            operations: Effort.IsFull ? 3_000 : 600
+        );
         Assert.Empty(LinearizabilityChecker.Check(history));
 
         var last = history.FindLast(static operation => operation.Action is Read)!;

@@ -8,7 +8,7 @@ public sealed class ExpirySimulationTests
 {
     [Fact]
     public void No_key_expires_early_or_survives_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 21 : 4, static seed => ExpiryScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 20 : 3), static seed => ExpiryScenario.Run(seed));
 
     /// <summary>A simulated server only has Consul's tag, so the test asserts that the write never reaches it.</summary>
     [Fact]

@@ -8,34 +8,35 @@ public sealed class ServerSimulationTests
     /// <summary>A failure names its seed; docs/testing.md says how to replay it.</summary>
     [Fact]
     public void Servers_break_no_property_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 101 : 41, static seed => ServerScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 100 : 40), static seed => ServerScenario.Run(seed));
 
     [Fact]
     public void Shared_reads_of_a_client_agent_break_no_property_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 41 : 5, static seed => AgentScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 40 : 4), static seed => AgentScenario.Run(seed));
 
     [Fact]
     public void Mesh_of_two_datacenters_breaks_no_property_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 41 : 3, static seed => MeshScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 40 : 2), static seed => MeshScenario.Run(seed));
 
     [Fact]
     public void Change_streams_break_no_property_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 21 : 3, static seed => StreamScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 20 : 2), static seed => StreamScenario.Run(seed));
 
     [Fact]
     public void Peered_clusters_break_no_property_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 21 : 2, static seed => PeeringScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 20 : 1), static seed => PeeringScenario.Run(seed));
 
     [Fact]
     public void An_older_server_breaks_no_property_in_simulated_runs() =>
-        Parallel.For(1, Effort.IsFull ? 41 : 5, static seed => VersionScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 40 : 4), static seed => VersionScenario.Run(seed));
 
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
-    public void A_follower_catches_up_on_a_slow_link_by_the_log_or_by_a_snapshot(int seed) => CatchUpScenario.Run(seed);
+    public void A_follower_catches_up_on_a_slow_link_by_the_log_or_by_a_snapshot(int seed) =>
+        CatchUpScenario.Run(TestSeeds.Shift(seed));
 
     [Fact]
     public void Servers_that_all_start_again_have_a_leader_before_an_election_timeout()

@@ -5,6 +5,7 @@ using Envoy.Type.Matcher.V3;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
+using Praetor.TestKit;
 using Praetor.Xds.Authorization;
 using Praetor.Xds.Resources;
 using Xunit;
@@ -42,7 +43,7 @@ public sealed class RbacRulesTests
     public void Rules_decide_each_request_as_the_intentions_do(bool allowsByDefault, bool isHttp)
     {
         var issuers = isHttp ? Providers.ToDictionary(it => it, it => $"issuer-{it}") : null;
-        for (var seed = 0; seed < 300; seed++)
+        foreach (var seed in TestSeeds.Range(0, 300))
         {
             var random = new Random(seed);
             var intentions = Some(random, 8, () => IntentionOf(random));

@@ -3,6 +3,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Google.Protobuf;
 using Praetor.Model.Catalog;
+using Praetor.TestKit;
 using Praetor.Xds.Resources;
 using Xunit;
 
@@ -46,7 +47,7 @@ public sealed class RandomExtensionTests
     public void No_extension_makes_rendering_throw_or_nondeterministic_or_weakens_the_proxy()
     {
         var (keys, changed) = (new GivenNodes([]), 0);
-        for (var seed = 0; seed < 120; seed++)
+        foreach (var seed in TestSeeds.Range(0, 120))
         {
             var service = GivenNodes.Choose<NodeService>(Registration, new Random(seed));
             service = service with { Proxy = service.Proxy with { MutualTlsMode = seed % 2 == 0 ? "permissive" : "" } };

@@ -3,6 +3,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.TestKit;
 using Praetor.Xds.Resources;
 using Xunit;
 using static Praetor.Xds.Tests.Gateways.RenderedGateway;
@@ -64,7 +65,7 @@ public sealed class RandomGatewayTests
     public void No_registration_or_entry_fails_a_whole_gateway(string kind)
     {
         var served = 0;
-        for (var seed = 0; seed < 100; seed++)
+        foreach (var seed in TestSeeds.Range(0, 100))
         {
             var random = new Random(seed);
             var keys = DetailsOf(random);

@@ -1,6 +1,7 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.TestKit;
 using Praetor.Xds.Resources;
 using Xunit;
 using static Praetor.Xds.Tests.GivenNodes;
@@ -50,7 +51,7 @@ public sealed class RandomSidecarTests
     public void No_registration_or_config_entry_makes_rendering_throw_or_nondeterministic()
     {
         var routed = 0;
-        for (var seed = 0; seed < 300; seed++)
+        foreach (var seed in TestSeeds.Range(0, 300))
         {
             var random = new Random(seed);
             ConfigEntry[] entries =
