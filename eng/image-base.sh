@@ -14,7 +14,6 @@ if [ ! -e "$base" ]; then
   partial=${base%.tar}.$$.tar
   trap 'rm -f "$partial"' EXIT
   # The base already has the Dockerfile's packages, because the Docker engine of the tests has no network.
-  # shellcheck disable=SC2016
   mmdebstrap --quiet --architectures="$arch" --skip=check/qemu --variant=apt \
     --include=ca-certificates,curl,libssl3t64,passwd,tini \
     --dpkgopt='path-exclude=/usr/share/'{doc,info,locale,man}'/*' --dpkgopt='path-include=/usr/share/doc/*/copyright' \

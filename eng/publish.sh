@@ -32,7 +32,7 @@ publish() {
     --artifacts-path "$work" -p:ArtifactsPath="$work" -p:PublishForm="$form" \
     -o "$work/out/$runtime-$form" -v quiet -clp:ErrorsOnly "$@"
   install -m 0755 "$work/out/$runtime-$form/$file" "$out/$file"
-  ls -l "$out/$file" | awk '{printf "%s: %.1f MB\n", $NF, $5 / 1e6}'
+  wc -c <"$out/$file" | awk -v file="$out/$file" '{printf "%s: %.1f MB\n", file, $1 / 1e6}'
 }
 
 case "$target" in

@@ -87,8 +87,11 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need skopeo skopeo
     need unzip unzip
     ;;
-  format) programs+=(ruff=0.16.9) ;;
   pytest) programs+=("pytest=9.1.1 pytest-xdist=3.8.0 pytest-timeout=2.4.0 pytest-forked=1.6.0 h2=4.4.1 python=3.11") ;;
+  format)
+    need shellcheck shellcheck
+    programs+=(ruff=0.16.9)
+    ;;
   workflows) programs+=(actionlint) ;;
   other-tools) programs+=(vault nomad terraform terraform-provider-consul traefik) ;;
   mesh)
@@ -142,7 +145,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need conntrack conntrack
     need openssl openssl
     # Later kubelets do not start with version 1 of control groups, or with Debian 12's containerd.
-    programs+=(kubernetes-{server,node,client}=1.34 kubernetes-helm etcd coredns)
+    programs+=(kubernetes-{server,node,client}"=1.34" kubernetes-helm etcd coredns)
     ;;
   web-ui)
     need chromium chromium

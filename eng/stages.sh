@@ -156,6 +156,7 @@ stage_format() {
   check dotnet csharpier check .
   check artifacts/programs/ruff/bin/ruff format --check
   check artifacts/programs/ruff/bin/ruff check
+  check lint_shell_scripts
   check eng/locks.sh check
   check eng/envoy-descriptors.sh --check
   for patch in tests/support/mutants/*.patch tests/end-to-end/trial/defects.patch; do check git apply --check "$patch"; done
@@ -287,6 +288,14 @@ once() {
 build() {
   echo "Building. The first build takes a few minutes, and prints only errors."
   dotnet build Praetor.slnx ${RunAnalyzers:+-warnaserror} -clp:ErrorsOnly -v quiet
+}
+
+# Finds the scripts by their names and by their first lines.
+lint_shell_scripts() {
+  {
+    git ls-files '*.sh' '*.bash'
+    git grep -InE '^#!.*[/ ](ba|da)?sh( |$)' | sed -n 's/:1:#!.*//p'
+  } | sort -u | xargs -d '\n' shellcheck
 }
 
 precompile() { eng/precompile.sh artifacts/precompiled; }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Takes the Debian package through its life under real systemd: install, init, reload, stop, upgrade, remove and purge.
 # Usage: deb.sh PACKAGE.deb. The stage `packages` runs it.
-# shellcheck disable=SC2016
+# shellcheck disable=SC2317 # The functions are called by their names.
 source "$(dirname "$0")/systemd.bash"
 cp "${1:?usage: deb.sh PACKAGE.deb}" "$work/files/old.deb"
 boot s1=10.0.0.11

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Checks that a release is complete, and what its files contain.
 # Usage: release-files.sh RELEASE_DIRECTORY. The stage `release` runs it.
+# shellcheck disable=SC2317 # The functions are called by their names.
 set -euo pipefail
 source "$(dirname "$0")/checks.bash"
 root=$(realpath "$(dirname "$0")/../../..")

@@ -59,7 +59,6 @@ destroy_host() {
 at() {
   local init
   init=$(pgrep -P "$(cat "$work/$1.pid")" -x systemd) || return
-  # shellcheck disable=SC2016
   env -i PATH=/usr/sbin:/usr/bin HOME=/root DEBIAN_FRONTEND=noninteractive nsenter --target "$init" --all --root --wd \
     bash -eo pipefail -c 'touch ~/shell; source ~/shell; cd /files; set -a; "$@"; export -p >~/shell' bash "${@:2}"
 }

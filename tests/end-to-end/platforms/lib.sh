@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # What the scripts of this folder share: a network namespace on Linux, a working directory, and waiting for a condition.
 set -euo pipefail
 if [ "$(uname)" = Linux ]; then

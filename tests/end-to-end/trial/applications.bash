@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # The script `run` and the files that it sources set the shared variables.
 # Starts the applications of the trial, each with its own ACL token. They run in the networks of the client hosts.
 PATH=$root/artifacts/programs/vault/bin:$PATH
 

@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # The script `run` and the files that it sources set the shared variables.
 # The hosts of the trial. Each agent has a memory limit and a small disk of its own.
 clients="c1 c2 c3"
 

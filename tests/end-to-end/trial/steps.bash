@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # The script `run` and the files that it sources set the shared variables.
 # The steps of the trial. The step `freeze-leader` calls `step_freeze HOST SECONDS`. The table in docs/reliability.md lists all steps.
 
 step_restart() { at "$1" systemctl restart consul; }

@@ -46,7 +46,6 @@ eventually "an upload is under way" output UploadId s3 '?uploads='
 leader=$(at s1 consul operator raft list-peers | awk '$4 == "leader" { print $1 }')
 other=$([ "$leader" = s1 ] && echo s2 || echo s1)
 before=$(last "$other")
-# shellcheck disable=SC2016
 at "$leader" sh -c 'kill -9 $(cat /run/consul.pid)'
 ip netns exec "$prefix-bridge" tc qdisc del dev store root
 eventually "the next leader takes a backup" is_newer "$other" "$before"

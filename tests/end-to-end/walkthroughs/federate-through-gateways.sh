@@ -120,7 +120,8 @@ calls "gateway restarted" b1 b2 b3
 
 first=$(leader b1 b2 b3)
 stop "$first" KILL
-read -ra others <<<"$(sed "s/$first//" <<<"b1 b2 b3")"
+dc2_servers="b1 b2 b3"
+read -ra others <<<"${dc2_servers/$first/}"
 calls "leader of dc2 killed" "${others[@]}"
 api gb agent/service/register -X PUT -d '{"Kind": "mesh-gateway", "Name": "spare", "Port": 1}'
 eventually "the new leader publishes its gateways" output '"spare"' api a1 internal/federation-state/dc2

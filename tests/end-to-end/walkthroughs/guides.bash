@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Sourced by the walk-throughs that take their commands out of a guide, so that guide and test cannot differ. The hosts of lib.sh become
 # machines: each has its own processes and its own copy of the system's folders, and `systemctl` there is systemctl.py.
+# shellcheck source=../walkthroughs/lib.sh # This path also works for the scripts in other directories.
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 unset CONSUL_HTTP_TOKEN
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
@@ -19,7 +20,6 @@ machines() {
   for host in "${@%%=*}"; do
     mkdir "$work/$host"
     touch "$work/$host.log"
-    # shellcheck disable=SC2016
     on "$host" unshare --mount --pid --kill-child --mount-proc bash -ec '
       mount -t tmpfs tmpfs "$0"
       for folder in /etc /opt /usr/bin /var/lib /var/log $1; do
@@ -41,7 +41,6 @@ machines() {
 at() {
   local spaces
   spaces=/proc/$(cat "$work/$1.machine")/ns
-  # shellcheck disable=SC2016
   nsenter --mount="$spaces/mnt" --net="$spaces/net" --uts="$spaces/uts" --pid="$spaces/pid_for_children" \
     bash -eo pipefail -c 'source "$0"; cd "$PWD"; set -a; "$@"; export -p >"$0"' "$work/$1.shell" "${@:2}"
 }

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # prove.sh sets the shared variables.
 # methods: every RPC method of the core beside its HTTP counterpart. Writes go over RPC, and HTTP must show their effect.
 #
 # These have no counterpart, since only agents call them: Status.Ping, Status.RaftStats, Catalog.ServiceList,
@@ -13,6 +14,7 @@ shown() { http 1 "${@:2}" | jq -S -c "$1 | $filled"; }
 shows() { [ -n "$(shown "$@")" ]; }
 
 # Each row of the standard input: METHOD; fields of the request; HTTP path; jq condition that the write makes true.
+# shellcheck disable=SC2086 # The path is followed by arguments for curl.
 prove_writes() {
     local method fields path condition
     while IFS=';' read -r method fields path condition; do
@@ -31,6 +33,7 @@ prove_reads() {
     done
 }
 
+# shellcheck disable=SC2086 # The path is followed by arguments for curl.
 agrees() {
     by_rpc=$(in_dc1 "$method" "$fields" | jq -S -c ".reply | $part | ${filter:-.} | $filled")
     by_http=$(shown "${filter:-.}" $path)
