@@ -1,3 +1,4 @@
+using Praetor.Dns.Answers;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
 using Praetor.Dns.Recursion;
@@ -32,6 +33,52 @@ public sealed class DnsFuzzTests
                 return true;
             }
         );
+
+    [Fact]
+    [FuzzTarget(typeof(Responder))]
+    public void Responder_survives_broken_queries()
+    {
+        var catalog = new FakeCatalog { VirtualIPs = { ["web"] = "240.0.0.1" }, Queries = { ["web"] = new() } };
+        catalog.Add("alias", "n1.node.consul", "web", 80);
+        catalog.Add("v6", "2001:db8::1", "web", 80);
+        // So many instances do not fit into a UDP response.
+        for (var number = 1; number <= 20; number++)
+        {
+            catalog.Add($"n{number}", $"10.0.0.{number}", "redis", 6379);
+        }
+
+        string[] names =
+        [
+            "web.service.consul",
+            "tag.web.service.dc1.consul",
+            "_web._tcp.service.http.port.dc1.dc.consul",
+            "web.service.default.ns.default.ap.east.peer.consul",
+            "web.connect.consul",
+            "web.ingress.consul",
+            "web.virtual.consul",
+            "web.query.consul",
+            "alias.node.consul",
+            "0a000001.addr.dc1.consul",
+            "1.0.0.10.in-addr.arpa",
+            string.Concat(Enumerable.Repeat("1.", 32)) + "ip6.arpa",
+        ];
+        byte[] clientSubnet = [0, 8, 0, 7, 0, 1, 24, 0, 10, 0, 0];
+        DecoderFuzz.Run(
+            [
+                .. Capture.All.Select(static it => it.Question),
+                .. names.Select(name => Client.Query(name, RecordType.A, edns: 1232, option: clientSubnet)),
+            ],
+            bytes =>
+            {
+                // A responder caches its lookups. With a new responder, a failure depends only on its own input.
+                var client = new Client(catalog, Client.Settings);
+                catalog.Requests.Clear();
+                client.AskRaw(bytes, Transport.Tcp);
+                return client.AskRaw(bytes, Transport.Udp).Length > 0;
+            },
+            bytesAllowed: 1 << 20
+        );
+    }
 
     [Fact]
     [FuzzTarget(typeof(ReplyMessage))]

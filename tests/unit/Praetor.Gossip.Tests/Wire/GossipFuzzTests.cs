@@ -1,4 +1,6 @@
 using Praetor.Foundation.Wire;
+using Praetor.Gossip.Serf;
+using Praetor.Gossip.Swim;
 using Praetor.Gossip.Tunnels;
 using Praetor.Gossip.Wire;
 using Praetor.TestKit.Fuzzing;
@@ -17,6 +19,9 @@ public sealed class GossipFuzzTests
     // Decompressed and decrypted, and copied as the buffers grow.
     private const long PacketBytesMax = 64 * 1024 + 8L * GossipLimits.PacketInflatedMax;
     private const long StreamBytesMax = 32L * 1024 * 1024;
+
+    // Separates the messages of a sequence. No msgpack value begins with 0xC1.
+    private static readonly byte[] Separator = [0xC1, 0xC1, 0xC1];
 
     [Theory]
     [InlineData("serf-plain")]
@@ -51,6 +56,7 @@ public sealed class GossipFuzzTests
     [Theory]
     [InlineData("serf-plain")]
     [InlineData("lan-consul")]
+    [InlineData("serf-enc16")]
     [FuzzTarget(typeof(StreamCodec))]
     [FuzzTarget(typeof(PushPullCodec))]
     [FuzzTarget(typeof(StreamExtent))]
@@ -101,5 +107,59 @@ public sealed class GossipFuzzTests
             static bytes => LzwDecoder.Decode(bytes, GossipLimits.PacketInflatedMax),
             PacketBytesMax
         );
+    }
+
+    /// <summary>
+    /// Without gossip encryption, any sender reaches the core, where an exception terminates the agent. Each sequence
+    /// gets a new member, so that a failure depends only on its own input.
+    /// </summary>
+    [Fact]
+    [FuzzTarget(typeof(SerfCore))]
+    public void Member_survives_sequences_of_broken_messages()
+    {
+        var messages = Capture.AllFrames().SelectMany(frame => frame.Messages).DistinctBy(Convert.ToHexString);
+        DecoderFuzz.Run(
+            [.. messages.Chunk(3).Select(chunk => chunk.Aggregate((left, right) => [.. left, .. Separator, .. right]))],
+            DeliverSequence,
+            StreamBytesMax
+        );
+    }
+
+    private static bool DeliverSequence(byte[] bytes)
+    {
+        var network = new GossipNetwork(seed: 1, new LayerOptions { IsCompressing = false }) { Loss = 1 };
+        // The captured messages refer to these names.
+        var member = new GossipMember(network, 1, SwimProfile.Lan, static options => options with { Name = "n1" });
+        var sender = new GossipMember(network, 2, SwimProfile.Lan, static options => options with { Name = "n2" });
+        sender.IsDown = true;
+        member.Know([sender]);
+        var isDelivered = false;
+        foreach (var range in bytes.AsSpan().Split(Separator))
+        {
+            if (TryDecode(bytes[range], sender.Address) is { } input)
+            {
+                member.Step(input);
+                network.Run(TimeSpan.FromMilliseconds(400));
+                isDelivered = true;
+            }
+        }
+
+        // The member now gossips about the messages, and its probes and suspicions time out.
+        network.Run(TimeSpan.FromSeconds(isDelivered ? 8 : 0));
+        return isDelivered;
+    }
+
+    private static SwimInput? TryDecode(byte[] message, GossipAddress sender)
+    {
+        try
+        {
+            return message is [(byte)MessageKind.PushPull, ..]
+                ? new SwimInput.StreamRequested(1, SwimMessageCodec.DecodeFromStream(message))
+                : new SwimInput.PacketReceived(sender, [SwimMessageCodec.Decode(message)]);
+        }
+        catch (GossipFormatException)
+        {
+            return null;
+        }
     }
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using Praetor.Proxy.Upstreams;
 using Praetor.TestKit.Fuzzing;
+using Praetor.TestKit.Network;
 using Xunit;
 
 namespace Praetor.Proxy.Tests.Upstreams;
@@ -8,7 +9,7 @@ namespace Praetor.Proxy.Tests.Upstreams;
 /// <summary>
 /// Compares the parser of HTTP/1.1 responses with the one in .NET's HTTP client, on damaged responses.
 /// </summary>
-public sealed class ResponseParserFuzzTests
+public sealed class ResponseParserFuzzTests : IDisposable
 {
     private static readonly string[] Corpus =
     [
@@ -21,6 +22,10 @@ public sealed class ResponseParserFuzzTests
         "HTTP/1.1 204\r\nx-empty:\r\n\r\n",
     ];
 
+    private readonly DotnetParser _other = new();
+
+    public void Dispose() => _other.Dispose();
+
     /// <summary>
     /// Either parser may reject more than the other. But whenever both accept a response, they must find the same
     /// status and body. A response after which the proxy would reuse the connection must also be accepted by .NET, with
@@ -30,7 +35,6 @@ public sealed class ResponseParserFuzzTests
     [FuzzTarget(typeof(ResponseParser))]
     public void Damaged_response_is_rejected_or_read_as_dotnet_reads_it()
     {
-        using var other = new DotnetParser();
         DecoderFuzz.Run(
             [.. Corpus.Select(Encoding.Latin1.GetBytes)],
             bytes =>
@@ -42,7 +46,7 @@ public sealed class ResponseParserFuzzTests
                     return false;
                 }
 
-                var theirs = other.Parse(bytes);
+                var theirs = _other.Parse(bytes);
                 if (ours.Rest is not null)
                 {
                     Assert.Equal(ours with { Rest = null }, theirs);
@@ -72,7 +76,7 @@ public sealed class ResponseParserFuzzTests
                     AllowAutoRedirect = false,
                     PooledConnectionLifetime = TimeSpan.Zero,
                     ResponseHeaderEncodingSelector = static (_, _) => Encoding.Latin1,
-                    ConnectCallback = (_, _) => ValueTask.FromResult<Stream>(new ScriptedServer(_next)),
+                    ConnectCallback = (_, _) => ValueTask.FromResult<Stream>(new ScriptedConnection(_next)),
                 }
             );
 
@@ -94,13 +98,5 @@ public sealed class ResponseParserFuzzTests
         }
 
         public void Dispose() => _client.Dispose();
-    }
-
-    /// <summary>A connection that discards the request, sends the given bytes, and closes.</summary>
-    private sealed class ScriptedServer(byte[] response) : MemoryStream(response)
-    {
-        public override void Write(byte[] buffer, int offset, int count) { }
-
-        public override void Write(ReadOnlySpan<byte> buffer) { }
     }
 }
