@@ -253,6 +253,13 @@ stage_kubernetes() {
   suite tests/end-to-end/kubernetes/run "$PRAETOR_BINARY" "$run/image.tar"
 }
 
+# Coverage-guided fuzzing of the code that reads from the network before any authentication.
+stage_fuzz() {
+  eng/setup.sh fuzz
+  once build
+  for target in gossip dns rpc http1; do check eng/fuzz.sh "$target"; done
+}
+
 stage_mutants() {
   eng/setup.sh clients
   suite eng/mutants.sh

@@ -22,6 +22,7 @@ jobs:
         stages:
           - quick native ci
           - walkthroughs samples containers packages
+          - fuzz
           - mutants
           - hunts
           - overload

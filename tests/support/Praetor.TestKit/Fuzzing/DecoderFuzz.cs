@@ -27,6 +27,9 @@ public static class DecoderFuzz
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(20);
     private const int WatchesMax = 3;
 
+    [ThreadStatic]
+    private static List<FuzzTest>? Collected;
+
     /// <summary>How many messages each decoder gets.</summary>
     public static int Rounds { get; } =
         int.TryParse(
@@ -84,6 +87,12 @@ public static class DecoderFuzz
         [CallerMemberName] string test = ""
     )
     {
+        if (Collected is not null)
+        {
+            Collected.Add(new(test, [.. corpus, .. Kept(test)], bytes => Attempt(bytes, decode, bytesAllowed)));
+            return;
+        }
+
         var mutator = new Mutator(new Random(TestSeeds.Shift(1)), corpus);
         var now = (Bytes: Array.Empty<byte>(), Watches: 0);
         using var watch = new Timer(_ => Watch(ref now, test), null, WatchInterval, WatchInterval);
@@ -149,6 +158,24 @@ public static class DecoderFuzz
             bytesAllowed,
             test
         );
+
+    /// <summary>
+    /// Returns the decoders of the tests that an action calls, instead of running the decoders. Each decoder must stay
+    /// usable after its test method has returned.
+    /// </summary>
+    public static IReadOnlyList<FuzzTest> Collect(Action callTests)
+    {
+        Collected = [];
+        try
+        {
+            callTests();
+            return Collected;
+        }
+        finally
+        {
+            Collected = null;
+        }
+    }
 
     private static bool Attempt(byte[] bytes, Func<byte[], bool> decode, long bytesAllowed)
     {
