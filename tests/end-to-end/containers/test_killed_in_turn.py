@@ -22,7 +22,7 @@ def test_services_match_containers_after_each_kill():
     engine = start_engine("--live-restore")
     agent = start_host_agent(config={"service": {"id": "dock-2:other:80", "name": "other"}})
     registrator = start_registrator("consul://localhost:8500")
-    choice, names = random.Random(1), (f"c{number}" for number in range(50))
+    choice, names = random.Random(1 + int(os.environ.get("PRAETOR_SEED") or 0)), (f"c{number}" for number in range(50))
 
     def list_containers():
         ids = run_shell("docker ps -q").split()
