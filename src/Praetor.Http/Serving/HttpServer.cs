@@ -72,6 +72,12 @@ public sealed class HttpServer : IAsyncDisposable
     /// <exception cref="IOException">An address is in use, or does not belong to this host.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
+        // Without an address, Kestrel would listen on localhost:5000.
+        if (_addresses.Count == 0)
+        {
+            return;
+        }
+
         foreach (var address in _addresses.OfType<UnixDomainSocketEndPoint>())
         {
             // A killed agent leaves its socket file behind, which would make the bind fail.
