@@ -23,7 +23,9 @@ public interface IConfigFiles
     ConfigPathKind Examine(string path, out string reason);
 
     /// <summary>
-    /// Lists the full paths of a directory's files, in any order. Omits subdirectories and broken links.
+    /// Lists the full paths of a directory's entries, in any order, without its subdirectories. An entry that cannot be
+    /// examined, such as a broken link, is included, so that reading it fails. Otherwise an agent could start without
+    /// the file that enables its ACLs.
     /// </summary>
     /// <returns>Null if the directory cannot be read.</returns>
     IReadOnlyList<string>? List(string directory, out string reason);

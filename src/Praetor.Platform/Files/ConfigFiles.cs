@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Praetor.Foundation.Files;
 
 namespace Praetor.Platform.Files;
@@ -16,9 +17,7 @@ public sealed class ConfigFiles : IConfigFiles
     {
         try
         {
-            var attributes = File.GetAttributes(
-                File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path
-            );
+            var attributes = File.GetAttributes(FileLinks.Resolve(path));
             reason = "";
             return attributes.HasFlag(FileAttributes.Directory) ? ConfigPathKind.DirectoryPath : ConfigPathKind.File;
         }
@@ -38,8 +37,8 @@ public sealed class ConfigFiles : IConfigFiles
             return
             [
                 .. Directory
-                    .EnumerateFileSystemEntries(directory)
-                    .Where(path => Examine(path, out _) == ConfigPathKind.File),
+                    .EnumerateFileSystemEntries(FileLinks.ResolveParents(directory))
+                    .Where(static path => !Directory.Exists(path)),
             ];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -54,7 +53,7 @@ public sealed class ConfigFiles : IConfigFiles
     {
         try
         {
-            using var file = File.OpenRead(path);
+            using var file = File.OpenRead(FileLinks.ResolveParents(path));
             var bytes = new MemoryStream();
             var buffer = new byte[16 * 1024];
             for (int read; (read = file.Read(buffer)) > 0; )
@@ -84,6 +83,7 @@ public sealed class ConfigFiles : IConfigFiles
             FileNotFoundException or DirectoryNotFoundException => "no such file or directory",
             UnauthorizedAccessException => "permission denied",
             PathTooLongException => "file name too long",
+            { InnerException: Win32Exception system } => system.Message.ToLowerInvariant(),
             _ => failure.Message,
         };
 }

@@ -35,7 +35,8 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     {
         try
         {
-            return Directory.Exists(path) ? Directory.GetFiles(path) : [path];
+            var resolved = FileLinks.ResolveParents(path);
+            return Directory.Exists(resolved) ? Directory.GetFiles(resolved) : [path];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -47,7 +48,7 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     {
         try
         {
-            var target = File.ResolveLinkTarget(path, returnFinalTarget: true) as FileInfo ?? new FileInfo(path);
+            var target = new FileInfo(FileLinks.Resolve(path));
             return new Mark(path, target.Exists ? target.Length : -1, target.LastWriteTimeUtc);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Unicode;
@@ -45,7 +46,8 @@ public static partial class FileLinks
         var resolved = new byte[PathBytesMax];
         if (RealPath(path, resolved) == 0)
         {
-            throw new IOException($"lstat {path}: {Marshal.GetLastPInvokeErrorMessage().ToLowerInvariant()}");
+            var cause = new Win32Exception(Marshal.GetLastPInvokeError());
+            throw new IOException($"lstat {path}: {cause.Message.ToLowerInvariant()}", cause);
         }
 
         // With replacement characters the result would name another file.
@@ -53,6 +55,18 @@ public static partial class FileLinks
         return Utf8.IsValid(bytes)
             ? Encoding.UTF8.GetString(bytes)
             : throw new IOException($"{path} resolves to a name that is not valid UTF-8");
+    }
+
+    /// <summary>
+    /// Lets the kernel resolve a path up to its last <c>..</c>, so that .NET can open the result. .NET removes
+    /// <c>link/..</c> as text, whereas the kernel goes to the parent of the link's target. The rest of the path need
+    /// not exist.
+    /// </summary>
+    /// <exception cref="IOException">The part up to the last <c>..</c> cannot be resolved.</exception>
+    public static string ResolveParents(string path)
+    {
+        var at = $"{path}/".LastIndexOf("/../", StringComparison.Ordinal);
+        return at < 0 || OperatingSystem.IsWindows() ? path : Resolve(path[..(at + 3)]) + path[(at + 3)..];
     }
 
     /// <summary>

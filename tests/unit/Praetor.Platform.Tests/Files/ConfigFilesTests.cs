@@ -26,9 +26,29 @@ public sealed class ConfigFilesTests : IDisposable
         Assert.Equal(ConfigPathKind.Unreadable, _files.Examine(At("broken.json"), out var reason));
         Assert.Equal("no such file or directory", reason);
         Assert.Equal(
-            [At("a.json"), At("link.json")],
+            [At("a.json"), At("broken.json"), At("link.json")],
             _files.List(_directory.FullName, out _)!.Order(StringComparer.Ordinal)
         );
+    }
+
+    [Theory]
+    [InlineData("etc")]
+    [InlineData("etc/../shared")]
+    public void Parent_of_a_linked_directory_is_the_parent_of_its_target(string directory)
+    {
+        Directory.CreateDirectory(At("opt/conf"));
+        Directory.CreateDirectory(At("opt/shared"));
+        File.WriteAllText(At("opt/shared/acl.json"), "{}");
+        File.CreateSymbolicLink(At("opt/conf/acl.json"), "../shared/acl.json");
+        File.CreateSymbolicLink(At("etc"), "opt/conf");
+        var changes = new FileChanges([At(directory)]);
+
+        Assert.Equal(ConfigPathKind.File, _files.Examine(At($"{directory}/acl.json"), out _));
+        Assert.Equal("{}", _files.Read(At($"{directory}/acl.json"), out _));
+        Assert.Equal("{}", _files.Read(Assert.Single(_files.List(At(directory), out _) ?? []), out _));
+
+        File.WriteAllText(At("opt/shared/acl.json"), "{ }");
+        Assert.Equal([false, true], new[] { changes.HaveSettled(), changes.HaveSettled() });
     }
 
     [Fact]
