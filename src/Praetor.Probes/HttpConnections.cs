@@ -26,7 +26,6 @@ internal static class HttpConnections
     )
     {
         var handler = TlsClient.Default.Handler();
-        handler.UseCookies = false;
         // A proxy could respond instead of the service.
         handler.UseProxy = false;
         // Send UTF-8 header values, as Go does. By default, .NET rejects anything but ASCII.

@@ -43,9 +43,16 @@ public sealed record TlsClient
 
     /// <summary>
     /// Creates a handler for an HTTP client. The handler connects with <see cref="Dialer"/>, and verifies each server
-    /// for the host of the request.
+    /// for the host of the request. As in Go, it uses the <see cref="EnvironmentProxy"/> and keeps no cookies.
     /// </summary>
-    public SocketsHttpHandler Handler() => new() { SslOptions = Options(host: null), ConnectCallback = ConnectAsync };
+    public SocketsHttpHandler Handler() =>
+        new()
+        {
+            SslOptions = Options(host: null),
+            ConnectCallback = ConnectAsync,
+            Proxy = EnvironmentProxy.Current,
+            UseCookies = false,
+        };
 
     private static async ValueTask<Stream> ConnectAsync(
         SocketsHttpConnectionContext context,

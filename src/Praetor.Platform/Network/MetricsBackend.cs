@@ -15,7 +15,6 @@ public static class MetricsBackend
         var handler = TlsClient.Default.Handler();
         // A redirect would send the configured headers to a place that the operator did not name.
         handler.AllowAutoRedirect = false;
-        handler.UseCookies = false;
         handler.MaxConnectionsPerServer = ConnectionsMax;
         return new HttpClient(handler) { MaxResponseContentBufferSize = ResponseBytesMax, Timeout = ResponseTimeMax };
     });

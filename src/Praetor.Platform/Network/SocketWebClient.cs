@@ -62,7 +62,6 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         }.Handler();
         handler.AllowAutoRedirect = request is { Method: null, Body: null, Headers: [] };
         handler.MaxAutomaticRedirections = RedirectsMax;
-        handler.UseCookies = false;
         handler.ActivityHeadersPropagator = null;
         return handler;
     }

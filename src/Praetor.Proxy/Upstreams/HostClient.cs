@@ -54,7 +54,6 @@ internal sealed class HostClient : IDisposable
     {
         var handler = TlsClient.Default.Handler();
         handler.UseProxy = false;
-        handler.UseCookies = false;
         handler.AllowAutoRedirect = false;
         handler.AutomaticDecompression = DecompressionMethods.None;
         handler.ActivityHeadersPropagator = null;

@@ -210,9 +210,7 @@ public sealed class ApiTransport : IDisposable
         var handler = tls.Handler();
         // .NET's automatic redirects would send the token to any host.
         handler.AllowAutoRedirect = false;
-        handler.UseCookies = false;
-        // Go bypasses the proxy for the local host, where most agents run.
-        handler.UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority);
+        handler.UseProxy = _address.SocketPath is null;
         handler.ConnectCallback = (connection, cancellationToken) =>
             _address.SocketPath is { } path
                 ? ApiConnections.UnixAsync(path, cancellationToken)
@@ -222,11 +220,6 @@ public sealed class ApiTransport : IDisposable
         handler.MaxConnectionsPerServer = _settings.Connections.CountMax;
         return handler;
     }
-
-    private static bool IsLocal(string authority) =>
-        authority.StartsWith("127.", StringComparison.Ordinal)
-        || authority.StartsWith("localhost", StringComparison.Ordinal)
-        || authority.StartsWith("[::1]", StringComparison.Ordinal);
 
     private static string ReadTokenFile(ClientSettings settings)
     {
