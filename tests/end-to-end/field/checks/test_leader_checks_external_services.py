@@ -99,7 +99,7 @@ def test_leader_checks_external_services(request):
     agent.kill()
     agent = wait_for_leader([it for it in servers if it is not agent])
     wait_for_probes()
-    assert read_checks() == before, "neither a repeated command nor a new leader changes a check"
+    assert not read_checks().items() ^ before.items(), "neither a repeated command nor a new leader changes a check"
     snapshot = agent.get("/v1/snapshot").body
 
     run_pg_ctl("stop", "-m", "fast")

@@ -16,7 +16,7 @@ from harness.waiting import wait_until
 @pytest.mark.full(reason="it starts several agents, and waits for gossip or elections")
 def test_wan_flood_join_with_ipv6():
     for n in (1, 2, 3):
-        run_ip(f"-6 addr add fd00::{n}/64 dev lo nodad")
+        run_ip(f"address add fd00::{n}/64 dev lo nodad")
     agents = [
         Agent(
             "-bind",

@@ -2,6 +2,7 @@
 agent says why a proxy waits.
 """
 
+import contextlib
 import os
 import socket
 import ssl
@@ -98,13 +99,11 @@ def test_grpc_ports_serve_proxies():
         "an exposed check goes through the proxy's port",
     )
 
-    with (
-        socket.create_connection((get_address(1), 8502), WAIT_SECONDS) as one,
-        socket.create_connection((get_address(1), 8502), WAIT_SECONDS) as two,
-    ):
-        assert b"local_app" in request_clusters(one) and b"local_app" in request_clusters(two), (
-            "the port serves at its address"
-        )
+    with contextlib.ExitStack() as connections:
+        # The agent closes a connection that stays silent, so each connection sends its request at once.
+        for _ in range(2):
+            connection = connections.enter_context(socket.create_connection((get_address(1), 8502), WAIT_SECONDS))
+            assert b"local_app" in request_clusters(connection), "the port serves at its address"
         assert not request_clusters(socket.create_connection((get_address(1), 8502), WAIT_SECONDS)), (
             "a connection beyond the limit is closed"
         )
