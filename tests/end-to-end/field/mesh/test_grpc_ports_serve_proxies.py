@@ -16,23 +16,15 @@ from harness.http2 import (
     SETTINGS,
     encode_data,
     encode_frame,
-    encode_headers,
     encode_message,
     read_frames,
 )
 from harness.pki import CA_EXTENSIONS, build_tls_files, issue_certificate
 from harness.protobuf import encode_field
 from harness.waiting import WAIT_SECONDS, wait_until
+from harness.xds import encode_stream_headers
 
 CLUSTERS = "type.googleapis.com/envoy.config.cluster.v3.Cluster"
-CALL = {
-    ":method": "POST",
-    ":scheme": "http",
-    ":authority": "x",
-    ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
-    "content-type": "application/grpc",
-    "te": "trailers",
-}
 
 
 def request_clusters(connection):
@@ -40,7 +32,7 @@ def request_clusters(connection):
     request = encode_field(1, encode_field(1, "web-sidecar-proxy")) + encode_field(2, CLUSTERS)
     try:
         connection.sendall(
-            PREFACE + encode_frame(SETTINGS, 0, 0) + encode_headers(CALL) + encode_data(encode_message(request))
+            PREFACE + encode_frame(SETTINGS, 0, 0) + encode_stream_headers() + encode_data(encode_message(request))
         )
         return next((payload for kind, _, payload in read_frames(connection) if kind == DATA), b"")
     except (ssl.SSLError, ConnectionError):

@@ -14,12 +14,12 @@ from harness.http2 import (
     SETTINGS,
     encode_data,
     encode_frame,
-    encode_headers,
     encode_message,
     read_frames,
 )
 from harness.protobuf import encode_field
 from harness.waiting import WAIT_SECONDS, wait_until
+from harness.xds import encode_stream_headers
 
 CLUSTERS = "type.googleapis.com/envoy.config.cluster.v3.Cluster"
 PROXY = "web-sidecar-proxy"
@@ -76,15 +76,7 @@ def test_proxies_say_why_they_wait():
     silent = [socket.create_connection(port, WAIT_SECONDS) for port in ((server.address, 8503), (client.address, 8502))]
 
     stream = socket.create_connection((client.address, 8502), WAIT_SECONDS)
-    call = {
-        ":method": "POST",
-        ":scheme": "http",
-        ":authority": "x",
-        ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
-        "content-type": "application/grpc",
-        "x-consul-token": token["SecretID"],
-    }
-    stream.sendall(PREFACE + encode_frame(SETTINGS, 0, 0) + encode_headers(call))
+    stream.sendall(PREFACE + encode_frame(SETTINGS, 0, 0) + encode_stream_headers(token["SecretID"]))
     received = read_frames(stream)
     send(encode_field(1, encode_field(1, PROXY)))
     wait_for_cause("a proxy that is not registered", "waiting", "not registered with this agent")

@@ -14,32 +14,22 @@ from harness.http2 import (
     SETTINGS,
     encode_data,
     encode_frame,
-    encode_headers,
     encode_message,
     read_frames,
 )
 from harness.protobuf import encode_field
 from harness.waiting import WAIT_SECONDS, wait_until
+from harness.xds import encode_node, encode_stream_headers
 
-CALL = {
-    ":method": "POST",
-    ":scheme": "http",
-    ":authority": "x",
-    ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
-    "content-type": "application/grpc",
-}
 PROXIES = [f"p{number}" for number in range(4)]
 
 
 def connect(server, proxy):
     """The connection of a proxy of the catalog, and whether it has got its clusters."""
-    metadata = encode_field(1, encode_field(1, "node_name") + encode_field(2, encode_field(3, "far")))
-    request = encode_field(1, encode_field(1, proxy) + encode_field(3, metadata)) + encode_field(
-        2, "type.googleapis.com/envoy.config.cluster.v3.Cluster"
-    )
+    request = encode_node(proxy, "far") + encode_field(2, "type.googleapis.com/envoy.config.cluster.v3.Cluster")
     connection = socket.create_connection((server.address, 8502), WAIT_SECONDS)
     connection.sendall(
-        PREFACE + encode_frame(SETTINGS, 0, 0) + encode_headers(CALL) + encode_data(encode_message(request))
+        PREFACE + encode_frame(SETTINGS, 0, 0) + encode_stream_headers() + encode_data(encode_message(request))
     )
     return connection, next(
         kind == DATA
