@@ -7,7 +7,7 @@ import os
 import subprocess
 
 from harness.files import get_binary
-from harness.waiting import wait_until
+from harness.waiting import wait_for_value, wait_until
 
 
 def test_semaphore_holder_exits_after_its_session(agent):
@@ -32,6 +32,6 @@ def test_semaphore_holder_exits_after_its_session(agent):
     os.killpg(killed.pid, 9)
     agent.request("DELETE", "/v1/kv/s/" + first)
     agent.put("/v1/session/destroy/" + second)
-    survivor.wait()
+    wait_for_value(survivor.poll, 1, "the second command fails when it loses its session")
     out = survivor.stdout.read()
     assert "release failed" not in out, "the release does not fail"
