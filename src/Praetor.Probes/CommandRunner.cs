@@ -1,9 +1,7 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using Praetor.Agent.RemoteExecution;
-using Praetor.Foundation.Processes;
 using Praetor.Foundation.Storage;
 using Praetor.Model.RemoteExecution;
+using Praetor.Processes.Children;
 
 namespace Praetor.Probes;
 
@@ -23,8 +21,8 @@ public sealed class CommandRunner : ICommandRunner
         {
             return await RunAsync(
                 job.Args is { Count: > 0 } args
-                    ? ShellCommand.StartInfo(args, usesShell: false)
-                    : ShellCommand.StartInfo([job.Command], usesShell: true),
+                    ? ChildCommand.Create(args, usesShell: false)
+                    : ChildCommand.Create([job.Command], usesShell: true),
                 output,
                 cancellationToken
             );
@@ -42,7 +40,7 @@ public sealed class CommandRunner : ICommandRunner
             }
 
             // Use the shell, which can also run a script without a shebang line.
-            return await RunAsync(ShellCommand.StartInfo([$"\"{file}\""], usesShell: true), output, cancellationToken);
+            return await RunAsync(ChildCommand.Create([$"\"{file}\""], usesShell: true), output, cancellationToken);
         }
         finally
         {
@@ -51,41 +49,18 @@ public sealed class CommandRunner : ICommandRunner
     }
 
     private static async Task<int> RunAsync(
-        ProcessStartInfo info,
+        ChildCommand command,
         Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask> output,
         CancellationToken cancellationToken
     )
     {
-        info.RedirectStandardInput = true;
-        info.RedirectStandardOutput = true;
-        info.RedirectStandardError = true;
-        using var process = new Process { StartInfo = info };
-        try
-        {
-            process.Start();
-        }
-        catch (Exception failure) when (failure is Win32Exception or InvalidOperationException)
-        {
-            // The program cannot be run, or its name is empty.
-            throw new IOException($"{info.FileName}: {failure.Message}", failure);
-        }
-
-        try
-        {
-            process.StandardInput.Close();
-            await Task.WhenAll(
-                CopyAsync(process.StandardOutput.BaseStream, output, cancellationToken),
-                CopyAsync(process.StandardError.BaseStream, output, cancellationToken),
-                process.WaitForExitAsync(cancellationToken)
-            );
-        }
-        catch (OperationCanceledException)
-        {
-            process.Kill(entireProcessTree: true);
-            throw;
-        }
-
-        return process.ExitCode;
+        using var child = ChildProcess.Start(command with { Output = ChildOutput.Merged });
+        await child.CompleteAsync(
+            CopyAsync(child.Output, output, cancellationToken),
+            CopyAsync(child.Error, output, cancellationToken),
+            child.RunAsync(input: default, cancellationToken)
+        );
+        return child.ExitCode;
     }
 
     private static async Task CopyAsync(

@@ -12,7 +12,7 @@ public sealed class ScriptProbe(TimeProvider time) : ICheckProbe
     /// <inheritdoc/>
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
     {
-        var result = await ChildCommand.RunAsync(
+        var result = await CheckCommand.RunAsync(
             request.Type.ScriptArgs ?? [],
             TimeLimit.Choose(request.Type.Timeout, TimeLimit.Command),
             request.OutputMax,

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Platform.Network;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;

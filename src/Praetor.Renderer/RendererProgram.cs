@@ -2,6 +2,7 @@ using System.Text;
 using Praetor.Foundation.Flags;
 using Praetor.Model;
 using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Running;
 using Praetor.Renderer.Settings;

@@ -1,8 +1,11 @@
 using Praetor.Certificates.Connections;
 using Praetor.Commands;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Children;
+using Praetor.Processes.Self;
 
-SignalDispositions.SurviveHarmlessSignals();
+Launcher.Install();
+StandardStreams.FillClosed();
+SignalDispositions.Initialize();
 HomeDirectory.Ensure();
 ChildProgram.EndWithParent();
 

@@ -1,7 +1,7 @@
-using System.ComponentModel;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.Processes.Children;
 using Praetor.RestClient;
 using Praetor.RestClient.Locks;
 
@@ -12,6 +12,9 @@ internal sealed class LockCommand : ApiCommand
 {
     // The timeout for an agent that hangs. After the session's TTL, the servers may release the lock themselves.
     private static readonly TimeSpan ReleaseMax = TimeSpan.FromSeconds(15);
+
+    // How long the child may take to exit before it is killed.
+    private static readonly TimeSpan ExitTimeMax = TimeSpan.FromSeconds(5);
 
     private readonly GoFlag<bool> _childExitCode;
     private readonly GoFlag<long> _limit;
@@ -186,25 +189,41 @@ internal sealed class LockCommand : ApiCommand
     {
         try
         {
-            using var child = LockChild.Start(command, _shell.Value, _passStdin.Value);
+            using var child = ChildProcess.Start(
+                ChildCommand.Create(command, _shell.Value) with
+                {
+                    SharesInput = _passStdin.Value,
+                    EditEnvironment = static it => it["CONSUL_LOCK_HELD"] = "true",
+                }
+            );
             using var over = CancellationTokenSource.CreateLinkedTokenSource(ended);
-            var exited = child.ExitedAsync();
+            var exited = child.RunAsync(input: default, CancellationToken.None);
             var lost = taken.WaitUntilLostAsync(over.Token);
             var isEnded = await Task.WhenAny(exited, lost) == exited;
             if (!isEnded)
             {
                 var reason = ended.IsCancellationRequested ? "Shutdown triggered" : "Lock lost";
                 Explain(context, $"{reason}, killing child");
-                await child.EndAsync(context.EndProcess);
+                await StopAsync(context, child);
             }
 
+            await exited;
             over.Cancel();
             await EndedAsync(lost);
-            return (isEnded, isEnded ? await exited : null);
+            return (isEnded, isEnded ? child.Failure : null);
         }
-        catch (Win32Exception missing)
+        catch (ChildStartException missing)
         {
-            return (true, $"fork/exec {command[0]}: {missing.Message}");
+            return (true, missing.Message);
+        }
+    }
+
+    private static async Task StopAsync(CommandContext context, ChildProcess child)
+    {
+        if (!await child.TryStopAsync(ChildProcess.Terminate, withDescendants: true, ExitTimeMax))
+        {
+            // Releasing the lock now would let a second job run beside this one.
+            context.Error.Log("The child belongs to another user, and cannot be terminated. Waiting for it to exit.");
         }
     }
 
@@ -224,8 +243,8 @@ internal sealed class LockCommand : ApiCommand
     {
         if (_verbose.Value)
         {
-            context.Output.WriteLine(step);
-            context.Output.Flush();
+            // A failed write must not leave the child running without the lock.
+            context.Output.Log(step);
         }
     }
 }

@@ -1,8 +1,7 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Security.Cryptography;
 using Praetor.Cli.Running;
 using Praetor.Model.Acl;
+using Praetor.Processes.Children;
 using Praetor.RestClient;
 using Praetor.RestClient.Login;
 
@@ -68,13 +67,16 @@ internal sealed class BrowserLogin(CommandContext context, string address)
         context.Error.WriteLine($"Complete the login via your OIDC provider. Launching browser to:\n\n    {url}\n");
         try
         {
-            using var browser = Process.Start(
-                context.Environment("BROWSER") is { Length: > 0 } program
-                    ? new ProcessStartInfo(program, [url])
-                    : new ProcessStartInfo(url) { UseShellExecute = true }
-            );
+            string[] words = context.Environment("BROWSER") switch
+            {
+                { Length: > 0 } program => [program, url],
+                _ when OperatingSystem.IsWindows() => ["rundll32", "url.dll,FileProtocolHandler", url],
+                _ when OperatingSystem.IsMacOS() => ["open", url],
+                _ => ["xdg-open", url],
+            };
+            using var browser = ChildProcess.Start(new(words) { SharesInput = true });
         }
-        catch (Win32Exception)
+        catch (ChildStartException)
         {
             context.Error.WriteLine("No browser could be started. Open the URL yourself.");
         }

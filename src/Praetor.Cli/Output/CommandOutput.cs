@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Processes.Self;
 
 namespace Praetor.Cli.Output;
 
@@ -58,7 +59,7 @@ public sealed class CommandOutput(Stream stream)
             WriteLine(line);
             Flush();
         }
-        catch (IOException)
+        catch (OutputException)
         {
             // A full disk must not stop the command, and there is nowhere else to report it.
         }

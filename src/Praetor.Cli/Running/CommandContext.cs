@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Win32.SafeHandles;
 using Praetor.Cli.Output;
 using Praetor.Foundation.Aws;
@@ -32,14 +31,6 @@ public sealed class CommandContext
     /// Handles SIGINT and SIGTERM with an action instead of terminating the process, until the result is disposed.
     /// </summary>
     public required Func<Action, IDisposable> OnEndSignal { get; init; }
-
-    /// <summary>Asks the process with this ID and its descendants to terminate.</summary>
-    public required Action<int> RequestProcessEnd { get; init; }
-
-    /// <summary>
-    /// Asks a process and its descendants to terminate, waits for them, and kills those that remain after the timeout.
-    /// </summary>
-    public required Func<Process, TimeSpan, Task> EndProcess { get; init; }
 
     /// <summary>
     /// Replaces this process with a command, and returns the exit code if it returns at all. The bytes are put into a

@@ -1,6 +1,5 @@
-using System.ComponentModel;
-using System.Diagnostics;
-using Praetor.RestClient;
+using System.Text;
+using Praetor.Processes.Children;
 
 namespace Praetor.Cli.Running;
 
@@ -21,51 +20,24 @@ internal sealed record ProgramRun(string Output, string? Fault)
         CancellationToken cancellationToken
     )
     {
-        if (ProgramPath.Of(command[0]) is not { } program)
-        {
-            return new ProgramRun("", $"{command[0]}: executable file not found in $PATH");
-        }
-
-        var start = new ProcessStartInfo(program, command.Skip(1));
-        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
-        using var process = new Process { StartInfo = start };
         using var late = new CancellationTokenSource(DurationMax, context.Clock);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {
-            process.Start();
-            var output = process.StandardOutput.ReadToEndAsync(ended.Token);
-            var error = process.StandardError.ReadToEndAsync(ended.Token);
-            await Task.WhenAll(
-                output,
-                error,
-                SendAsync(process, input, ended.Token),
-                process.WaitForExitAsync(ended.Token)
-            );
-            var fault = $"{string.Join(' ', command)}: exit status {process.ExitCode}: {(await error).Trim()}";
-            return new ProgramRun(await output, process.ExitCode == 0 ? null : fault);
+            using var child = ChildProcess.Start(new(command) { Output = ChildOutput.Separate });
+            var output = new StreamReader(child.Output).ReadToEndAsync(ended.Token);
+            var error = new StreamReader(child.Error).ReadToEndAsync(ended.Token);
+            await child.CompleteAsync(output, error, child.RunAsync(Encoding.UTF8.GetBytes(input), ended.Token));
+            var fault = $"{string.Join(' ', command)}: {child.Failure}: {(await error).Trim()}";
+            return new ProgramRun(await output, child.Failure is null ? null : fault);
         }
-        catch (Win32Exception failure)
+        catch (ChildStartException failure)
         {
-            return new ProgramRun("", $"{command[0]}: {new Win32Exception(failure.NativeErrorCode).Message}");
+            return new ProgramRun("", failure.Message);
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {
-            process.Kill(entireProcessTree: true);
             return new ProgramRun("", $"{command[0]} did not finish before the timeout");
-        }
-    }
-
-    private static async Task SendAsync(Process process, string input, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await using var writer = process.StandardInput;
-            await writer.WriteAsync(input.AsMemory(), cancellationToken);
-        }
-        catch (IOException)
-        {
-            // The program has exited without reading its input. Its exit code says why.
         }
     }
 }

@@ -240,7 +240,7 @@ internal sealed class WatchCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var handler = new CommandHandler(command, _shell.Value, recordsOutput: false, context.RequestProcessEnd);
+        var handler = new CommandHandler(command, _shell.Value, isInAgent: false);
         var first = await reader.ReadAsync(cancellationToken);
         await foreach (var change in reader.ChangesAsync(first, cancellationToken))
         {

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Praetor.Processes;
 
 namespace Praetor.Platform.Machine;
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using Praetor.Foundation.Text;
+using Praetor.Processes;
 
 namespace Praetor.Platform.Machine;
 

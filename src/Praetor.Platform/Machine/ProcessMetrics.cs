@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Runtime.InteropServices;
-using Praetor.Platform.Processes;
+using Praetor.Processes;
+using Praetor.Processes.Self;
 
 namespace Praetor.Platform.Machine;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Processes;
 
 namespace Praetor.Platform.Machine;
 

@@ -28,7 +28,7 @@ public sealed class OSServiceProbe : ICheckProbe
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
     {
         var service = request.Type.OSService;
-        var result = await ChildCommand.RunAsync(
+        var result = await CheckCommand.RunAsync(
             _system.StatusCommand(service),
             TimeLimit.Choose(request.Type.Timeout, TimeLimit.Command),
             request.OutputMax,

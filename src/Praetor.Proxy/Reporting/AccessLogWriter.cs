@@ -1,6 +1,7 @@
 using System.Text;
 using System.Threading.Channels;
 using Praetor.Platform.Files;
+using Praetor.Processes.Self;
 
 namespace Praetor.Proxy.Reporting;
 
@@ -61,8 +62,8 @@ internal sealed class AccessLogWriter(ProxyLog log)
         {
             using var stream = sink switch
             {
-                StandardOutput or "/dev/stdout" => Console.OpenStandardOutput(),
-                StandardError or "/dev/stderr" => Console.OpenStandardError(),
+                StandardOutput or "/dev/stdout" => StandardStreams.OpenOutputLog(),
+                StandardError or "/dev/stderr" => StandardStreams.OpenErrorLog(),
                 _ => NonBlockingFile.OpenAppend(sink),
             };
             stream.Write(lines);

@@ -1,9 +1,5 @@
-using System.ComponentModel;
-using System.Diagnostics;
-using System.Runtime.InteropServices;
-using Praetor.Foundation.Processes;
 using Praetor.Foundation.Text;
-using Praetor.RestClient;
+using Praetor.Processes.Children;
 
 namespace Praetor.Renderer.Commands;
 
@@ -14,30 +10,24 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
 {
     /// <summary>Starts a program by its path, or from <c>PATH</c>.</summary>
     /// <exception cref="RendererException">There is no such program, or it cannot be executed.</exception>
-    public static Process Start(ProcessStartInfo info)
+    public ChildProcess Start(CommandSettings command)
     {
-        var name = info.FileName;
-        info.FileName =
-            ProgramPath.Of(name)
-            ?? throw new RendererException($"exec: {GoQuote.Quote(name)}: executable file not found in $PATH");
         try
         {
-            return Process.Start(info)!; // Null only with UseShellExecute.
-        }
-        catch (Win32Exception failure)
-        {
-            throw new RendererException(
-                $"exec: {GoQuote.Quote(name)}: {Marshal.GetPInvokeErrorMessage(failure.NativeErrorCode).ToLowerInvariant()}"
+            // Unlike Consul, consul-template ignores SHELL.
+            return ChildProcess.Start(
+                ChildCommand.Create(command.Words, command.UsesShell, ChildCommand.PosixShell) with
+                {
+                    SharesInput = true,
+                    HasOwnGroup = command.UsesShell,
+                    EditEnvironment = variables => command.Apply(variables, exported),
+                }
             );
         }
-    }
-
-    /// <inheritdoc cref="Start(ProcessStartInfo)"/>
-    public Process Start(CommandSettings command)
-    {
-        var info = ShellCommand.StartInfo(command.Words, command.UsesShell);
-        command.Apply(info.Environment, exported);
-        return Start(info);
+        catch (ChildStartException failure)
+        {
+            throw new RendererException(failure.Message);
+        }
     }
 
     /// <summary>
@@ -54,7 +44,7 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
                 return null;
             }
 
-            if (!await EndsInTimeAsync(process, command.Timeout, CancellationToken.None))
+            if (!await EndsInTimeAsync(process, command.Timeout))
             {
                 return OverdueText(command);
             }
@@ -76,18 +66,19 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
     /// Waits for a process. If it exceeds the timeout (zero: none), it is killed with its descendants, and the result
     /// is false.
     /// </summary>
-    public async Task<bool> EndsInTimeAsync(Process process, TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task<bool> EndsInTimeAsync(ChildProcess process, TimeSpan timeout)
     {
         try
         {
-            await process
-                .WaitForExitAsync(cancellationToken)
-                .WaitAsync(timeout > TimeSpan.Zero ? timeout : Timeout.InfiniteTimeSpan, time, cancellationToken);
+            await process.CompleteAsync(
+                process
+                    .RunAsync(input: default, CancellationToken.None)
+                    .WaitAsync(timeout > TimeSpan.Zero ? timeout : Timeout.InfiniteTimeSpan, time)
+            );
             return true;
         }
         catch (TimeoutException)
         {
-            process.Kill(entireProcessTree: true);
             return false;
         }
     }

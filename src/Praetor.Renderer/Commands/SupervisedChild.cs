@@ -1,6 +1,5 @@
-using System.Diagnostics;
 using Microsoft.Extensions.Logging;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Children;
 using Praetor.Renderer.Running;
 using Praetor.Renderer.Settings;
 
@@ -14,7 +13,7 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
 {
     private static readonly string[] NotificationSignals = ["SIGHUP", "SIGUSR1", "SIGUSR2"];
 
-    private Process? _process;
+    private ChildProcess? _process;
 
     /// <summary>
     /// Completes when the current process exits, with false if it timed out. Null if no process has been started.
@@ -42,7 +41,7 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
         cancellationToken.ThrowIfCancellationRequested();
         log.LogChildStarts(command);
         _process = starter.Start(command.UsesShell && !OperatingSystem.IsWindows() ? WithTraps() : command);
-        Ended = starter.EndsInTimeAsync(_process, command.Timeout, CancellationToken.None);
+        Ended = starter.EndsInTimeAsync(_process, command.Timeout);
     }
 
     /// <summary>
@@ -67,7 +66,7 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
             return false;
         }
 
-        ProcessTree.Signal(_process.Id, signal, command.UsesShell);
+        _process.Signal(signal, command.UsesShell);
         return true;
     }
 
@@ -79,6 +78,7 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
         : throw new RendererException($"child: {CommandStarter.OverdueText(command)}");
 
     /// <summary>Sends the kill signal, and kills the program if it does not exit in time.</summary>
+    /// <exception cref="RendererException">The program keeps running.</exception>
     public async Task StopAsync()
     {
         if (_process is { HasExited: false })
@@ -86,7 +86,10 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
             var signal = Settings.Get<int>("exec.kill_signal");
             var timeout =
                 signal == 0 || OperatingSystem.IsWindows() ? TimeSpan.Zero : Settings.Duration("exec.kill_timeout");
-            await ProcessTree.EndAsync(_process, timeout, signal, command.UsesShell);
+            if (!await _process.TryStopAsync(signal, command.UsesShell, timeout))
+            {
+                throw new RendererException($"child: {command} belongs to another user, and cannot be terminated");
+            }
         }
 
         await (Ended ?? Task.CompletedTask);

@@ -1,8 +1,7 @@
-using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using Praetor.Foundation.Text;
 using Praetor.Platform.Files;
-using Praetor.Renderer.Commands;
+using Praetor.Processes.Children;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
 using Praetor.Renderer.Writing;
@@ -75,7 +74,7 @@ internal static class EffectFunctions
         {
             return words[0].Length == 0 ? "" : PluginAsync(words, time, cancellationToken).GetAwaiter().GetResult();
         }
-        catch (RendererException notStarted)
+        catch (ChildStartException notStarted)
         {
             throw new TemplateException(notStarted.Message);
         }
@@ -91,25 +90,15 @@ internal static class EffectFunctions
             GoQuote.Quote(words[0]),
             words[1..].Select(static it => it.Trim()).Where(static it => it.Length > 0)
         );
-        using var process = CommandStarter.Start(
-            new ProcessStartInfo(words[0], arguments)
-            {
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            }
-        );
+        using var process = ChildProcess.Start(new([words[0], .. arguments]) { Output = ChildOutput.Separate });
         using var deadline = new CancellationTokenSource(PluginTimeMax, time);
         using var cancelled = cancellationToken.Register(deadline.Cancel);
-        process.StandardInput.Close();
         try
         {
-            var outputs = await Task.WhenAll(
-                BoundedBytes.ToEndAsync(process.StandardOutput.BaseStream, deadline.Token),
-                BoundedBytes.ToEndAsync(process.StandardError.BaseStream, deadline.Token)
-            );
-            await process.WaitForExitAsync(deadline.Token);
-            var (output, errors) = (GoString.FromBytes(outputs[0]), GoString.FromBytes(outputs[1]));
+            var printed = BoundedBytes.ToEndAsync(process.Output, deadline.Token);
+            var reported = BoundedBytes.ToEndAsync(process.Error, deadline.Token);
+            await process.CompleteAsync(printed, reported, process.RunAsync(input: default, deadline.Token));
+            var (output, errors) = (GoString.FromBytes(await printed), GoString.FromBytes(await reported));
             return process.ExitCode == 0
                 ? output.Trim()
                 : throw new TemplateException(
@@ -118,7 +107,6 @@ internal static class EffectFunctions
         }
         catch (Exception failure) when (failure is OperationCanceledException or IOException)
         {
-            process.Kill(entireProcessTree: true);
             cancellationToken.ThrowIfCancellationRequested();
             throw new TemplateException(
                 $"exec {name}: {(failure is IOException ? failure.Message : $"did not finish in {GoDuration.From(PluginTimeMax)}")}"

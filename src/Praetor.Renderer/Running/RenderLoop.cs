@@ -88,10 +88,12 @@ internal sealed class RenderLoop
         }
         finally
         {
-            await (_child?.StopAsync() ?? Task.CompletedTask);
+            var childStopped = _child?.StopAsync() ?? Task.CompletedTask;
+            await childStopped.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _tasks.StopAll();
             ended.Cancel();
             await _background.StoppedAsync();
+            await childStopped;
         }
     }
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Threading.Channels;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 using Praetor.Renderer.Settings;
 
 namespace Praetor.Renderer.Running;

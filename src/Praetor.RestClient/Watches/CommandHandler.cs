@@ -1,7 +1,5 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Globalization;
-using Praetor.Foundation.Processes;
+using Praetor.Processes.Children;
 
 namespace Praetor.RestClient.Watches;
 
@@ -11,93 +9,45 @@ namespace Praetor.RestClient.Watches;
 /// </summary>
 /// <param name="command">The command and its arguments.</param>
 /// <param name="usesShell">Whether a shell runs them, joined to one line.</param>
-/// <param name="recordsOutput">
-/// Whether to capture the command's output. Otherwise it inherits this process's output.
+/// <param name="isInAgent">
+/// An agent captures the command's output. It leaves a cancelled command running, because that command may be
+/// restarting the agent. Otherwise, the command shares this process's output, and gets SIGTERM when it is cancelled.
 /// </param>
-/// <param name="requestEnd">
-/// Asks a process and its children to terminate when a run is cancelled. Null leaves the command running. An agent
-/// needs that, because a watch handler may restart the agent.
-/// </param>
-public sealed class CommandHandler(
-    IReadOnlyList<string> command,
-    bool usesShell,
-    bool recordsOutput,
-    Action<int>? requestEnd = null
-) : IWatchHandler
+public sealed class CommandHandler(IReadOnlyList<string> command, bool usesShell, bool isInAgent) : IWatchHandler
 {
     /// <inheritdoc/>
     public async Task<HandlerOutcome> RunAsync(WatchChange change, CancellationToken cancellationToken)
     {
-        using var process = new Process { StartInfo = StartInfo(change.Index) };
         try
         {
-            process.Start();
+            using var child = ChildProcess.Start(
+                ChildCommand.Create(command, usesShell) with
+                {
+                    Output = isInAgent ? ChildOutput.Merged : ChildOutput.Shared,
+                    EditEnvironment = it => it["CONSUL_INDEX"] = change.Index.ToString(CultureInfo.InvariantCulture),
+                }
+            );
+            return await WaitAsync(child, [.. change.Json, (byte)'\n'], cancellationToken);
         }
-        catch (Exception failure) when (failure is Win32Exception or InvalidOperationException)
+        catch (ChildStartException failure)
         {
-            // The program cannot be run, or its name is empty.
-            return new HandlerOutcome($"fork/exec {command[0]}: {failure.Message}");
+            return new HandlerOutcome(failure.Message);
         }
+    }
 
+    private async Task<HandlerOutcome> WaitAsync(ChildProcess child, byte[] input, CancellationToken cancellationToken)
+    {
         try
         {
-            return await ExitedAsync(process, change.Json, cancellationToken);
+            var output = HandlerOutput.ReadAsync(child.Output, cancellationToken);
+            var error = HandlerOutput.ReadAsync(child.Error, cancellationToken);
+            await Task.WhenAll(output, error, child.RunAsync(input, cancellationToken));
+            return new HandlerOutcome(child.Failure, await output + await error);
         }
-        catch (OperationCanceledException) when (requestEnd is not null && !process.HasExited)
+        catch (OperationCanceledException) when (!isInAgent)
         {
-            requestEnd(process.Id);
+            child.RequestExit();
             throw;
         }
-    }
-
-    private async Task<HandlerOutcome> ExitedAsync(
-        Process process,
-        ReadOnlyMemory<byte> json,
-        CancellationToken cancellationToken
-    )
-    {
-        // Read the output while writing the input, because a handler may write before it has read everything.
-        var output = recordsOutput
-            ? Task.WhenAll(
-                HandlerOutput.ReadAsync(process.StandardOutput.BaseStream, cancellationToken),
-                HandlerOutput.ReadAsync(process.StandardError.BaseStream, cancellationToken)
-            )
-            : Task.FromResult<string[]>([]);
-        try
-        {
-            await using var input = process.StandardInput.BaseStream;
-            await input.WriteAsync(json, cancellationToken);
-            input.WriteByte((byte)'\n');
-        }
-        catch (IOException)
-        {
-            // The handler does not read its input.
-        }
-
-        await process.WaitForExitAsync(cancellationToken);
-        var text = string.Concat(await output);
-        if (recordsOutput)
-        {
-            // Disposing the process does not close these streams.
-            process.StandardOutput.Close();
-            process.StandardError.Close();
-        }
-
-        return new HandlerOutcome(
-            process.ExitCode == 0
-                ? null
-                : string.Create(CultureInfo.InvariantCulture, $"exit status {process.ExitCode}"),
-            text
-        );
-    }
-
-    private ProcessStartInfo StartInfo(ulong index)
-    {
-        var info = ShellCommand.StartInfo(command, usesShell);
-        info.RedirectStandardInput = true;
-        info.RedirectStandardOutput = recordsOutput;
-        info.RedirectStandardError = recordsOutput;
-        info.Environment["CONSUL_INDEX"] = index.ToString(CultureInfo.InvariantCulture);
-        return info;
     }
 }

@@ -9,6 +9,7 @@ using Praetor.Model.Protos;
 using Praetor.Platform.Files;
 using Praetor.Platform.Network;
 using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 
 namespace Praetor.Commands;
 
@@ -42,54 +43,59 @@ internal sealed class AgentCommand : ICommand
     {
         using var signals = new AgentSignals();
         return OperatingSystem.IsWindows()
-            ? await WindowsService.RunAsync(() => RunAsync(arguments, signals), signals.Interrupt)
-            : await RunAsync(arguments, signals);
+            ? await WindowsService.RunAsync(() => RunAsync(context, arguments, signals), signals.Interrupt)
+            : await RunAsync(context, arguments, signals);
     }
 
-    private async Task<int> RunAsync(IReadOnlyList<string> args, AgentSignals signals)
+    private async Task<int> RunAsync(CommandContext context, IReadOnlyList<string> args, AgentSignals signals)
     {
         OpenFileLimit.Raise();
         var flags = new AgentFlags();
         switch (flags.Set.Parse(args))
         {
             case FlagOutcome.Help:
-                Console.Out.Write(Help);
+                context.Output.Write(Help);
                 return ExitCodes.Success;
             case FlagOutcome.Rejected:
-                Console.Error.WriteLine(flags.Set.Error);
-                Console.Error.Write(Help);
+                context.Error.WriteLine(flags.Set.Error);
+                context.Error.Write(Help);
                 return ExitCodes.Failure;
         }
 
         if (flags.Set.Arguments.Count > 0)
         {
-            Console.Error.WriteLine($"==> Unexpected extra arguments: [{string.Join(' ', flags.Set.Arguments)}]");
+            context.Error.WriteLine($"==> Unexpected extra arguments: [{string.Join(' ', flags.Set.Arguments)}]");
             return ExitCodes.Failure;
         }
 
         var outcome = Load(flags);
         if (outcome.Config is not { } config)
         {
-            Console.Error.WriteLine($"==> {outcome.ErrorText}");
+            context.Error.WriteLine($"==> {outcome.ErrorText}");
             return ExitCodes.Failure;
         }
 
         if (Unsupported.Validate(config) is { } fault)
         {
-            Console.Error.WriteLine($"==> {fault}");
+            context.Error.WriteLine($"==> {fault}");
             return ExitCodes.Failure;
         }
 
-        return await RunAsync(config, flags, signals);
+        return await RunAsync(context, config, flags, signals);
     }
 
     public static ConfigOutcome Load(AgentFlags flags, AutoConfigValues? fromServers = null) =>
         AgentConfigLoader.Load(flags.Input with { FromServers = fromServers }, new ConfigFiles(), new MachineNetwork());
 
-    private static async Task<int> RunAsync(AgentConfig config, AgentFlags flags, AgentSignals signals)
+    private static async Task<int> RunAsync(
+        CommandContext context,
+        AgentConfig config,
+        AgentFlags flags,
+        AgentSignals signals
+    )
     {
         signals.Configure(config.Node);
-        using var output = new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = false };
+        using var output = new StreamWriter(StandardStreams.OpenOutputLog()) { AutoFlush = false };
         try
         {
             // Disposing the log flushes it, so it is always written before an error message.
@@ -117,7 +123,7 @@ internal sealed class AgentCommand : ICommand
         }
         catch (Exception environment) when (environment is StorageException or IOException or StartException)
         {
-            Console.Error.WriteLine($"==> {environment.Message}");
+            context.Error.WriteLine($"==> {environment.Message}");
             return ExitCodes.Failure;
         }
     }

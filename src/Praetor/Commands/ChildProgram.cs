@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Praetor.Cli.Running;
+using Praetor.Processes.Children;
+using Praetor.Processes.Self;
 using Praetor.RestClient;
 
 namespace Praetor.Commands;
@@ -20,22 +22,26 @@ internal sealed class ChildProgram : IDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly ConcurrentQueue<string> _lines = new();
-    private readonly Process _process;
+    private readonly string[] _arguments;
+    private readonly ChildProcess _process;
+    private readonly Task _reading;
 
     public ChildProgram(params string[] arguments)
     {
-        var line = LineOf(arguments);
-        _process = new Process
-        {
-            StartInfo = new(line[0], line[1..])
+        _arguments = arguments;
+        _process = ChildProcess.Start(
+            new(OwnProcess.BuildCommandLine(arguments))
             {
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            },
-        };
+                Output = ChildOutput.Merged,
+                EditEnvironment = EditEnvironment,
+            }
+        );
+        _reading = Task.WhenAll(KeepLinesAsync(_process.Output), KeepLinesAsync(_process.Error));
+    }
+
+    private static void EditEnvironment(IDictionary<string, string?> variables)
+    {
         // Remove the user's CONSUL_ variables, because they may point to another cluster.
-        var variables = _process.StartInfo.Environment;
         variables
             .Keys.Where(static name => name.StartsWith("CONSUL_", StringComparison.Ordinal))
             .ToList()
@@ -43,11 +49,6 @@ internal sealed class ChildProgram : IDisposable
         // A killed runtime would leave its debugger sockets in the temporary directory.
         variables["DOTNET_EnableDiagnostics"] = "0";
         variables[ChildVariable] = "1";
-        _process.OutputDataReceived += Keep;
-        _process.ErrorDataReceived += Keep;
-        _process.Start();
-        _process.BeginOutputReadLine();
-        _process.BeginErrorReadLine();
     }
 
     /// <summary>
@@ -65,10 +66,9 @@ internal sealed class ChildProgram : IDisposable
 
         static void WaitForParent()
         {
-            using var input = Console.OpenStandardInput();
-            using var own = Process.GetCurrentProcess();
+            using var input = StandardStreams.OpenInput();
             input.CopyTo(Stream.Null);
-            own.Kill();
+            OwnProcess.Kill();
         }
     }
 
@@ -85,12 +85,6 @@ internal sealed class ChildProgram : IDisposable
                 stopping.Cancel();
             }
         );
-
-    /// <summary>Builds the command line for a child, even if this process runs as <c>dotnet praetor.dll</c>.</summary>
-    public static string[] LineOf(params string[] arguments) =>
-        (Environment.ProcessPath ?? "praetor") is var path && Path.GetFileNameWithoutExtension(path) == "dotnet"
-            ? [path, Environment.GetCommandLineArgs()[0], .. arguments]
-            : [path, .. arguments];
 
     /// <summary>Retries a request to starting agents until it succeeds.</summary>
     /// <exception cref="CommandException">An agent has exited, or the timeout has expired.</exception>
@@ -121,35 +115,36 @@ internal sealed class ChildProgram : IDisposable
     }
 
     /// <summary>Returns the last output lines if the process has exited, or null while it runs.</summary>
-    public string? Fault()
-    {
-        if (!_process.HasExited)
-        {
-            return null;
-        }
-
-        // Wait for the remaining output.
-        _process.WaitForExit();
-        return $"`{string.Join(' ', _process.StartInfo.ArgumentList)}` has ended:\n{string.Join('\n', _lines)}";
-    }
+    public string? Fault() =>
+        _process.HasExited && _reading.IsCompleted
+            ? $"`{string.Join(' ', _arguments)}` has ended:\n{string.Join('\n', _lines)}"
+            : null;
 
     public void Dispose()
     {
-        _process.Kill();
+        // The child belongs to this user, so it can be killed.
+        _ = _process.TryKill();
         _process.WaitForExit();
         _process.Dispose();
     }
 
-    private void Keep(object sender, DataReceivedEventArgs line)
+    private async Task KeepLinesAsync(Stream output)
     {
-        if (line.Data is { } text)
+        try
         {
-            _lines.Enqueue(text);
+            using var reader = new StreamReader(output);
+            while (await reader.ReadLineAsync(CancellationToken.None) is { } line)
+            {
+                _lines.Enqueue(line);
+                if (_lines.Count > LinesMax)
+                {
+                    _lines.TryDequeue(out _);
+                }
+            }
         }
-
-        if (_lines.Count > LinesMax)
+        catch (Exception failure) when (failure is IOException or ObjectDisposedException)
         {
-            _lines.TryDequeue(out _);
+            // Dispose has closed the pipe, so the remaining lines are not needed.
         }
     }
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Configuration.Build;
 using Praetor.Demo;
@@ -8,8 +9,9 @@ using Praetor.Platform.Files;
 using Praetor.Platform.Login;
 using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
-using Praetor.Platform.Processes;
 using Praetor.Platform.Storage;
+using Praetor.Processes.Children;
+using Praetor.Processes.Self;
 
 namespace Praetor.Commands;
 
@@ -47,44 +49,70 @@ internal static class CommandLine
 
     public static async Task<int> RunAsync(string[] args)
     {
-        using var output = new BufferedStream(
-            Terminal.TryOpen(1, Console.IsOutputRedirected) ?? Console.OpenStandardOutput()
-        );
-        using var error = new BufferedStream(
-            Terminal.TryOpen(2, Console.IsErrorRedirected) ?? Console.OpenStandardError()
-        );
-        using var input = Terminal.OpenInput();
-        var context = new CommandContext
+        var context = CreateContext();
+        if (OwnProcess.FindChangedArgument(args) is >= 0 and var index)
         {
-            Output = Terminal.OutputOf(output, Console.IsOutputRedirected),
-            Error = Terminal.OutputOf(error, Console.IsErrorRedirected),
-            Input = input,
+            // The message omits the argument, which may be a secret.
+            context.Error.Log(
+                $"Error: Argument {index + 1} is not valid UTF-8. Convert it with iconv, or pass binary data in a file."
+            );
+            return ExitCodes.Failure;
+        }
+
+        try
+        {
+            // Ctrl-C terminates the process, as with Consul's CLI. The agent installs its own signal handlers.
+            return await new CommandRunner(CreateTable()).RunAsync(context, LineOf(args), CancellationToken.None);
+        }
+        catch (OutputException failure)
+        {
+            context.Error.Flush();
+            if (failure.IsBrokenPipe)
+            {
+                SignalDispositions.RaiseBrokenPipe();
+            }
+
+            context.Error.Log($"Error writing to standard output: {failure.Message}");
+            return ExitCodes.Failure;
+        }
+    }
+
+    private static CommandContext CreateContext() =>
+        new()
+        {
+            Output = Wrap(StandardStreams.OpenResults(), StandardStreams.IsOutputTerminal),
+            Error = Wrap(StandardStreams.OpenDiagnostics(), StandardStreams.IsErrorTerminal),
+            Input = StandardStreams.OpenInput(),
             Environment = Environment.GetEnvironmentVariable,
             Program = Environment.ProcessPath ?? "consul",
-            Name = ProgramName.Read() == "consul" ? "consul" : "praetor",
+            Name = OwnProcess.ReadName() == "consul" ? "consul" : "praetor",
             Clock = TimeProvider.System,
             OnEndSignal = static ended => new EndSignals(ended),
             CreateAwsBearerToken = AwsBearerToken.CreateAsync,
             BackupStoreOf = BackupStores.Of,
             SyncFile = DurableWrites.SyncFile,
-            RequestProcessEnd = ProcessTree.RequestEnd,
-            EndProcess = ProcessTree.EndAsync,
             HandOver = ProcessHandOver.Run,
             ExpandAddress = static text =>
                 new AddressTemplates(new MachineNetwork()).TryExpand(text, out var expanded, out var fault)
                     ? expanded
                     : throw new FormatException(fault),
         };
-        // Ctrl-C terminates the process, as with Consul's CLI. The agent installs its own signal handlers.
-        return await new CommandRunner(CreateTable()).RunAsync(context, LineOf(args), CancellationToken.None);
-    }
+
+    private static CommandOutput Wrap(Stream stream, bool isTerminal) =>
+        new(new BufferedStream(stream))
+        {
+            // Without TERM, as in a Windows console, escape sequences may be unsupported.
+            IsTerminal = isTerminal && Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb"),
+            EscapesControls = isTerminal,
+            AllowsColour = Environment.GetEnvironmentVariable("NO_COLOR") is null or "",
+        };
 
     /// <summary>
     /// Selects the command if the executable is named <c>registrator</c> or <c>consul-template</c>. Also maps <c>join
     /// -</c> and <c>join TOKEN</c> to <c>machine join</c>.
     /// </summary>
     private static string[] LineOf(string[] args) =>
-        ProgramName.Read() switch
+        OwnProcess.ReadName() switch
         {
             "registrator" => ["registrator", .. args],
             "consul-template" => ["template", .. args],

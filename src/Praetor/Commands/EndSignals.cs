@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 
 namespace Praetor.Commands;
 

@@ -12,6 +12,7 @@ using Praetor.Foundation.Logging;
 using Praetor.Foundation.Text;
 using Praetor.Logging;
 using Praetor.Model.Catalog;
+using Praetor.Processes.Self;
 using Praetor.Proxy;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Sources;
@@ -381,7 +382,7 @@ internal sealed class ProxyCommand : ApiCommand
         context.Error.Flush();
 
         // Bypass the command's buffered output, because its final flush would block on a full pipe.
-        await using var standardOutput = Console.OpenStandardOutput();
+        await using var standardOutput = StandardStreams.OpenOutputLog();
         await using var output = new QueuedOutput(standardOutput, context.Clock);
         using var log = new AgentLog(output, LoggingOf(), context.Clock);
         using var loggers = new LoggerFactory([log]);

@@ -1,11 +1,10 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using System.IO.Pipes;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Text;
 using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
+using Praetor.Processes.Children;
 
 namespace Praetor.Commands;
 
@@ -105,7 +104,7 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
 
             LogFailed(logger, "the new process did not become ready");
         }
-        catch (Exception failure) when (failure is Win32Exception or IOException or SocketException)
+        catch (Exception failure) when (failure is IOException or SocketException)
         {
             // A failed upgrade must not stop the traffic.
             LogFailed(logger, failure.Message);
@@ -123,10 +122,13 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
         using (pipe.ClientSafePipeHandle)
         {
             // The shell exits at once, so systemd adopts the new process. systemd can supervise only its own children.
-            using var shell = new Process { StartInfo = new("/bin/sh", ["-c", "\"$@\" &", "sh", .. command]) };
-            shell.StartInfo.Environment[PipeVariable] = pipe.GetClientHandleAsString();
-            shell.Start();
-            await shell.WaitForExitAsync(stopping);
+            using var shell = ChildProcess.Start(
+                new([ChildCommand.PosixShell, "-c", "\"$@\" &", "sh", .. command])
+                {
+                    EditEnvironment = it => it[PipeVariable] = pipe.GetClientHandleAsString(),
+                }
+            );
+            await shell.RunAsync(input: default, stopping);
         }
 
         using var reader = new StreamReader(pipe);

@@ -1,5 +1,6 @@
 using Praetor.Cli.Running;
 using Praetor.Composition;
+using Praetor.Processes.Self;
 using Praetor.Renderer;
 
 namespace Praetor.Commands;
@@ -22,8 +23,8 @@ internal sealed class TemplateCommand : ICommand
     {
         // Bypass the context's buffers to keep the output in order, because child commands write to the same
         // descriptors.
-        using var output = Terminal.TryOpen(1, Console.IsOutputRedirected) ?? Console.OpenStandardOutput();
-        using var error = Terminal.TryOpen(2, Console.IsErrorRedirected) ?? Console.OpenStandardError();
+        using var output = StandardStreams.OpenResults();
+        using var error = StandardStreams.OpenErrorLog();
         using var ended = new CancellationTokenSource();
         var trimming = new MemoryTrim(context.Clock).RunAsync(ended.Token);
         try

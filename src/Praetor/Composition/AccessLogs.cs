@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Audit;
 using Praetor.Configuration;
@@ -6,6 +7,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Model.Audit;
 using Praetor.Platform.Logging;
 using Praetor.Platform.Loops;
+using Praetor.Processes.Self;
 
 namespace Praetor.Composition;
 
@@ -69,7 +71,8 @@ internal sealed class AccessLogs : IDisposable
     {
         if (sink.Path is "/dev/stdout" or "/dev/stderr")
         {
-            return (sink.Path == "/dev/stdout" ? Console.Out : Console.Error).Write;
+            var stream = sink.Path == "/dev/stdout" ? StandardStreams.OpenOutputLog() : StandardStreams.OpenErrorLog();
+            return text => stream.Write(Encoding.UTF8.GetBytes(text));
         }
 
         var age = sink.RotateDuration.ToTimeSpan();

@@ -17,6 +17,7 @@ using Praetor.Platform.Machine;
 using Praetor.Platform.Processes;
 using Praetor.Platform.Tls;
 using Praetor.Probes;
+using Praetor.Processes.Self;
 using Praetor.Server.Takeover;
 
 namespace Praetor.Composition;

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Threading.Channels;
 using Praetor.Configuration;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 
 namespace Praetor.Composition;
 

@@ -11,7 +11,7 @@ namespace Praetor.Composition;
 /// <summary>
 /// Runs the configured <c>watches</c>. Each watch reads from the agent's own HTTP API, and passes changes to its
 /// handler one at a time. As in Consul, a reload restarts all watches, so every handler receives the current state
-/// again.
+/// again. A handler that is running at a reload finishes beside the new watches.
 /// </summary>
 internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisposable
 {
@@ -31,24 +31,29 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
     /// <summary>Runs the watches until the token is cancelled.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
-        while (await _configs.Reader.WaitToReadAsync(stopping))
+        // A replaced watch stays in this list until its handler has finished.
+        List<Task> running = [];
+        try
         {
-            if (!_configs.Reader.TryRead(out var config) || config.Watches.Count == 0)
+            while (true)
             {
-                continue;
+                var config = await _configs.Reader.ReadAsync(stopping);
+                using var replaced = new CancellationTokenSource();
+                running.RemoveAll(static watch => watch.IsCompleted);
+                running.AddRange(config.Watches.Select(watch => RunAsync(watch, config, replaced.Token, stopping)));
+                try
+                {
+                    await _configs.Reader.WaitToReadAsync(stopping);
+                }
+                finally
+                {
+                    replaced.Cancel();
+                }
             }
-
-            using var replaced = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-            var running = config.Watches.Select(watch => RunAsync(watch, config, replaced.Token)).ToList();
-            try
-            {
-                await _configs.Reader.WaitToReadAsync(stopping);
-            }
-            finally
-            {
-                replaced.Cancel();
-                await Task.WhenAll(running);
-            }
+        }
+        finally
+        {
+            await Task.WhenAll(running);
         }
     }
 
@@ -58,7 +63,12 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
         _trustingNetwork.Dispose();
     }
 
-    private async Task RunAsync(WatchDefinition watch, AgentConfig config, CancellationToken ended)
+    private async Task RunAsync(
+        WatchDefinition watch,
+        AgentConfig config,
+        CancellationToken replaced,
+        CancellationToken stopping
+    )
     {
         var type = watch.Query.Type;
         try
@@ -78,9 +88,10 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
                 failure => LogNotRead(logger, type, failure)
             );
             var handler = HandlerOf(watch);
-            await foreach (var change in reader.ChangesAsync(null, ended))
+            await foreach (var change in reader.ChangesAsync(null, replaced))
             {
-                var outcome = await handler.RunAsync(change, ended);
+                replaced.ThrowIfCancellationRequested();
+                var outcome = await handler.RunAsync(change, stopping);
                 if (outcome.Failure is { } failure)
                 {
                     LogHandlerFailed(logger, type, failure, outcome.Output);
@@ -91,9 +102,9 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
                 }
             }
         }
-        catch (OperationCanceledException) when (ended.IsCancellationRequested)
+        catch (OperationCanceledException) when (replaced.IsCancellationRequested || stopping.IsCancellationRequested)
         {
-            // As in Consul, a running handler is left to finish.
+            // A reload has replaced the watch, or the agent is stopping.
         }
         catch (ApiException unusable)
         {
@@ -110,7 +121,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
     private IWatchHandler HandlerOf(WatchDefinition watch) =>
         watch.Webhook is { } webhook
             ? new HttpHandler(webhook, webhook.SkipsCertificateCheck ? _trustingNetwork : _network)
-            : new CommandHandler(watch.Command, watch.UsesShell, recordsOutput: true);
+            : new CommandHandler(watch.Command, watch.UsesShell, isInAgent: true);
 
     [LoggerMessage(EventId = 12530, Level = LogLevel.Error, Message = "Watch errored: type={Type} error={Failure}")]
     private static partial void LogNotRead(ILogger logger, string type, string failure);

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Network;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Self;
 
 namespace Praetor.Composition;
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Telemetry;
+using Praetor.Processes.Self;
 using static System.FormattableString;
 
 namespace Praetor.Composition;
@@ -21,7 +22,7 @@ internal sealed partial class MetricDump(AgentTelemetry telemetry, ChannelReader
             try
             {
                 // A write to a full pipe cannot be cancelled, and must not keep the agent from stopping.
-                using var error = Console.OpenStandardError();
+                using var error = StandardStreams.OpenErrorLog();
                 await error.WriteAsync(text, stopping).AsTask().WaitAsync(stopping);
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -1,12 +1,11 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
-using Praetor.Commands;
 using Praetor.Configuration;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
+using Praetor.Processes.Children;
+using Praetor.Processes.Self;
 using Praetor.RestClient;
 
 namespace Praetor.Machines;
@@ -75,8 +74,7 @@ internal abstract class SetUpCommand : Command
                 ? await SetUpServiceAsync(cancellationToken)
                 : await SetUpHereAsync(context, arguments, cancellationToken);
         }
-        catch (Exception failure)
-            when (failure is IOException or UnauthorizedAccessException or StorageException or Win32Exception)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageException)
         {
             throw new CommandException($"Error setting up this machine: {failure.Message}");
         }
@@ -106,30 +104,25 @@ internal abstract class SetUpCommand : Command
     /// </summary>
     private async Task<int> SetUpServiceAsync(CancellationToken cancellationToken)
     {
-        var line = ChildProgram.LineOf(Environment.GetCommandLineArgs()[1..]);
-        var code = await ExitCodeOfAsync(
-            new(line[0], line[1..])
+        var line = OwnProcess.BuildCommandLine(Environment.GetCommandLineArgs()[1..]);
+        var code = await RunChildAsync(
+            new(line)
             {
-                UserName = Service,
-                WorkingDirectory = "/",
-                Environment = { [ChildVariable] = Environment.CurrentDirectory },
+                User = Service,
+                EditEnvironment = static it => it[ChildVariable] = Environment.CurrentDirectory,
             },
             cancellationToken
         );
         return code == ExitCodes.Success && _starts.Value
-            ? await ExitCodeOfAsync(
-                new(ProgramPath.Of("systemctl") ?? "/bin/systemctl", ["enable", "--now", Service]),
-                cancellationToken
-            )
+            ? await RunChildAsync(new(["systemctl", "enable", "--now", Service]), cancellationToken)
             : code;
     }
 
-    private static async Task<int> ExitCodeOfAsync(ProcessStartInfo program, CancellationToken cancellationToken)
+    private static async Task<int> RunChildAsync(ChildCommand command, CancellationToken cancellationToken)
     {
-        using var process = new Process { StartInfo = program };
-        process.Start();
-        await process.WaitForExitAsync(cancellationToken);
-        return process.ExitCode;
+        using var child = ChildProcess.Start(command with { SharesInput = true });
+        await child.RunAsync(input: default, cancellationToken);
+        return child.ExitCode;
     }
 
     private async Task<int> SetUpHereAsync(
@@ -160,7 +153,7 @@ internal abstract class SetUpCommand : Command
 
         // The agent replaces this process, so that the list of processes no longer shows a join token.
         return _starts.Value
-            ? context.HandOver(_ => ChildProgram.LineOf("agent", "-config-dir", files.ConfigDir), [])
+            ? context.HandOver(_ => OwnProcess.BuildCommandLine("agent", "-config-dir", files.ConfigDir), [])
             : ExitCodes.Success;
     }
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Cli.Running;
@@ -65,7 +64,7 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
                 Encoding.UTF8.GetBytes(bootstrap)
             );
         }
-        catch (Exception failure) when (failure is Win32Exception or IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new CommandException($"Couldn't start envoy binary {Path}: {failure.Message}");
         }

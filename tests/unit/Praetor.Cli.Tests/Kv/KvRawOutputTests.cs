@@ -29,8 +29,6 @@ public sealed class KvRawOutputTests
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
             HandOver = static (_, _) => throw new IOException("no program"),
             ExpandAddress = static text => text,
-            RequestProcessEnd = static _ => { },
-            EndProcess = static (_, _) => Task.CompletedTask,
             Network = agent,
         };
 

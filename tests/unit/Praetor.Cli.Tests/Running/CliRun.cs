@@ -52,12 +52,6 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
             HandOver = static (_, _) => throw new IOException("no program"),
             ExpandAddress = static text => text,
-            RequestProcessEnd = static _ => { },
-            EndProcess = static (process, _) =>
-            {
-                process.Kill(entireProcessTree: true);
-                return process.WaitForExitAsync();
-            },
             Network = network ?? agent,
         };
         var exit = await new CommandRunner(Commands.With([])).RunAsync(

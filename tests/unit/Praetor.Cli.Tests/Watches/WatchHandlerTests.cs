@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Net;
 using System.Text;
 using Praetor.Cli.Tests.Running;
@@ -18,7 +19,7 @@ public sealed class WatchHandlerTests
     [InlineData("head -c 100000 /dev/zero | tr '\\0' x", null, null)]
     public async Task A_command_gets_the_JSON_and_its_output_is_recorded(string line, string? failure, string? output)
     {
-        var handler = new CommandHandler([line], usesShell: true, recordsOutput: true);
+        var handler = new CommandHandler(["sh", "-c", line], usesShell: false, isInAgent: true);
 
         var outcome = await handler.RunAsync(Change, TestContext.Current.CancellationToken);
 
@@ -32,15 +33,15 @@ public sealed class WatchHandlerTests
     [Fact]
     public async Task A_command_without_a_name_is_a_failure_of_the_handler()
     {
-        var handler = new CommandHandler([""], usesShell: false, recordsOutput: true);
+        var handler = new CommandHandler([""], usesShell: false, isInAgent: true);
         var outcome = await handler.RunAsync(Change, TestContext.Current.CancellationToken);
-        Assert.StartsWith("fork/exec : ", outcome.Failure, StringComparison.Ordinal);
+        Assert.Equal("exec: no command", outcome.Failure);
     }
 
     [Fact]
     public async Task Missing_command_is_a_failure_of_the_handler()
     {
-        var handler = new CommandHandler(["/no/such"], usesShell: false, recordsOutput: true);
+        var handler = new CommandHandler(["/no/such"], usesShell: false, isInAgent: true);
 
         var outcome = await handler.RunAsync(Change, TestContext.Current.CancellationToken);
 
@@ -52,15 +53,23 @@ public sealed class WatchHandlerTests
     public async Task Command_is_signalled_to_exit_when_its_run_is_cancelled()
     {
         using var interrupted = new CancellationTokenSource();
-        var started = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var handler = new CommandHandler(["exec sleep 60"], usesShell: true, recordsOutput: false, started.SetResult);
-
+        var file = Path.GetTempFileName();
+        var handler = new CommandHandler(
+            ["sh", "-c", $"echo $$ > {file}; exec sleep 600"],
+            usesShell: false,
+            isInAgent: false
+        );
         var run = handler.RunAsync(Change, interrupted.Token);
-        await interrupted.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run);
+        Assert.True(SpinWait.SpinUntil(() => new FileInfo(file).Length > 0, TimeSpan.FromMinutes(1)));
+        using var process = Process.GetProcessById(
+            int.Parse(await File.ReadAllTextAsync(file), CultureInfo.InvariantCulture)
+        );
+        File.Delete(file);
 
-        using var process = Process.GetProcessById(await started.Task);
-        process.Kill();
+        await interrupted.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run);
+        await process.WaitForExitAsync().WaitAsync(TimeSpan.FromMinutes(1));
     }
 
     [Theory]

@@ -166,8 +166,6 @@ internal sealed class PreparedConsul : HttpMessageHandler
             CreateAwsBearerToken = static (_, _) => throw new NotSupportedException(),
             HandOver = static (_, _) => throw new NotSupportedException(),
             ExpandAddress = static _ => throw new NotSupportedException(),
-            RequestProcessEnd = static _ => throw new NotSupportedException(),
-            EndProcess = static (_, _) => throw new NotSupportedException(),
             Network = this,
         };
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Praetor.Platform.Processes;
+namespace Praetor.Processes.Self;
 
 /// <summary>
 /// How many file descriptors this process may have. Shells and systemd start processes with a soft limit of 1,024, for
@@ -18,6 +18,9 @@ public static partial class OpenFileLimit
             ? (int)Math.Min(limit.Soft, int.MaxValue)
             : null;
 
+    /// <summary>The soft limit before <see cref="Raise"/>, which children get back. Null if it was not raised.</summary>
+    internal static ulong? Inherited { get; private set; }
+
     /// <summary>
     /// Raises the soft limit to the hard limit. The agent and the template renderer call it once, before they open
     /// anything. If it fails, the old limit stays, and <see cref="Current"/> reports it.
@@ -26,7 +29,16 @@ public static partial class OpenFileLimit
     {
         if (!OperatingSystem.IsWindows() && GetLimit(OpenFiles, out var limit) == 0 && limit.Soft < limit.Hard)
         {
-            _ = SetLimit(OpenFiles, limit with { Soft = limit.Hard });
+            Inherited = limit.Soft;
+            Set(limit.Hard);
+        }
+    }
+
+    internal static void Set(ulong soft)
+    {
+        if (GetLimit(OpenFiles, out var limit) == 0)
+        {
+            _ = SetLimit(OpenFiles, limit with { Soft = soft });
         }
     }
 

@@ -1,15 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Praetor.Platform.Machine;
 
-namespace Praetor.Platform.Processes;
+namespace Praetor.Processes.Children;
 
 /// <summary>Signals and terminates a process together with its descendants.</summary>
-public static partial class ProcessTree
+internal static partial class ProcessTree
 {
     private const int ForcedEnd = 9;
-    private const int Terminate = 15;
     private const int ResumeOnLinux = 18;
     private const int SuspendOnLinux = 19;
 
@@ -21,24 +19,10 @@ public static partial class ProcessTree
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>
-    /// Sends SIGTERM to a process and its descendants, because a shell does not forward it to its command. Does nothing
-    /// on Windows, which has no such signal.
+    /// Sends a signal, and waits for its receivers to exit. A shell exits immediately, but its command may take longer
+    /// or ignore the signal. On Linux, receivers that remain after the timeout are killed with their descendants.
     /// </summary>
-    /// <param name="id">The process ID. The process must not have been reaped, or the ID may have been reused.</param>
-    public static void RequestEnd(int id) => SignalSuspended(id, Terminate);
-
-    /// <summary>
-    /// Sends SIGTERM to a process and its descendants, and waits for all of them. A shell exits immediately, but its
-    /// command may take longer or ignore the signal. Processes that remain after the timeout are killed.
-    /// </summary>
-    public static Task EndAsync(Process process, TimeSpan timeout) =>
-        EndAsync(process, timeout, Terminate, withDescendants: true);
-
-    /// <summary>Sends the given signal and waits for the process to exit. Kills it after the timeout.</summary>
-    /// <param name="withDescendants">
-    /// Whether the descendants get the signal and are waited for. After the timeout they are killed in any case.
-    /// </param>
-    public static async Task EndAsync(Process process, TimeSpan timeout, int signal, bool withDescendants)
+    public static async Task StopAsync(Process process, int signal, bool withDescendants, TimeSpan timeout)
     {
         var running = withDescendants ? SignalSuspended(process.Id, signal) : Signal([process.Id], signal);
         using var slow = new CancellationTokenSource(timeout);
@@ -49,12 +33,16 @@ public static partial class ProcessTree
         }
 
         Signal([.. running.SelectMany(TreeOf)], ForcedEnd);
-        if (!process.HasExited)
-        {
-            process.Kill(entireProcessTree: true);
-        }
+    }
 
-        await process.WaitForExitAsync(CancellationToken.None);
+    /// <summary>Kills the group that a process has founded, which also has the processes that it has orphaned.</summary>
+    public static void KillGroup(Process founder)
+    {
+        // The kernel reuses the founder's ID only after the group has become empty.
+        if (!OperatingSystem.IsWindows() && !(founder.HasExited && Kill(founder.Id, 0) == 0))
+        {
+            _ = Kill(-founder.Id, ForcedEnd);
+        }
     }
 
     /// <summary>
@@ -65,10 +53,10 @@ public static partial class ProcessTree
 
     /// <summary>
     /// Signals a tree while it is suspended, and gives its processes. A running shell could start a command after its
-    /// children were listed, and that command would get no signal. A process group would need none of this, but .NET
-    /// cannot start one.
+    /// children were listed, and that command would get no signal. A process group would need none of this, but would
+    /// cut the child off from the terminal.
     /// </summary>
-    private static List<int> SignalSuspended(int root, int signal)
+    public static List<int> SignalSuspended(int root, int signal)
     {
         List<int> tree = [root];
         if (!OperatingSystem.IsLinux())

@@ -1,9 +1,8 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Praetor.Processes.Self;
 
-namespace Praetor.Platform.Processes;
+namespace Praetor.Processes.Children;
 
 /// <summary>
 /// Replaces this process with another program, and passes it a secret file that other users cannot read. On Unix the
@@ -16,7 +15,7 @@ public static partial class ProcessHandOver
     /// <summary>Returns only on Windows, with the program's exit code.</summary>
     /// <param name="commandOf">Returns the program and its arguments, given the file's path.</param>
     /// <param name="content">What the file holds.</param>
-    /// <exception cref="Win32Exception">The program cannot be started.</exception>
+    /// <exception cref="ChildStartException">The program cannot be started.</exception>
     /// <exception cref="IOException">The file cannot be written.</exception>
     public static int Run(Func<string, IReadOnlyList<string>> commandOf, byte[] content)
     {
@@ -29,8 +28,8 @@ public static partial class ProcessHandOver
         RandomAccess.Write(file, content, 0);
         var command = commandOf($"/dev/fd/{file.DangerousGetHandle()}");
         SignalDispositions.RestoreInterrupt();
-        _ = Execute(command[0], [.. command, null]);
-        throw new Win32Exception(Marshal.GetLastPInvokeError());
+        _ = Execute(ProgramPath.Find(command[0]), [.. command, null]);
+        throw new ChildStartException(command[0], Marshal.GetLastPInvokeError());
     }
 
     private static SafeFileHandle CreateInheritedFile()
@@ -67,7 +66,7 @@ public static partial class ProcessHandOver
             // The console sends Ctrl-C to the child too. This process stays, to delete the file and to pass the exit
             // code on.
             using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, static it => it.Cancel = true);
-            using var child = Process.Start(command[0], command.Skip(1));
+            using var child = ChildProcess.Start(new(command) { SharesInput = true });
             child.WaitForExit();
             return child.ExitCode;
         }
@@ -77,7 +76,7 @@ public static partial class ProcessHandOver
         }
     }
 
-    [LibraryImport("libc", EntryPoint = "execvp", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Execute(string program, [In] string?[] arguments);
 
     [LibraryImport(

@@ -1,14 +1,25 @@
 using System.Runtime.InteropServices;
 
-namespace Praetor.Platform.Processes;
+namespace Praetor.Processes.Self;
 
 /// <summary>How the kernel treats signals for which the process has no handler.</summary>
 public static partial class SignalDispositions
 {
     private const int Hangup = 1;
     private const int Interrupt = 2;
+    private const int Quit = 3;
+    private const int BrokenPipe = 13;
+    private const int Terminate = 15;
     private const int LastRealTimeSignal = 64;
     private const nint Default = 0;
+    private const nint Ignored = 1;
+
+    // Enough words for a sigset_t or a struct sigaction of any system.
+    private const int StructWords = 32;
+
+    // SIGCHLD and SIG_SETMASK.
+    private static readonly int ChildExited = OperatingSystem.IsMacOS() ? 20 : 17;
+    private static readonly int ReplaceMask = OperatingSystem.IsMacOS() ? 3 : 2;
 
     // The numbers differ between systems. On macOS, the runtime itself handles SIGUSR1.
     // USR1, USR2, PIPE, ALRM, XCPU, XFSZ, VTALRM, PROF, IO and PWR.
@@ -18,14 +29,14 @@ public static partial class SignalDispositions
     private static readonly int[] HarmlessOnMacOS = [13, 14, 24, 25, 26, 27, 31];
 
     /// <summary>
-    /// Lets the process survive the signals that have no effect on a Go program (see Go's package os/signal). Call it
-    /// before any handler is registered.
+    /// Treats signals as a Go program does (see Go's package os/signal), whatever the parent has ignored or blocked.
+    /// Call it on the main thread, before any handler is registered.
     /// </summary>
     /// <remarks>
-    /// The signals get a handler without an effect instead of being ignored, because child processes would inherit an
+    /// Harmless signals get a handler without an effect instead of being ignored, because children would inherit an
     /// ignored signal. For example, with SIGPIPE ignored, a script's loop that writes into <c>head</c> never exits.
     /// </remarks>
-    public static void SurviveHarmlessSignals()
+    public static void Initialize()
     {
         if (OperatingSystem.IsWindows())
         {
@@ -42,7 +53,33 @@ public static partial class SignalDispositions
         {
             _ = Signal(number, noEffect);
         }
+
+        StopIgnoring(ChildExited);
+        StopIgnoring(Terminate);
+        StopIgnoring(Quit);
+        _ = SetMask(ReplaceMask, new nint[StructWords], previous: 0);
     }
+
+    /// <summary>Keeps a handler that the runtime has installed.</summary>
+    private static void StopIgnoring(int number)
+    {
+        // The handler is the first field.
+        var action = new nint[StructWords];
+        if (GetAction(number, next: 0, action) == 0 && action[0] == Ignored)
+        {
+            Restore(number);
+        }
+    }
+
+    /// <summary>Terminates this process with SIGPIPE, which shells and systemd do not report. Unix only.</summary>
+    public static void RaiseBrokenPipe()
+    {
+        RestoreBrokenPipe();
+        _ = Raise(BrokenPipe);
+    }
+
+    /// <summary>Stops ignoring SIGPIPE, which the runtime ignores from its start.</summary>
+    internal static void RestoreBrokenPipe() => Restore(BrokenPipe);
 
     /// <summary>
     /// Stops ignoring SIGINT, which a shell ignores for background jobs. .NET leaves an ignored signal ignored even if
@@ -65,6 +102,15 @@ public static partial class SignalDispositions
 
     [LibraryImport("libc", EntryPoint = "__libc_current_sigrtmin")]
     private static partial int FirstRealTimeSignal();
+
+    [LibraryImport("libc", EntryPoint = "sigaction")]
+    private static partial int GetAction(int number, nint next, [Out] nint[] current);
+
+    [LibraryImport("libc", EntryPoint = "pthread_sigmask")]
+    private static partial int SetMask(int operation, [In] nint[] blocked, nint previous);
+
+    [LibraryImport("libc", EntryPoint = "raise")]
+    private static partial int Raise(int number);
 
     [LibraryImport("libc", EntryPoint = "signal")]
     private static partial nint Signal(int number, nint handler);

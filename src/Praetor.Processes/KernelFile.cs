@@ -1,22 +1,26 @@
 using System.Globalization;
+using System.Text;
 
-namespace Praetor.Platform.Machine;
+namespace Praetor.Processes;
 
 /// <summary>
 /// Reads host information from <c>/proc</c> and <c>/etc</c>. A missing value is returned as empty or zero.
 /// </summary>
-internal static class KernelFile
+public static class KernelFile
 {
     /// <summary>The whole text without space around it; empty if it cannot be read.</summary>
-    public static string Text(string path)
+    public static string Text(string path) => Encoding.UTF8.GetString(ReadBytes(path)).Trim();
+
+    /// <summary>Returns no bytes if the file cannot be read.</summary>
+    internal static byte[] ReadBytes(string path)
     {
         try
         {
-            return OperatingSystem.IsLinux() ? File.ReadAllText(path).Trim() : "";
+            return OperatingSystem.IsLinux() ? File.ReadAllBytes(path) : [];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            return "";
+            return [];
         }
     }
 

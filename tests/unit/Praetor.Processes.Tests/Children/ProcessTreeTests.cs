@@ -1,8 +1,7 @@
-using System.Diagnostics;
-using Praetor.Platform.Processes;
+using Praetor.Processes.Children;
 using Xunit;
 
-namespace Praetor.Platform.Tests.Processes;
+namespace Praetor.Processes.Tests.Children;
 
 public sealed class ProcessTreeTests
 {
@@ -17,18 +16,13 @@ public sealed class ProcessTreeTests
         var cancellationToken = TestContext.Current.CancellationToken;
         const string Script =
             "exec 3<&0; i=0; while [ $((i+=1)) -le 300 ]; do (read -r _ <&3; echo missed) & [ $i = 20 ] && echo busy; done; wait";
-        using var shell = Process.Start(
-            new ProcessStartInfo("/bin/sh", ["-c", Script])
-            {
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-            }
-        )!;
-        Assert.Equal("busy", await shell.StandardOutput.ReadLineAsync(cancellationToken));
+        using var shell = ChildProcess.Start(new(["/bin/sh", "-c", Script]) { Output = ChildOutput.Separate });
+        using var output = new StreamReader(shell.Output);
+        Assert.Equal("busy", await output.ReadLineAsync(cancellationToken));
 
-        await ProcessTree.EndAsync(shell, TimeSpan.FromMinutes(1));
+        Assert.True(await shell.TryStopAsync(ChildProcess.Terminate, withDescendants: true, TimeSpan.FromMinutes(1)));
 
-        shell.StandardInput.Close();
-        Assert.Equal("", await shell.StandardOutput.ReadToEndAsync(cancellationToken));
+        await shell.RunAsync(input: default, cancellationToken);
+        Assert.Equal("", await output.ReadToEndAsync(cancellationToken));
     }
 }
