@@ -93,7 +93,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         };
         if (host.Length > 0)
         {
-            config.ServiceURL = $"https://{host}";
+            config.ServiceURL = host.Contains("://", StringComparison.Ordinal) ? host : $"https://{host}";
         }
 
         return config;

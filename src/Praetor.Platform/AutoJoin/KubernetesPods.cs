@@ -26,7 +26,7 @@ internal sealed class KubernetesPods(Func<string, string?> environment, Func<Tls
             $"labelSelector={Escape(query, "label_selector")}&fieldSelector={Escape(query, "field_selector")}";
         using var request = new HttpRequestMessage(
             HttpMethod.Get,
-            new Uri(access.Server, $"/api/v1/{space}pods?{selectors}")
+            new Uri($"{access.Server.OriginalString.TrimEnd('/')}/api/v1/{space}pods?{selectors}")
         );
         if (access.Token.Length > 0)
         {
