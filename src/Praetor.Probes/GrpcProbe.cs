@@ -5,6 +5,7 @@ using Grpc.Core;
 using Grpc.Health.V1;
 using Grpc.Net.Client;
 using Praetor.Agent.Checks;
+using Praetor.Certificates.Connections;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 using Praetor.Model.Services;
@@ -74,9 +75,8 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         CancellationToken cancellationToken
     )
     {
-        var connections = HttpConnections.Handler(type, agent(), SslApplicationProtocol.Http2);
-        // A redirect would report the health of another server.
-        connections.AllowAutoRedirect = false;
+        var connections = OutgoingHttp.CreateDirectTransport();
+        HttpConnections.Configure(connections, type, agent(), [SslApplicationProtocol.Http2]);
         using var client = new HttpClient(new NamedAsConsul(connections)) { Timeout = Timeout.InfiniteTimeSpan };
         using var channel = GrpcChannel.ForAddress(
             $"{(type.GrpcUseTls ? "https" : "http")}://{target}",

@@ -36,7 +36,7 @@ public sealed class H2PingProbe(TimeProvider time, Func<AgentTls?> agent) : IChe
                     type,
                     agent(),
                     target.Host,
-                    SslApplicationProtocol.Http2,
+                    [SslApplicationProtocol.Http2],
                     ended.Token
                 );
             }

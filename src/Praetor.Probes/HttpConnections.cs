@@ -1,7 +1,5 @@
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Text;
-using Praetor.Certificates.Connections;
 using Praetor.Model.Services;
 using Praetor.RestClient.Connecting;
 
@@ -13,32 +11,30 @@ namespace Praetor.Probes;
 /// </summary>
 internal static class HttpConnections
 {
-    /// <summary>A handler whose connections follow a check's definition.</summary>
+    /// <summary>Makes a handler connect as a check's definition says.</summary>
+    /// <param name="handler">Has sent no request yet.</param>
     /// <param name="type">The check.</param>
     /// <param name="agent">The agent's own TLS, if checks use it.</param>
-    /// <param name="protocol">The ALPN protocol for TLS connections. Null for HTTP/1.1.</param>
+    /// <param name="protocols">The ALPN protocols for TLS connections.</param>
     /// <param name="filter">Applies to every connection, including those of redirects.</param>
-    public static SocketsHttpHandler Handler(
+    public static void Configure(
+        SocketsHttpHandler handler,
         CheckType type,
         AgentTls? agent,
-        SslApplicationProtocol? protocol,
+        List<SslApplicationProtocol> protocols,
         AddressFilter? filter = null
     )
     {
-        var handler = TlsClient.Default.Handler();
         // A proxy could respond instead of the service.
         handler.UseProxy = false;
-        // Send UTF-8 header values, as Go does. By default, .NET rejects anything but ASCII.
-        handler.RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8;
         handler.ConnectCallback = (context, cancellationToken) =>
-            ConnectAsync(type, agent, protocol, filter, context, cancellationToken);
-        return handler;
+            ConnectAsync(type, agent, protocols, filter, context, cancellationToken);
     }
 
     private static async ValueTask<Stream> ConnectAsync(
         CheckType type,
         AgentTls? agent,
-        SslApplicationProtocol? protocol,
+        List<SslApplicationProtocol> protocols,
         AddressFilter? filter,
         SocketsHttpConnectionContext context,
         CancellationToken cancellationToken
@@ -58,7 +54,7 @@ internal static class HttpConnections
 
         // The HTTP client uses an SslStream as it is, without another handshake.
         return context.InitialRequestMessage.RequestUri?.Scheme == Uri.UriSchemeHttps
-            ? await Tls.ConnectAsync(connection, type, agent, target.Host, protocol, cancellationToken)
+            ? await Tls.ConnectAsync(connection, type, agent, target.Host, protocols, cancellationToken)
             : connection;
     }
 }

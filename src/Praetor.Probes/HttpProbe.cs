@@ -1,12 +1,16 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Security;
+using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Agent.Checks;
+using Praetor.Certificates.Connections;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 using Praetor.Model.Services;
 using Praetor.RestClient.Connecting;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Probes;
 
@@ -14,9 +18,6 @@ namespace Praetor.Probes;
 public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckProbe
 {
     private const int TooManyRequests = 429;
-
-    // As in Go, the tenth redirect is an error.
-    private const int RequestsMax = 10;
 
     // A hidden body is read only so that the service logs no broken connection. A longer body is cut off.
     private const int HiddenBodyMax = 16 * 1024;
@@ -35,15 +36,9 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
     {
         var type = request.Type;
         var method = type.Method.Length > 0 ? type.Method : "GET";
-        if (!HttpCheckRequest.IsMethod(method))
+        if (!ConfiguredRequest.IsToken(method))
         {
             return new ProbeResult(HealthStatus.Critical, $"net/http: invalid method {GoQuote.Quote(method)}");
-        }
-
-        var url = HttpCheckRequest.UrlOf(type);
-        if ((HttpCheckRequest.ValidateUrl(url) ?? HttpCheckRequest.ValidateHeaders(type)) is { } fault)
-        {
-            return Failed(method, type.Http, fault);
         }
 
         using var limit = new CancellationTokenSource(
@@ -51,80 +46,75 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
-        var current = new HttpCheckRequest(type, method, new Uri(url));
+        using var message = new HttpRequestMessage { Method = new HttpMethod(method) };
+        Uri? first = null;
         try
         {
-            // A new client for each run, so that no connection is reused: the check has to find out whether the service
-            // accepts one.
-            using var client = Client(type);
-            for (var requests = 1; ; requests++)
-            {
-                using var message = current.ToMessage();
-                using var response = await client.SendAsync(
-                    message,
-                    HttpCompletionOption.ResponseHeadersRead,
-                    ended.Token
-                );
-                if (type.DisableRedirects || LocationOf(response) is not { } location)
-                {
-                    var result = await ResultOfAsync(response, method, request, ended.Token);
-                    cancellationToken.ThrowIfCancellationRequested();
-                    return result;
-                }
-
-                if (requests == RequestsMax)
-                {
-                    return Failed(method, HidesResponse ? type.Http : location, "stopped after 10 redirects");
-                }
-
-                if (current.Redirected(response.StatusCode, location) is not { } next)
-                {
-                    var target = HidesResponse ? "its location" : GoQuote.Quote(location);
-                    return Failed(method, type.Http, $"cannot follow the redirect to {target}");
-                }
-
-                current = next;
-            }
+            message.RequestUri = first = HttpUrl.Parse(type.Http);
+            AddBodyAndHeaders(message, type);
+            using var client = CreateClient(type, message);
+            using var response = await client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, ended.Token);
+            var result = await ResultOfAsync(response, method, request, ended.Token);
+            cancellationToken.ThrowIfCancellationRequested();
+            return result;
+        }
+        catch (UnsentRequestException unsent)
+        {
+            return Failed(method, HidesResponse ? type.Http : unsent.Location ?? type.Http, unsent.Message);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return Failed(
                 method,
-                HidesResponse ? type.Http : current.Url.OriginalString,
+                GetShownUrl(),
                 "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
             );
         }
         catch (Exception broken)
             when (broken is (HttpRequestException or IOException) and not { InnerException: AddressDeniedException })
         {
-            return HidesResponse
-                ? Failed(method, type.Http, DescribeWithoutResponse(broken))
-                : Failed(method, current.Url.OriginalString, Reasons.Describe(broken));
+            return Failed(
+                method,
+                GetShownUrl(),
+                HidesResponse ? DescribeWithoutResponse(broken) : Reasons.Describe(broken)
+            );
         }
+
+        string GetShownUrl() =>
+            !HidesResponse && message.RequestUri is { } last && last != first ? last.OriginalString : type.Http;
+    }
+
+    private static void AddBodyAndHeaders(HttpRequestMessage message, CheckType type)
+    {
+        message.Content = type.Body.Length > 0 ? new ByteArrayContent(Encoding.UTF8.GetBytes(type.Body)) : null;
+        foreach (var (name, values) in type.Header?.AsEnumerable() ?? [])
+        {
+            ConfiguredRequest.AddHeader(message, name, values ?? []);
+        }
+
+        ConfiguredRequest.AddDefaultHeader(message, "User-Agent", "Consul Health Check");
+        ConfiguredRequest.AddDefaultHeader(message, "Accept", "text/plain, text/*, */*");
     }
 
     /// <summary>.NET's errors quote an invalid response, which could be the greeting of another protocol.</summary>
     private static string DescribeWithoutResponse(Exception broken) =>
         broken.InnerException is DialException or TlsException ? Reasons.Describe(broken) : "no valid HTTP response";
 
-    private HttpClient Client(CheckType type)
+    private HttpClient CreateClient(CheckType type, HttpRequestMessage message)
     {
-        var handler = HttpConnections.Handler(type, agent(), protocol: null, Filter);
-        handler.AllowAutoRedirect = false;
+        var redirects = type.DisableRedirects ? RedirectPolicy.None : RedirectPolicy.All;
+        var handler = OutgoingHttp.CreateForOneRequest(TlsClient.Default, redirects);
+        List<SslApplicationProtocol> protocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11];
+        HttpConnections.Configure(handler.Transport, type, agent(), protocols, Filter);
+        // As in Go, a request that chooses an encoding or a range gets the body unchanged.
+        var headers = message.Headers.NonValidated;
+        if (!headers.Contains("Accept-Encoding") && !headers.Contains("Range") && message.Method != HttpMethod.Head)
+        {
+            handler.Transport.AutomaticDecompression = DecompressionMethods.GZip;
+        }
+
         return new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
-
-    /// <summary>The target of a redirect. Null if the response is not a redirect, or has no location.</summary>
-    private static string? LocationOf(HttpResponseMessage response) =>
-        response.StatusCode
-            is HttpStatusCode.MovedPermanently
-                or HttpStatusCode.Found
-                or HttpStatusCode.SeeOther
-                or HttpStatusCode.TemporaryRedirect
-                or HttpStatusCode.PermanentRedirect
-        && response.Headers.NonValidated.TryGetValues("Location", out var locations)
-            ? locations.FirstOrDefault(static location => location.Length > 0)
-            : null;
 
     private async ValueTask<ProbeResult> ResultOfAsync(
         HttpResponseMessage response,
@@ -145,7 +135,8 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
                 await body.AddAllAsync(await response.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
             }
         }
-        catch (Exception cut) when (cut is OperationCanceledException or IOException or HttpRequestException)
+        catch (Exception cut)
+            when (cut is OperationCanceledException or IOException or HttpRequestException or InvalidDataException)
         {
             // As in Consul, the status code decides even if the body is incomplete (hashicorp/consul#5440). The output
             // contains the partial body.
@@ -174,7 +165,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
     /// <summary>The output goes to the catalog, where everyone who may read the service sees it.</summary>
     private static string WithoutPassword(string url) => Password.Replace(url, "***");
 
-    [GeneratedRegex("(?<=^[^/?#]*//[^/?#:@]*:)[^/?#]*(?=@)", RegexOptions.CultureInvariant)]
+    [GeneratedRegex("(?<=^[^/?#]*//[^/?#:]*:)[^/?#]*(?=@)", RegexOptions.CultureInvariant)]
     private static partial Regex Password { get; }
 
     /// <summary>The method as Go writes it in its errors: <c>Get</c>.</summary>

@@ -41,7 +41,7 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
                 type,
                 agent(),
                 target.Host,
-                protocol: null,
+                protocols: null,
                 ended.Token
             );
             return new ProbeResult(HealthStatus.Passing, $"TCP+TLS connect {type.Tcp}: Success");

@@ -18,7 +18,7 @@ internal static class Tls
     /// <param name="host">
     /// The host of the connection, whose name is verified unless the check or the agent names another one.
     /// </param>
-    /// <param name="protocol">The protocol to agree on by ALPN; null for none.</param>
+    /// <param name="protocols">The protocols to offer by ALPN; null for none.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
     /// <exception cref="TlsException">The handshake failed, or the certificate is not accepted.</exception>
     public static async ValueTask<SslStream> ConnectAsync(
@@ -26,7 +26,7 @@ internal static class Tls
         CheckType type,
         AgentTls? agent,
         string host,
-        SslApplicationProtocol? protocol,
+        List<SslApplicationProtocol>? protocols,
         CancellationToken cancellationToken
     )
     {
@@ -37,7 +37,7 @@ internal static class Tls
             Certificate = agent?.Certificate,
         };
         var options = client.Options(name);
-        options.ApplicationProtocols = protocol is { } wanted ? [wanted] : null;
+        options.ApplicationProtocols = protocols;
         var tls = new SslStream(connection);
         try
         {

@@ -17,6 +17,12 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
         .ToLowerInvariant()
         .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
+    /// <summary>
+    /// Stands for a proxy whose URL is invalid, and accepts no connection. If <see cref="GetProxy"/> threw an exception
+    /// instead, .NET would connect directly.
+    /// </summary>
+    internal static Uri Invalid { get; } = new("http://127.0.0.1:0");
+
     /// <summary>The proxies in the environment of this process.</summary>
     public static EnvironmentProxy Current { get; } = new(Environment.GetEnvironmentVariable);
 
@@ -85,7 +91,7 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
     {
         private const int SocksPort = 1080;
 
-        /// <summary>Returns null for an empty value. As in Go, an invalid value counts as empty.</summary>
+        /// <summary>Returns null for an empty value.</summary>
         public static Server? Create(string value)
         {
             var (scheme, rest) = value.Split("://", 2) is [var first, var second] ? (first, second) : ("", value);
@@ -100,7 +106,7 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
             var at = rest.LastIndexOf('@');
             if (!Uri.TryCreate($"{scheme}://{rest[(at + 1)..]}", UriKind.Absolute, out var url) || url.Host == "")
             {
-                return null;
+                return string.IsNullOrWhiteSpace(value) ? null : new Server(Invalid, null);
             }
 
             return new Server(

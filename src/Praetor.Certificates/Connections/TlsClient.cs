@@ -1,8 +1,6 @@
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Trust;
-using Praetor.Sockets;
 
 namespace Praetor.Certificates.Connections;
 
@@ -40,24 +38,6 @@ public sealed record TlsClient
             RemoteCertificateValidationCallback = (stream, certificate, chain, _) =>
                 Accepts((SslStream)stream, certificate as X509Certificate2, chain),
         };
-
-    /// <summary>
-    /// Creates a handler for an HTTP client. The handler connects with <see cref="Dialer"/>, and verifies each server
-    /// for the host of the request. As in Go, it uses the <see cref="EnvironmentProxy"/> and keeps no cookies.
-    /// </summary>
-    public SocketsHttpHandler Handler() =>
-        new()
-        {
-            SslOptions = Options(host: null),
-            ConnectCallback = ConnectAsync,
-            Proxy = EnvironmentProxy.Current,
-            UseCookies = false,
-        };
-
-    private static async ValueTask<Stream> ConnectAsync(
-        SocketsHttpConnectionContext context,
-        CancellationToken cancellationToken
-    ) => new NetworkStream(await Dialer.Streams.ConnectAsync(context.DnsEndPoint, cancellationToken), ownsSocket: true);
 
     // It throws instead of returning false, because the framework's own exception would not say why.
     private bool Accepts(SslStream stream, X509Certificate2? certificate, X509Chain? chain)

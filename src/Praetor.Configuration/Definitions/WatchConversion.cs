@@ -45,7 +45,8 @@ internal static class WatchConversion
         watch switch
         {
             { Webhook: null } => null,
-            { Webhook.Url: not { IsAbsoluteUri: true, Scheme: "http" or "https" } } =>
+            { Webhook.Url: var url }
+                when url.Trim().ToLowerInvariant().Split("://") is not ["http" or "https", _, ..] =>
                 "http_handler_config.path must be a URL that begins with http:// or https://",
             { Webhook.Method: var method } when !method.All(char.IsAsciiLetter) =>
                 $"http_handler_config.method is not a valid HTTP method: {method}",
@@ -119,13 +120,13 @@ internal static class WatchConversion
     private static WatchWebhook? Webhook(WatchParameters settings)
     {
         var (path, method, timeout) = (settings.Text("path"), settings.Text("method"), settings.Text("timeout"));
-        if (path.Length == 0 || !Uri.TryCreate(path, UriKind.RelativeOrAbsolute, out var url))
+        if (path.Length == 0)
         {
-            settings.Reject(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is not a valid URL: {path}");
+            settings.Reject("Requires 'path' to be set");
             return null;
         }
 
-        var webhook = new WatchWebhook { Url = url };
+        var webhook = new WatchWebhook { Url = path };
         if (timeout.Length > 0 && !GoDuration.TryParse(timeout, out _, out var error))
         {
             settings.Reject(error);

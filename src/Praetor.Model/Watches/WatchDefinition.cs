@@ -28,7 +28,7 @@ public sealed record WatchDefinition
 public sealed record WatchWebhook
 {
     /// <summary>An HTTP or HTTPS URL.</summary>
-    public required Uri Url { get; init; }
+    public required string Url { get; init; }
 
     public string Method { get; init; } = "POST";
 

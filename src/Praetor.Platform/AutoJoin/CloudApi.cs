@@ -19,7 +19,10 @@ internal sealed class CloudApi(HttpMessageInvoker network)
     {
         using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         slow.CancelAfter(ResponseTimeMax);
-        var target = request.RequestUri?.GetLeftPart(UriPartial.Path);
+        var target = request.RequestUri?.GetComponents(
+            UriComponents.SchemeAndServer | UriComponents.Path,
+            UriFormat.UriEscaped
+        );
         try
         {
             using var response = await network.SendAsync(request, slow.Token);

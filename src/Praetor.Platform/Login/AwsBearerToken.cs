@@ -67,7 +67,7 @@ public static class AwsBearerToken
             return new AwsCredentials(options.AccessKeyId, options.SecretAccessKey, options.SessionToken);
         }
 
-        using var network = new HttpMessageInvoker(TlsClient.Default.Handler());
+        using var network = new HttpMessageInvoker(new OutgoingHttp(TlsClient.Default));
         var endpoint = options.StsEndpoint.Length > 0 ? StsOf(options).Endpoint : null;
         var tokens = new AwsTokenService(network, RegionOf(options), endpoint);
         return await new AwsCredentialSource(tokens, Environment.GetEnvironmentVariable).FindAsync(cancellationToken);

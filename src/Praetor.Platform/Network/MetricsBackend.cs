@@ -12,10 +12,9 @@ public static class MetricsBackend
 
     private static readonly Lazy<HttpClient> Client = new(static () =>
     {
-        var handler = TlsClient.Default.Handler();
         // A redirect would send the configured headers to a place that the operator did not name.
-        handler.AllowAutoRedirect = false;
-        handler.MaxConnectionsPerServer = ConnectionsMax;
+        var handler = new OutgoingHttp(TlsClient.Default) { Redirects = RedirectPolicy.None };
+        handler.Transport.MaxConnectionsPerServer = ConnectionsMax;
         return new HttpClient(handler) { MaxResponseContentBufferSize = ResponseBytesMax, Timeout = ResponseTimeMax };
     });
 

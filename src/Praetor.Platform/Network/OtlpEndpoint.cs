@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using Praetor.Certificates.Connections;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Platform.Network;
 
@@ -9,7 +10,8 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
 {
     private static readonly MediaTypeHeaderValue ContentType = new("application/x-protobuf");
 
-    private readonly HttpClient _http = new(TlsClient.Default.Handler());
+    private readonly HttpClient _http = new(new OutgoingHttp(TlsClient.Default) { Redirects = RedirectPolicy.KeepTls });
+    private readonly string _shownAddress = UrlSecrets.Remove(address.AbsoluteUri);
 
     /// <summary>Sends one encoded export request to the collector.</summary>
     /// <exception cref="IOException">The collector cannot be reached, or rejects the request.</exception>
@@ -28,12 +30,12 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
             );
             if (!response.IsSuccessStatusCode)
             {
-                throw new IOException($"POST {address}: status {(int)response.StatusCode}");
+                throw new IOException($"POST {_shownAddress}: status {(int)response.StatusCode}");
             }
         }
         catch (HttpRequestException failure)
         {
-            throw new IOException($"POST {address}: {failure.Message}", failure);
+            throw new IOException($"POST {_shownAddress}: {failure.Message}", failure);
         }
     }
 

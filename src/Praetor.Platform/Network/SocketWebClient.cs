@@ -15,7 +15,6 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
 {
     // The largest responses are key sets with certificate chains: some tens of kilobytes.
     private const int ResponseBytesMax = 1 << 20;
-    private const int RedirectsMax = 5;
 
     // Several requests of one login fit into the 60 seconds for which a client agent waits for a server.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(15);
@@ -37,33 +36,26 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         {
             throw new IOException(failure.GetBaseException().Message, failure);
         }
-        catch (Exception failure) when (failure is UriFormatException or ArgumentOutOfRangeException)
-        {
-            // .NET follows a redirect of any scheme, and then finds no host or no port.
-            throw new IOException("the target of a redirect is not an HTTP or HTTPS URL", failure);
-        }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             throw new IOException($"no response within {ResponseTimeMax.TotalSeconds} s");
         }
     }
 
-    private static SocketsHttpHandler HandlerFor(WebCall request)
+    private static OutgoingHttp HandlerFor(WebCall request)
     {
         var trust =
             request.CACertificates.Length == 0
                 ? CertificateTrust.Machine
                 : CertificateTrust.FromPem(request.CACertificates)
                     ?? throw new IOException("the CA certificate cannot be used");
-        var handler = new TlsClient
+        var tls = new TlsClient
         {
             Trust = request.TrustsAnyServer ? null : trust,
             Certificate = CertificateOf(request),
-        }.Handler();
-        handler.AllowAutoRedirect = request is { Method: null, Body: null, Headers: [] };
-        handler.MaxAutomaticRedirections = RedirectsMax;
-        handler.ActivityHeadersPropagator = null;
-        return handler;
+        };
+        var hasNoSecrets = request is { Method: null, Body: null, Headers: [] };
+        return new OutgoingHttp(tls) { Redirects = hasNoSecrets ? RedirectPolicy.KeepTls : RedirectPolicy.None };
     }
 
     private static OwnCertificate? CertificateOf(WebCall request)
@@ -80,12 +72,6 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
 
     private static HttpRequestMessage MessageOf(WebCall request)
     {
-        // .NET sends the line breaks of a value that is added without validation.
-        if (request.Headers.Any(static header => header.Value.AsSpan().ContainsAnyExceptInRange(' ', '~')))
-        {
-            throw new IOException("a header has an invalid character");
-        }
-
         if (request.ServerName.Length > 0 && Uri.CheckHostName(request.ServerName) == UriHostNameType.Unknown)
         {
             throw new IOException("the server name is not a valid host name");
@@ -96,8 +82,6 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         {
             Content = request.Body is null ? null : new ByteArrayContent(Encoding.UTF8.GetBytes(request.Body)),
         };
-        // The firewalls of some providers reject requests without it.
-        message.Headers.TryAddWithoutValidation("User-Agent", "praetor");
         if (request.ServerName.Length > 0)
         {
             // The handler takes the TLS server name from this header.

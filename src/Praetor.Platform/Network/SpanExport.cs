@@ -5,6 +5,7 @@ using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 using Praetor.Certificates.Connections;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Platform.Network;
 
@@ -67,7 +68,10 @@ public sealed class SpanExport : IDisposable
         _drops = CountDrops(dropped is null ? _ => failed("the queue of unsent spans is full") : dropped.Add);
 
         // The timeout is that of OpenTelemetry's own client.
-        _http = new HttpClient(new ReportingHandler(failed)) { Timeout = TimeSpan.FromSeconds(10) };
+        _http = new HttpClient(new ReportingHandler(reason => failed(UrlSecrets.Remove(reason))))
+        {
+            Timeout = TimeSpan.FromSeconds(10),
+        };
         var exporter = new OtlpTraceExporter(
             new OtlpExporterOptions
             {
@@ -130,7 +134,8 @@ public sealed class SpanExport : IDisposable
     /// <summary>
     /// The SDK reports a failed request only to an event source, which the agent's log does not read.
     /// </summary>
-    private sealed class ReportingHandler(Action<string> failed) : DelegatingHandler(TlsClient.Default.Handler())
+    private sealed class ReportingHandler(Action<string> failed)
+        : DelegatingHandler(new OutgoingHttp(TlsClient.Default) { Redirects = RedirectPolicy.KeepTls })
     {
         protected override HttpResponseMessage Send(HttpRequestMessage request, CancellationToken cancellationToken)
         {

@@ -108,8 +108,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
 
     private async Task<T> WithClientAsync<T>(Func<IAmazonS3, Task<T>> work, CancellationToken cancellationToken)
     {
-        using var handler = TlsClient.Default.Handler();
-        handler.AllowAutoRedirect = false;
+        using var handler = new OutgoingHttp(TlsClient.Default);
         var credentials = await CredentialsAsync(handler, cancellationToken);
         try
         {

@@ -204,12 +204,9 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
 
     private GrpcChannel NewChannel()
     {
-        var handler = TlsClient.Default.Handler();
-        (handler.UseProxy, handler.ConnectTimeout, handler.ConnectCallback) = (
-            false,
-            ResponseTimeMax,
-            (_, cancellationToken) => ConnectAsync(cancellationToken)
-        );
+        var handler = OutgoingHttp.CreateDirectTransport();
+        handler.ConnectTimeout = ResponseTimeMax;
+        handler.ConnectCallback = (_, cancellationToken) => ConnectAsync(cancellationToken);
         (handler.KeepAlivePingDelay, handler.KeepAlivePingTimeout) = (PingInterval, ResponseTimeMax);
         return GrpcChannel.ForAddress(
             "http://localhost",

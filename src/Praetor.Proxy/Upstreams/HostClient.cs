@@ -52,11 +52,8 @@ internal sealed class HostClient : IDisposable
     /// <summary>The client's URLs have the scheme <c>http</c>, because the cluster's dialer does the TLS.</summary>
     private static HttpMessageInvoker NewClient()
     {
-        var handler = TlsClient.Default.Handler();
-        handler.UseProxy = false;
-        handler.AllowAutoRedirect = false;
+        var handler = OutgoingHttp.CreateDirectTransport();
         handler.AutomaticDecompression = DecompressionMethods.None;
-        handler.ActivityHeadersPropagator = null;
         handler.EnableMultipleHttp2Connections = true;
         handler.PooledConnectionIdleTimeout = UpstreamClient.IdleTimeMax;
         handler.RequestHeaderEncodingSelector = static (_, _) => Encoding.Latin1;

@@ -38,13 +38,19 @@ public sealed record DockerHost(string? SocketPath, Uri Url)
     /// <summary>Connects requests to the engine, never through a proxy. The caller must limit the responses.</summary>
     /// <param name="tls">The files for a <see cref="Url"/> with <c>https</c>; null for none.</param>
     /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
-    public SocketsHttpHandler Handler(ClientTlsSettings? tls = null)
+    public OutgoingHttp Handler(ClientTlsSettings? tls = null)
     {
-        var handler = (tls is null ? TlsClient.Default : TlsOptions.Of(tls)).Handler();
-        handler.UseProxy = false;
+        // Docker takes over the connection for the output of a command, which needs HTTP/1.1.
+        var handler = new OutgoingHttp(tls is null ? TlsClient.Default : TlsOptions.Of(tls))
+        {
+            Redirects = RedirectPolicy.KeepTls,
+            OffersHttp2 = false,
+        };
+        handler.Transport.UseProxy = false;
         if (SocketPath is { } path)
         {
-            handler.ConnectCallback = (_, cancellationToken) => ApiConnections.UnixAsync(path, cancellationToken);
+            handler.Transport.ConnectCallback = (_, cancellationToken) =>
+                ApiConnections.UnixAsync(path, cancellationToken);
         }
 
         return handler;

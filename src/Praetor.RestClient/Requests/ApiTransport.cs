@@ -125,7 +125,8 @@ public sealed class ApiTransport : IDisposable
                 Observer?.Invoke(null);
             }
 
-            throw new ApiException($"{Verb(request.Method)} \"{url}\": {Words(failure)}", failure);
+            var shown = $"{_address.Scheme}://{Authority.Split('@')[^1]}{_address.PathPrefix}{request.Target()}";
+            throw new ApiException($"{Verb(request.Method)} \"{shown}\": {Words(failure)}", failure);
         }
     }
 
@@ -205,19 +206,19 @@ public sealed class ApiTransport : IDisposable
         return message;
     }
 
-    private SocketsHttpHandler Network(TlsClient tls)
+    private OutgoingHttp Network(TlsClient tls)
     {
-        var handler = tls.Handler();
-        // .NET's automatic redirects would send the token to any host.
-        handler.AllowAutoRedirect = false;
-        handler.UseProxy = _address.SocketPath is null;
-        handler.ConnectCallback = (connection, cancellationToken) =>
+        // Go's redirects would send the token to any host, so this class follows its own. With HTTP/2, one dead
+        // connection would stall all blocking queries and the renewal of a lock's session, including their retries.
+        var handler = new OutgoingHttp(tls) { OffersHttp2 = false };
+        handler.Transport.UseProxy = _address.SocketPath is null;
+        handler.Transport.ConnectCallback = (connection, cancellationToken) =>
             _address.SocketPath is { } path
                 ? ApiConnections.UnixAsync(path, cancellationToken)
                 : ApiConnections.TcpAsync(connection.DnsEndPoint, _settings.Connections.KeepAlive, cancellationToken);
-        handler.ConnectTimeout = _settings.Connections.OpenTimeout;
-        handler.PooledConnectionIdleTimeout = _settings.Connections.IdleTimeout;
-        handler.MaxConnectionsPerServer = _settings.Connections.CountMax;
+        handler.Transport.ConnectTimeout = _settings.Connections.OpenTimeout;
+        handler.Transport.PooledConnectionIdleTimeout = _settings.Connections.IdleTimeout;
+        handler.Transport.MaxConnectionsPerServer = _settings.Connections.CountMax;
         return handler;
     }
 

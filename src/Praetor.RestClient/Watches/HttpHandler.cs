@@ -1,7 +1,7 @@
 using System.Globalization;
-using System.Net.Http.Headers;
-using Praetor.Foundation.Text;
+using Praetor.Certificates.Connections;
 using Praetor.Model.Watches;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Watches;
 
@@ -10,8 +10,8 @@ namespace Praetor.RestClient.Watches;
 /// <c>X-Consul-Index</c>.
 /// </summary>
 /// <param name="settings">The URL and the request options.</param>
-/// <param name="network">Sends the requests. The caller owns it.</param>
-public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker network) : IWatchHandler
+/// <param name="network">Replaces the network in tests.</param>
+public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker? network = null) : IWatchHandler
 {
     /// <inheritdoc/>
     public async Task<HandlerOutcome> RunAsync(WatchChange change, CancellationToken cancellationToken)
@@ -21,7 +21,9 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker networ
         try
         {
             using var request = Request(change);
-            using var response = await network.SendAsync(request, slow.Token);
+            var tls = settings.SkipsCertificateCheck ? new TlsClient { Trust = null } : TlsClient.Default;
+            using var client = new HttpMessageInvoker(OutgoingHttp.CreateForOneRequest(tls, RedirectPolicy.All));
+            using var response = await (network ?? client).SendAsync(request, slow.Token);
             await using var body = await response.Content.ReadAsStreamAsync(slow.Token);
             var output = await HandlerOutput.ReadAsync(body, slow.Token);
             return new HandlerOutcome(
@@ -43,27 +45,19 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker networ
 
     private HttpRequestMessage Request(WatchChange change)
     {
-        var request = new HttpRequestMessage(new HttpMethod(settings.Method), settings.Url)
+        var request = new HttpRequestMessage(new HttpMethod(settings.Method), HttpUrl.Parse(settings.Url))
         {
             Content = new ByteArrayContent(change.Json),
         };
-        request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
         request.Headers.Add("X-Consul-Index", change.Index.ToString(CultureInfo.InvariantCulture));
         foreach (var (name, values) in settings.Headers)
         {
-            // .NET accepts each header either on the request or on its content, but not on both.
-            if (request.Content.Headers.NonValidated.Contains(name))
-            {
-                request.Content.Headers.Remove(name);
-            }
-
-            var lines = GoHeader.Lines(name, values);
-            if (!request.Headers.TryAddWithoutValidation(name, lines))
-            {
-                request.Content.Headers.TryAddWithoutValidation(name, lines);
-            }
+            ConfiguredRequest.AddHeader(request, name, values);
         }
 
+        ConfiguredRequest.AddDefaultHeader(request, "Content-Type", "application/json");
+        // Consul ignores this header. .NET would also verify the certificate for that name instead of the URL's host.
+        request.Headers.Remove("Host");
         return request;
     }
 }

@@ -127,7 +127,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         RunRenewal(enrollment, role, agent);
         await machine.FollowDnsTokenAsync(agent, _background, _parts.Stopping);
         var interfaces = new NodeInterfaces(agent, role, links.DnsLinkOf(agent), certificates, access, _loggers);
-        var watches = _parts.Add(new AgentWatches(_loggers.CreateLogger<AgentWatches>()));
+        var watches = new AgentWatches(_loggers.CreateLogger<AgentWatches>());
         _overload = StartOverloadMonitor(role, interfaces);
         Action<AgentConfig>[] reloaded = [role.Apply, it => _overload.Apply(it.Limits), interfaces.Apply, watches.Use];
         var reload = StartReloads(enrollment, agent, certificates, reloaded);

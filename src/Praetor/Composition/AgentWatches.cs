@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
-using Praetor.Certificates.Connections;
 using Praetor.Configuration;
 using Praetor.Model.Watches;
 using Praetor.RestClient;
@@ -13,15 +12,11 @@ namespace Praetor.Composition;
 /// handler one at a time. As in Consul, a reload restarts all watches, so every handler receives the current state
 /// again. A handler that is running at a reload finishes beside the new watches.
 /// </summary>
-internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisposable
+internal sealed partial class AgentWatches(ILogger<AgentWatches> logger)
 {
     private readonly Channel<AgentConfig> _configs = Channel.CreateBounded<AgentConfig>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
-
-    // There are two clients, because each HTTP handler can disable certificate verification.
-    private readonly HttpMessageInvoker _network = new(TlsClient.Default.Handler());
-    private readonly HttpMessageInvoker _trustingNetwork = new(new TlsClient { Trust = null }.Handler());
 
     /// <summary>
     /// Replaces the running watches with the watches in the configuration. Thread-safe and non-blocking.
@@ -55,12 +50,6 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
         {
             await Task.WhenAll(running);
         }
-    }
-
-    public void Dispose()
-    {
-        _network.Dispose();
-        _trustingNetwork.Dispose();
     }
 
     private async Task RunAsync(
@@ -120,7 +109,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
 
     private IWatchHandler HandlerOf(WatchDefinition watch) =>
         watch.Webhook is { } webhook
-            ? new HttpHandler(webhook, webhook.SkipsCertificateCheck ? _trustingNetwork : _network)
+            ? new HttpHandler(webhook)
             : new CommandHandler(watch.Command, watch.UsesShell, isInAgent: true);
 
     [LoggerMessage(EventId = 12530, Level = LogLevel.Error, Message = "Watch errored: type={Type} error={Failure}")]

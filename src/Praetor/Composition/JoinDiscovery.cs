@@ -31,7 +31,8 @@ internal static class JoinDiscovery
             ("mdns", new MulticastProvider())
         );
 
-    private static HttpMessageInvoker Connect(TlsClient tls) => new(tls.Handler());
+    private static HttpMessageInvoker Connect(TlsClient tls) =>
+        new(new OutgoingHttp(tls) { Redirects = RedirectPolicy.KeepTls });
 
     /// <summary>
     /// Discovers services with multicast DNS, for example <c>provider=mdns service=_consul._tcp domain=local

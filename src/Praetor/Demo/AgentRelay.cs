@@ -13,15 +13,7 @@ internal sealed class AgentRelay : IDisposable
 {
     private const string AgentUrl = "http://127.0.0.1:8500";
 
-    private readonly HttpMessageInvoker _agent;
-
-    public AgentRelay()
-    {
-        var handler = TlsClient.Default.Handler();
-        handler.UseProxy = false;
-        handler.AllowAutoRedirect = false;
-        _agent = new HttpMessageInvoker(handler);
-    }
+    private readonly HttpMessageInvoker _agent = new(OutgoingHttp.CreateDirectTransport());
 
     public async Task ServeAsync(HttpContext http)
     {

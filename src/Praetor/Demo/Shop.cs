@@ -28,8 +28,7 @@ internal sealed class Shop : IDisposable
 
     public Shop(TimeProvider time)
     {
-        var handler = TlsClient.Default.Handler();
-        handler.UseProxy = false;
+        var handler = OutgoingHttp.CreateDirectTransport();
         (_time, _http) = (time, new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) });
     }
 

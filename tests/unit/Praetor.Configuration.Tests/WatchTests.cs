@@ -72,7 +72,7 @@ public sealed class WatchTests
     {
         var webhook = Assert.Single(ScriptedMachine.Accept(file, text).Watches).Webhook!;
 
-        Assert.Equal("https://hook/x", webhook.Url.ToString());
+        Assert.Equal("https://hook/x", webhook.Url);
         Assert.Equal(
             ("PUT", TimeSpan.FromSeconds(3), true),
             (webhook.Method, webhook.Timeout, webhook.SkipsCertificateCheck)

@@ -63,7 +63,7 @@ public sealed class ExternalProberTests
     [InlineData("SSH-2.0-secret", "no valid HTTP response")]
     [InlineData("HTTP/1.1 200 OK\r\nsecret", "no valid HTTP response")]
     [InlineData("HTTP/1.1 302 Found\r\nLocation: /secret", "stopped after 10 redirects")]
-    [InlineData("HTTP/1.1 302 Found\r\nLocation: ftp://secret", "its location")]
+    [InlineData("HTTP/1.1 302 Found\r\nLocation: ftp://secret", "is not an HTTP or HTTPS URL")]
     [InlineData("HTTP/1.1 302 Found\r\nLocation: http://127.0.0.1:1/secret", "connection refused")]
     public async Task Output_does_not_quote_the_response(string head, string ending)
     {

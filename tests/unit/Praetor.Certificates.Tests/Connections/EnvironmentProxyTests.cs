@@ -41,7 +41,8 @@ public sealed class EnvironmentProxyTests
     [InlineData("ALL_PROXY=proxy:1", "http", null)]
     [InlineData("HTTPS_PROXY=https://proxy", "https", "https://proxy/")]
     [InlineData("HTTPS_PROXY=socks5h://proxy", "https", "socks5://proxy:1080/")]
-    [InlineData("HTTP_PROXY=file:///proxy", "http", null)]
+    [InlineData("HTTP_PROXY=file:///proxy", "http", "http://127.0.0.1:0/")]
+    [InlineData("HTTP_PROXY=http://[bad", "http", "http://127.0.0.1:0/")]
     public void Each_scheme_uses_its_own_variable(string variables, string scheme, string? expected) =>
         Assert.Equal(expected, Create(variables).GetProxy(new Uri($"{scheme}://corp.test"))?.AbsoluteUri);
 

@@ -81,7 +81,7 @@ public sealed class WatchHandlerTests
         using var network = new HttpMessageInvoker(server);
         var settings = new WatchWebhook
         {
-            Url = new Uri("http://hook/a?b=c"),
+            Url = "http://hook/a?b=c",
             Method = "PUT",
             Headers = new SortedList<string, IReadOnlyList<string>>
             {
@@ -97,6 +97,6 @@ public sealed class WatchHandlerTests
         Assert.Empty(server.Surprises);
         Assert.Equal("Bearer x", server.LastHeaders["Authorization"]);
         Assert.Equal((failure, "answer"), (outcome.Failure, outcome.Output));
-        Assert.Equal(("7", "1\r\nX-A: 2"), (server.LastHeaders["X-Consul-Index"], server.LastHeaders["X-A"]));
+        Assert.Equal(("7", "1, 2"), (server.LastHeaders["X-Consul-Index"], server.LastHeaders["X-A"]));
     }
 }

@@ -30,7 +30,7 @@ internal sealed class KubernetesValidator : IValidator
         SignedToken.Parse(config.ServiceAccountJwt, "Config.ServiceAccountJWT is not a valid JWT");
 
         var url = config.Host.Contains("://", StringComparison.Ordinal) ? config.Host : $"https://{config.Host}";
-        _root = ProviderClient.ParseUrl(url, "Config.Host").GetLeftPart(UriPartial.Path).TrimEnd('/');
+        _root = ProviderClient.ParseUrl(url, "Config.Host").OriginalString.Trim().Split('?', '#')[0].TrimEnd('/');
         _apiServer = new ProviderClient(seams, config.CACert);
         _reviewerToken = config.ServiceAccountJwt.Trim();
     }

@@ -1,0 +1,56 @@
+using System.Buffers;
+using Praetor.Certificates.Connections;
+using Praetor.Foundation.Text;
+
+namespace Praetor.RestClient.Requests;
+
+/// <summary>Builds a request whose method and headers come from the definition of a check or a webhook.</summary>
+public static class ConfiguredRequest
+{
+    // RFC 9110, section 5.6.2.
+    private static readonly SearchValues<char> TokenCharacters = SearchValues.Create(
+        "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+    );
+
+    /// <summary>Whether a text can be a method, or the name of a header.</summary>
+    public static bool IsToken(string text) => text.Length > 0 && !text.AsSpan().ContainsAnyExcept(TokenCharacters);
+
+    /// <summary>Adds the values that Go would send.</summary>
+    /// <exception cref="UnsentRequestException">The name is invalid.</exception>
+    public static void AddHeader(HttpRequestMessage request, string name, IReadOnlyList<string> values)
+    {
+        if (!IsToken(name))
+        {
+            throw new UnsentRequestException($"net/http: invalid header field name {GoQuote.Quote(name)}");
+        }
+
+        var sent = name.ToUpperInvariant() switch
+        {
+            // The body determines these headers.
+            "CONTENT-LENGTH" or "TRANSFER-ENCODING" or "TRAILER" => [],
+            "HOST" or "USER-AGENT" => values.Take(1),
+            _ => values,
+        };
+        foreach (var value in sent.Select(static it => it.Trim(' ', '\t')))
+        {
+            if (!request.Headers.TryAddWithoutValidation(name, value))
+            {
+                // .NET keeps headers about the content, such as Content-Type, with the content.
+                request.Content ??= new ByteArrayContent([]);
+                request.Content.Headers.TryAddWithoutValidation(name, value);
+            }
+        }
+    }
+
+    /// <summary>Adds a header, unless the request already has that header.</summary>
+    public static void AddDefaultHeader(HttpRequestMessage request, string name, string value)
+    {
+        if (
+            !request.Headers.NonValidated.Contains(name)
+            && request.Content?.Headers.NonValidated.Contains(name) != true
+        )
+        {
+            AddHeader(request, name, [value]);
+        }
+    }
+}
