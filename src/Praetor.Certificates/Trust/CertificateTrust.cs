@@ -169,6 +169,11 @@ public sealed class CertificateTrust
 
     private static List<ChainCertificate> MachineCACertificates()
     {
+        if (OperatingSystem.IsLinux())
+        {
+            return [.. FromPem(SystemCAFiles.Read(Environment.GetEnvironmentVariable))?.CACertificates ?? []];
+        }
+
         using var store = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
         return [.. FromPem(store.Certificates.ExportCertificatePems())?.CACertificates ?? []];
     }
