@@ -38,6 +38,7 @@ internal static class Tls
         };
         var options = client.Options(name);
         options.ApplicationProtocols = protocols;
+        options.CipherSuitesPolicy = CipherSuites.ForHealthChecks;
         var tls = new SslStream(connection);
         try
         {

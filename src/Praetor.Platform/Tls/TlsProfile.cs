@@ -15,13 +15,6 @@ namespace Praetor.Platform.Tls;
 /// </summary>
 public sealed class TlsProfile
 {
-    private static readonly TlsCipherSuite[] NewestSuites =
-    [
-        TlsCipherSuite.TLS_AES_128_GCM_SHA256,
-        TlsCipherSuite.TLS_AES_256_GCM_SHA384,
-        TlsCipherSuite.TLS_CHACHA20_POLY1305_SHA256,
-    ];
-
     private readonly MeshTls _mesh;
     private readonly CipherSuitesPolicy? _suites;
     private readonly List<string> _skipped = [];
@@ -349,9 +342,7 @@ public sealed class TlsProfile
         }
     }
 
-    // OpenSSL takes one list for all versions, and a list without suites of TLS 1.3 would turn that version off.
-    /// <summary>Allows these suites for TLS 1.2, and the standard TLS 1.3 suites. Throws on Windows.</summary>
-    public static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
+    private static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
     {
         if (OperatingSystem.IsWindows())
         {
@@ -360,7 +351,7 @@ public sealed class TlsProfile
             );
         }
 
-        return new CipherSuitesPolicy([.. NewestSuites, .. suites]);
+        return CipherSuites.PolicyOf(suites);
     }
 
     private sealed class AcceptedStream(Stream connection) : SslStream(connection)

@@ -6,7 +6,6 @@ using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
 using Praetor.Foundation.Network;
-using Praetor.Platform.Tls;
 using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Tls;
@@ -112,7 +111,7 @@ internal sealed class TlsMaterials
             throw RejectedResourceException.Unsupported("a choice of cipher suites on Windows");
         }
 
-        return TlsProfile.PolicyOf([.. parameters.CipherSuites.Select(SuiteOf)]);
+        return CipherSuites.PolicyOf(parameters.CipherSuites.Select(SuiteOf));
     }
 
     /// <summary>The ALPN protocols; null if there are none.</summary>
