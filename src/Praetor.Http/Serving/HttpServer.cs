@@ -120,6 +120,8 @@ public sealed class HttpServer : IAsyncDisposable
         options.ResponseHeaderEncodingSelector =
             settings.ResponseHeaders.Count > 0 ? static _ => Encoding.UTF8 : EncodingOfOwnHeader;
         options.AllowHostHeaderOverride = true;
+        // A proxy that adds TLS may pass on the scheme http in an HTTP/2 request.
+        options.AllowAlternateSchemes = true;
         options.Limits.Http2.MaxStreamsPerConnection = 250;
         // Each route limits its own body, because the limits differ and the errors must match Consul's.
         options.Limits.MaxRequestBodySize = null;
@@ -128,6 +130,7 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.MaxRequestBufferSize = Math.Max(headersMax, 1024 * 1024);
         options.Limits.MaxRequestLineSize = headersMax;
         options.Limits.MaxRequestHeadersTotalSize = headersMax;
+        options.Limits.Http2.MaxRequestHeaderFieldSize = headersMax;
         options.Limits.MaxRequestHeaderCount = 10_000;
         // Disconnect a client that does not finish its request or read its response. A blocking query is not affected,
         // because nothing is sent while it waits.

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
@@ -20,6 +21,9 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     // The same response as from Go's server.
     private static readonly byte[] PlainRejection =
         "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"u8.ToArray();
+
+    // The alert has to wait only if the client has stopped reading. The connection then closes without the alert.
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
     // Set until the first write, if a client certificate is required.
     private SslStream? _requesting;
@@ -39,10 +43,11 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
             }
         );
         listen.Use(serve =>
-            connection =>
+            async connection =>
             {
                 Of(connection).End();
-                return serve(connection);
+                await serve(connection);
+                await NotifyCloseAsync(connection.Features.GetRequiredFeature<ISslStreamFeature>().SslStream);
             }
         );
     }
@@ -152,5 +157,18 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     {
         _fault = null;
         limit.Dispose();
+    }
+
+    /// <summary>Sends the alert <c>close_notify</c>, which Kestrel omits. Without it, OpenSSL reports an error.</summary>
+    private static async Task NotifyCloseAsync(SslStream tls)
+    {
+        try
+        {
+            await tls.ShutdownAsync().WaitAsync(CloseTimeout);
+        }
+        catch (Exception ended) when (ended is IOException or InvalidOperationException or TimeoutException)
+        {
+            // The connection is broken or stalled, so the client cannot receive the alert.
+        }
     }
 }
