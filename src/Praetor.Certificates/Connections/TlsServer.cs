@@ -13,15 +13,15 @@ public sealed record TlsServer
     /// <summary>The CAs that verify client certificates. If null, no client certificate is requested.</summary>
     public required CertificateTrust? ClientTrust { get; init; }
 
-    /// <summary>
-    /// Returns additional CAs, or null. It is called only for a client that fails verification with
-    /// <see cref="ClientTrust"/>.
-    /// </summary>
-    public Func<CertificateTrust?>? FurtherTrust { get; init; }
+    /// <summary>Additional CAs for a client that fails verification with <see cref="ClientTrust"/>, or null.</summary>
+    public CertificateTrust? FurtherTrust { get; init; }
+
+    /// <summary>Called during the handshake if only <see cref="FurtherTrust"/> verifies the client.</summary>
+    public Action? FurtherTrustUsed { get; init; }
 
     /// <summary>
     /// Selects the CAs for a client's certificate, instead of <see cref="ClientTrust"/>. A null result rejects the
-    /// client.
+    /// client. The handshake then names no CAs, because a client withholds a certificate whose CA the list lacks.
     /// </summary>
     public Func<X509Certificate2, CertificateTrust?>? TrustFor { get; init; }
 
@@ -30,7 +30,10 @@ public sealed record TlsServer
     public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> rejected) =>
         new()
         {
-            ServerCertificateContext = Certificate.Context,
+            ServerCertificateContext =
+                ClientTrust is not null && TrustFor is null
+                    ? Certificate.ContextNaming(ClientTrust, FurtherTrust)
+                    : Certificate.Context,
             ClientCertificateRequired = ClientTrust is not null,
             // A resumed session has no intermediate certificates, and may have been verified with other CAs.
             AllowTlsResume = false,
@@ -70,10 +73,11 @@ public sealed record TlsServer
         }
 
         if (
-            FurtherTrust?.Invoke() is { } further
+            FurtherTrust is { } further
             && further.Validate(certificate, chain, CertificatePurpose.Client, host: null) is null
         )
         {
+            FurtherTrustUsed?.Invoke();
             return null;
         }
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 
 namespace Praetor.Certificates.Pem;
 
@@ -6,7 +7,7 @@ namespace Praetor.Certificates.Pem;
 /// Finds certificates and keys in a PEM text (RFC 7468). Text between blocks, and blocks that are not base64, are
 /// skipped.
 /// </summary>
-internal static class PemBlocks
+internal static partial class PemBlocks
 {
     /// <summary>Consul's error for a text without the block that is needed.</summary>
     public const string Missing = "no PEM-encoded data found";
@@ -19,6 +20,15 @@ internal static class PemBlocks
     /// </summary>
     public static byte[]? PrivateKey(string pem) =>
         Find(pem, static label => label.EndsWith("PRIVATE KEY", StringComparison.Ordinal)).FirstOrDefault();
+
+    /// <summary>
+    /// Removes headers such as <c>Comment: text</c> (RFC 1421), whose blocks would be skipped. Go accepts headers in a
+    /// key pair, but does not trust a CA certificate that has them.
+    /// </summary>
+    public static string WithoutHeaders(string pem) => Headers().Replace(pem, "$1");
+
+    [GeneratedRegex(@"^(-----BEGIN .*\n)(?:[^:\n]*:.*\n)+", RegexOptions.Multiline)]
+    private static partial Regex Headers();
 
     private static IEnumerable<byte[]> Find(string pem, Func<string, bool> isWanted)
     {

@@ -97,6 +97,13 @@ public sealed partial class AgentCertificates(
             {
                 LogCASkipped(logger, damaged);
             }
+
+            foreach (
+                var (file, subject) in current.Rpc.Omitted.Union(current.Https.Omitted).Union(current.Grpc.Omitted)
+            )
+            {
+                LogChainCertificateOmitted(logger, file, subject);
+            }
         }
 
         Report(current.Rpc, now);
@@ -206,4 +213,12 @@ public sealed partial class AgentCertificates(
         Message = "Skipped a damaged certificate in the CA file. Remove or replace that certificate: error={Error}"
     )]
     private static partial void LogCASkipped(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 15008,
+        Level = LogLevel.Warning,
+        Message = "Omitted a certificate from the TLS chain, because OpenSSL rejects its key or signature as too weak. "
+            + "Remove that certificate from the file: file={File} subject={Subject}"
+    )]
+    private static partial void LogChainCertificateOmitted(ILogger logger, string file, string subject);
 }

@@ -29,8 +29,8 @@ public sealed class TlsProfile
         }
 
         (Settings, _mesh) = (settings, mesh);
-        _ofFile = CertificateOf(settings, files);
         CACertificates = CACertificatesOf(settings, files, _skipped);
+        _ofFile = CertificateOf(settings, files, CACertificates);
         Expiry = ChainExpiry.Of(_ofFile, CACertificates);
         _suites = settings.CipherSuites.Count > 0 ? PolicyOf(settings.CipherSuites) : null;
     }
@@ -59,6 +59,10 @@ public sealed class TlsProfile
     /// The damaged certificates in the CA files, each with its file and the reason. They are not trusted.
     /// </summary>
     internal IReadOnlyList<string> Skipped => _skipped;
+
+    /// <summary>The certificates in the certificate file that are not sent.</summary>
+    internal IEnumerable<(string File, string Subject)> Omitted =>
+        _ofFile?.Omitted.Select(subject => (Settings.CertificateFile, subject)) ?? [];
 
     /// <summary>
     /// Whether the client of a connection from <c>AcceptAsync</c> is trusted only by the mesh CA, and therefore is not
@@ -116,11 +120,8 @@ public sealed class TlsProfile
             protocols,
             reason => fault = reason,
             verifiesClient,
-            () =>
-            {
-                tls.IsOfMesh = true;
-                return _mesh.ClientTrust();
-            }
+            _mesh.ClientTrust(),
+            () => tls.IsOfMesh = true
         );
         await CompleteAsync(tls, tls.AuthenticateAsServerAsync(options, cancellationToken), () => fault);
         return tls;
@@ -148,7 +149,7 @@ public sealed class TlsProfile
             {
                 var (certificate, verifiesClient) = await choose(hello.ServerName);
                 return Showing(certificate)
-                    .ServerOptions([protocol], reason => fault = reason, verifiesClient, () => _mesh.ClientTrust());
+                    .ServerOptions([protocol], reason => fault = reason, verifiesClient, _mesh.ClientTrust());
             },
             state: null,
             cancellationToken
@@ -238,7 +239,8 @@ public sealed class TlsProfile
         IReadOnlyList<SslApplicationProtocol>? protocols,
         Action<string> rejected,
         bool verifiesClient,
-        Func<CertificateTrust?>? furtherTrust = null
+        CertificateTrust? furtherTrust = null,
+        Action? furtherTrustUsed = null
     )
     {
         var server = new TlsServer
@@ -246,6 +248,7 @@ public sealed class TlsProfile
             Certificate = Certificate ?? throw new AuthenticationException("cert_file and key_file are not configured"),
             ClientTrust = verifiesClient ? CACertificates : null,
             FurtherTrust = furtherTrust,
+            FurtherTrustUsed = furtherTrustUsed,
         };
         var options = server.Options(rejection => rejected(rejection.Details));
         options.ApplicationProtocols = protocols is null ? null : [.. protocols];
@@ -289,7 +292,7 @@ public sealed class TlsProfile
             _ => null,
         };
 
-    private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files)
+    private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files, CertificateTrust? trust)
     {
         if (settings.CertificateFile.Length == 0 && settings.KeyFile.Length == 0)
         {
@@ -304,7 +307,11 @@ public sealed class TlsProfile
 
         try
         {
-            return OwnCertificate.FromPem(files.TextOf(settings.CertificateFile), files.TextOf(settings.KeyFile));
+            return OwnCertificate.FromPem(
+                files.TextOf(settings.CertificateFile),
+                files.TextOf(settings.KeyFile),
+                trust
+            );
         }
         catch (CryptographicException wrong)
         {

@@ -100,7 +100,12 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     public List<string> Apply(string type, IEnumerable<Resource> resources, IEnumerable<string> removed)
     {
         var (faults, held) = (new List<string>(), _held.ToBuilder());
-        var context = new TableContext(services, log, new TlsMaterials(), FindCluster);
+        var context = new TableContext(
+            services,
+            log,
+            new TlsMaterials(cause => log.Failed("certificate", cause)),
+            FindCluster
+        );
         foreach (var name in removed)
         {
             held.Remove((type, name));

@@ -1,7 +1,6 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
@@ -17,7 +16,8 @@ internal sealed record OwnIdentity(OwnCertificate Certificate, string Uri);
 /// Parses the TLS settings that listeners and clusters have in common. The clusters of one xDS response repeat the same
 /// certificates, which are parsed only once. Invalid settings cause a <see cref="RejectedResourceException"/>.
 /// </summary>
-internal sealed class TlsMaterials
+/// <param name="warn">Logs a problem with a certificate.</param>
+internal sealed class TlsMaterials(Action<string> warn)
 {
     private readonly Dictionary<(string Chain, string Key), OwnIdentity> _identities = [];
     private readonly Dictionary<string, CertificateTrust> _trusts = [];
@@ -37,9 +37,9 @@ internal sealed class TlsMaterials
         {
             if (!_identities.TryGetValue(pem, out var identity))
             {
-                var own = OwnCertificate.FromPem(pem.Chain, pem.Key);
-                using var first = X509Certificate2.CreateFromPem(pem.Chain);
-                _identities[pem] = identity = new(own, CertificateTrust.GetUris(first) is [var uri] ? uri : "");
+                var own = OwnCertificate.Parse(pem.Chain, pem.Key, trust: null);
+                Report(own);
+                _identities[pem] = identity = new(own, own.Uris is [var uri] ? uri : "");
             }
 
             return identity;
@@ -47,6 +47,20 @@ internal sealed class TlsMaterials
         catch (CryptographicException unusable)
         {
             throw new RejectedResourceException($"the certificate cannot be used: {unusable.Message}");
+        }
+    }
+
+    // A fault does not reject the listener, because that would also stop the hosts with other certificates.
+    private void Report(OwnCertificate own)
+    {
+        if (own.Fault is { } fault)
+        {
+            warn($"TLS handshakes will fail: {fault}");
+        }
+
+        foreach (var subject in own.Omitted)
+        {
+            warn($"Omitted a certificate from the TLS chain, because OpenSSL rejects it as too weak. Remove {subject}");
         }
     }
 

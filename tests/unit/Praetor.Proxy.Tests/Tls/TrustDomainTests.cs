@@ -80,7 +80,7 @@ public sealed class TrustDomainTests
                     new DownstreamTlsContext { CommonTlsContext = common, RequireClientCertificate = true }
                 ),
             },
-            new TlsMaterials()
+            new TlsMaterials(Assert.Fail)
         );
     }
 }
