@@ -50,18 +50,18 @@ public sealed class OwnCertificate
     /// </summary>
     /// <param name="certificatePem">The leaf certificate, followed by its chain.</param>
     /// <param name="keyPem">The private key.</param>
-    /// <param name="trust">The CAs that peers are expected to have, if known. They show where the chain may end.</param>
+    /// <param name="trust">Returns the CAs at which the chain may end. Called only if OpenSSL rejects the chain.</param>
     /// <exception cref="CryptographicException">
     /// A certificate or the key is missing or malformed, they do not belong together, or handshakes would fail.
     /// </exception>
-    public static OwnCertificate FromPem(string certificatePem, string keyPem, CertificateTrust? trust = null)
+    public static OwnCertificate FromPem(string certificatePem, string keyPem, Func<CertificateTrust?>? trust = null)
     {
         var own = Parse(certificatePem, keyPem, trust);
         return own.Fault is null ? own : throw new CryptographicException(own.Fault);
     }
 
     /// <summary>Like <see cref="FromPem"/>, but the caller must report the <see cref="Fault"/>.</summary>
-    public static OwnCertificate Parse(string certificatePem, string keyPem, CertificateTrust? trust)
+    public static OwnCertificate Parse(string certificatePem, string keyPem, Func<CertificateTrust?>? trust)
     {
         certificatePem = PemBlocks.WithoutHeaders(certificatePem);
         var pair = ForHandshakes(KeyPair.FromPem(certificatePem, PemBlocks.WithoutHeaders(keyPem)));
@@ -74,7 +74,9 @@ public sealed class OwnCertificate
         ];
         try
         {
-            return FindFault(pair, further) is null ? new(pair, further) : WithoutRejected(pair, further, trust);
+            return FindFault(pair, further) is null
+                ? new(pair, further)
+                : WithoutRejected(pair, further, trust?.Invoke());
         }
         catch (NotSupportedException unusable)
         {

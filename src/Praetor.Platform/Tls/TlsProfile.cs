@@ -29,8 +29,8 @@ public sealed class TlsProfile
         }
 
         (Settings, _mesh) = (settings, mesh);
+        _ofFile = CertificateOf(settings, files);
         CACertificates = CACertificatesOf(settings, files, _skipped);
-        _ofFile = CertificateOf(settings, files, CACertificates);
         Expiry = ChainExpiry.Of(_ofFile, CACertificates);
         _suites = settings.CipherSuites.Count > 0 ? PolicyOf(settings.CipherSuites) : null;
     }
@@ -292,7 +292,7 @@ public sealed class TlsProfile
             _ => null,
         };
 
-    private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files, CertificateTrust? trust)
+    private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files)
     {
         if (settings.CertificateFile.Length == 0 && settings.KeyFile.Length == 0)
         {
@@ -310,7 +310,7 @@ public sealed class TlsProfile
             return OwnCertificate.FromPem(
                 files.TextOf(settings.CertificateFile),
                 files.TextOf(settings.KeyFile),
-                trust
+                () => CACertificatesOf(settings, files, skipped: [])
             );
         }
         catch (CryptographicException wrong)
