@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Configuration.Build;
 using Praetor.Configuration.Keys;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
 
@@ -28,7 +29,7 @@ public sealed record HttpConfig
     public IReadOnlyList<IPNetwork> WriterNetworks =>
         [
             .. AllowWriteFrom.SelectMany(static text =>
-                AddressText.TryParseNetwork(text, out var network) ? new[] { network } : []
+                IPText.TryParseNetwork(text, out var network) ? new[] { network } : []
             ),
         ];
 

@@ -1,4 +1,5 @@
 using Praetor.Agent.RemoteExecution;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 using Praetor.Model.RemoteExecution;
 using Praetor.Processes.Children;
@@ -34,7 +35,7 @@ public sealed class CommandRunner : ICommandRunner
         try
         {
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-            await using (var stream = new FileStream(file, options.WithMode(OwnerOnly)))
+            await using (var stream = HostFile.Open(file, options.WithMode(OwnerOnly)))
             {
                 await stream.WriteAsync(script, cancellationToken);
             }

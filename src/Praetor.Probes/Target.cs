@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Net;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 using Praetor.Sockets;
 
 namespace Praetor.Probes;
@@ -85,7 +85,7 @@ internal readonly record struct Target(string Host, int Port)
 
     /// <inheritdoc/>
     public override string ToString() =>
-        IPAddress.TryParse(Host, out var address) && address.AddressFamily == AddressFamily.InterNetworkV6
+        IPText.TryParseHost(Host, out var address) && address.AddressFamily == AddressFamily.InterNetworkV6
             ? string.Create(CultureInfo.InvariantCulture, $"[{Host}]:{Port}")
             : string.Create(CultureInfo.InvariantCulture, $"{Host}:{Port}");
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Praetor.Files;
 
 namespace Praetor.Processes;
 
@@ -16,7 +17,7 @@ public static class KernelFile
     {
         try
         {
-            return OperatingSystem.IsLinux() ? File.ReadAllBytes(path) : [];
+            return OperatingSystem.IsLinux() ? HostFile.ReadAllBytes(path) : [];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -37,9 +37,9 @@ internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<L
             earlier.RemoveAll(static it => !it.Connections.Has(it.Connection));
             var open = proxies.SelectMany(static it => it.Ports).Where(static it => it.IsOpen).ToList();
             var shared = open.Count > 0 || pages.Any(static it => it.IsOpen) ? SharedAddresses() : [];
-            open.FindAll(port => earlier.Count == 0 || shared.Contains(port.Address))
+            open.FindAll(port => earlier.Count == 0 || shared.Contains(port.BoundAddress))
                 .ForEach(static port => port.Close());
-            pages.Where(port => shared.Contains(port.Address)).ToList().ForEach(static port => port.Close());
+            pages.Where(port => shared.Contains(port.BoundAddress)).ToList().ForEach(static port => port.Close());
             if (time.GetElapsedTime(graceBegan) > IdleGrace)
             {
                 // Newly accepted connections get their own grace period, because their first request may be in flight.

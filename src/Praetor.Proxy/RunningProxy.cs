@@ -122,7 +122,10 @@ internal sealed class RunningProxy : IDisposable
     )
     {
         foreach (
-            var (address, port) in _ports.Where(it => listeners.GetValueOrDefault(it.Key)?.SocketMode != it.Value.Mode)
+            var (address, port) in _ports.Where(it =>
+                listeners.GetValueOrDefault(it.Key)?.SocketMode != it.Value.Mode
+                || IsDualStack(it.Key) != it.Value.IsDualStack
+            )
         )
         {
             port.Close();
@@ -140,11 +143,20 @@ internal sealed class RunningProxy : IDisposable
                 _services.Time
             )
             {
+                IsDualStack = IsDualStack(address),
                 BindErrorChanged = () => _source.Calls?.Wake(),
             };
             _ports[address] = port;
             loops.Run($"port {address}", port.RunAsync, stopping);
         }
+
+        // As in Envoy, a proxy may have a listener for each address family on the same port.
+        bool IsDualStack(EndPoint address) =>
+            address is not IPEndPoint own
+            || !own.Address.IsUnspecified()
+            || !listeners
+                .Keys.OfType<IPEndPoint>()
+                .Any(it => it.Port == own.Port && it.AddressFamily != own.AddressFamily);
     }
 
     private void ReauthorizeConnections()

@@ -1,3 +1,5 @@
+using Praetor.Files;
+
 namespace Praetor.RestClient;
 
 /// <summary>
@@ -12,7 +14,8 @@ public static class FileFailure
         {
             FileNotFoundException or DirectoryNotFoundException => $"open {path}: no such file or directory",
             // .NET throws the same exception for a directory and for a missing permission.
-            UnauthorizedAccessException when Directory.Exists(path) => $"read {path}: is a directory",
+            UnauthorizedAccessException when Directory.Exists(HostPath.ResolveIfPossible(path)) =>
+                $"read {path}: is a directory",
             UnauthorizedAccessException => $"open {path}: permission denied",
             _ => $"open {path}: {failure.Message}",
         };

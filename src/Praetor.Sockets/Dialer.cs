@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Sockets;
 
@@ -69,11 +70,7 @@ public sealed record Dialer
 
     private async Task<Socket> AttemptAsync(EndPoint target, CancellationToken cancellationToken)
     {
-        if (target is IPEndPoint { Address.IsIPv4MappedToIPv6: true } mapped)
-        {
-            target = new IPEndPoint(mapped.Address.MapToIPv4(), mapped.Port);
-        }
-
+        target = (target as IPEndPoint)?.Unmapped() ?? target;
         var isTcp = target is IPEndPoint && _type == SocketType.Stream;
         var socket = new Socket(target.AddressFamily, _type, isTcp ? ProtocolType.Tcp : ProtocolType.Unspecified);
         try
@@ -105,11 +102,7 @@ public sealed record Dialer
 
     private void BindToSource(Socket socket)
     {
-        if (
-            Source?.AddressFamily != socket.AddressFamily
-            || Source.Equals(IPAddress.Any)
-            || Source.Equals(IPAddress.IPv6Any)
-        )
+        if (Source?.AddressFamily != socket.AddressFamily || Source.IsUnspecified())
         {
             return;
         }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Sockets;
 
@@ -30,7 +31,7 @@ public sealed class NameLookups
     /// runtime terminates the process if it cannot start a thread for its pool.
     /// </summary>
     public static NameLookups Shared { get; } =
-        new(Dns.GetHostAddresses, new SemaphoreSlim(Math.Clamp(ThreadLimit.Read("/") / 4, 1, ThreadsMax)));
+        new(HostResolver.Resolve, new SemaphoreSlim(Math.Clamp(ThreadLimit.Read("/") / 4, 1, ThreadsMax)));
 
     /// <summary>Returns at least one address, in the resolver's order.</summary>
     /// <param name="host">A host name, or an IP address, which needs no lookup.</param>
@@ -38,7 +39,7 @@ public sealed class NameLookups
     /// <exception cref="SocketException">The name is invalid or unknown, or no name server has responded.</exception>
     public async ValueTask<IReadOnlyList<IPAddress>> ResolveAsync(string host, CancellationToken cancellationToken)
     {
-        if (IPAddress.TryParse(host, out var literal))
+        if (IPText.TryParseHost(host, out var literal))
         {
             return [literal];
         }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Files;
 
 namespace Praetor.Sockets;
 
@@ -38,7 +39,7 @@ internal static class ThreadLimit
     {
         try
         {
-            return File.Exists(path) ? File.ReadAllText(path) : "";
+            return File.Exists(path) ? HostFile.ReadAllText(path) : "";
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,5 +1,5 @@
-using System.Net;
 using Praetor.Configuration;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Signing;
 using Praetor.Links;
 using Praetor.Mesh.CA;
@@ -36,7 +36,7 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
             Addresses =
             [
                 .. addresses
-                    .Where(static text => IPAddress.TryParse(text, out _))
+                    .Where(static text => IPText.TryParse(text, out _))
                     .Prepend("::1")
                     .Prepend("127.0.0.1")
                     .Distinct(StringComparer.Ordinal),

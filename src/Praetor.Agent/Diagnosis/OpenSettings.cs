@@ -1,5 +1,5 @@
-using System.Net;
 using Praetor.Configuration;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Agent.Diagnosis;
 
@@ -32,7 +32,7 @@ public static class OpenSettings
             "addresses.http = \"127.0.0.1\", and ports.https for other hosts",
             "The API is served to the network in clear text",
             static (config, _) =>
-                config.Addresses.Http.All(static it => it.EndPoint is null || IPAddress.IsLoopback(it.EndPoint.Address))
+                config.Addresses.Http.All(static it => it.EndPoint is null || it.EndPoint.Address.IsLoopback())
         ),
         new(
             "enable_local_script_checks instead of enable_script_checks",

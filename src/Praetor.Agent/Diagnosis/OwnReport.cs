@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
@@ -145,7 +146,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
         if (ServerMember.From(member.Name, member.Address, member.Tags)?.Address.Address is { } port)
         {
             yield return UnlessAsync(
-                pool.Trials.ConnectsAsync(IPEndPoint.Parse(port), cancellationToken),
+                pool.Trials.ConnectsAsync(IPText.ParseEndPoint(port), cancellationToken),
                 $"{port}/tcp"
             );
         }

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Configuration;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 
@@ -63,7 +64,7 @@ public sealed partial class GatewayJoinLoop(
     /// </summary>
     internal static DnsEndPoint? AddressOf(string text)
     {
-        if (IPEndPoint.TryParse(text, out var literal))
+        if (IPText.TryParseEndPoint(text, out var literal))
         {
             return new DnsEndPoint(literal.Address.ToString(), literal.Port > 0 ? literal.Port : DefaultPort);
         }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Praetor.Configuration;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
@@ -38,7 +39,7 @@ public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<
         var known = Encoding
             .UTF8.GetString(bytes, 0, file.ReadAt(0, bytes))
             .Split('\n')
-            .Where(static line => IPEndPoint.TryParse(line, out _));
+            .Where(static line => IPText.TryParseEndPoint(line, out _));
         return config with
         {
             Join = config.Join with { RetryJoin = [.. config.Join.RetryJoin.Union(known, StringComparer.Ordinal)] },

@@ -1,4 +1,4 @@
-using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Proxies;
@@ -49,12 +49,12 @@ internal static class ServiceDefinitions
     /// <summary>The tagged addresses, with those for IPv4 or IPv6 added if the service has an IP address.</summary>
     private static IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses(ServiceDefinition definition)
     {
-        if (!IPAddress.TryParse(definition.Address, out var address))
+        if (!IPText.TryParse(definition.Address, out var address))
         {
             return definition.TaggedAddresses;
         }
 
-        var family = address.GetAddressBytes().Length == 4 ? "ipv4" : "ipv6";
+        var family = address.Unmapped().IsIPv4() ? "ipv4" : "ipv6";
         var own = new ServiceAddress { Address = definition.Address, Port = GetPort(definition) };
         var tagged = new SortedList<string, ServiceAddress>(StringComparer.Ordinal)
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Certificates.Chains;
 
@@ -52,15 +53,8 @@ internal static partial class HostNames
             : labels;
     }
 
-    /// <summary>
-    /// Parses an IP address strictly, and returns null for a host name. .NET's parser would also accept <c>127.1</c>
-    /// and <c>0x7f000001</c>.
-    /// </summary>
-    public static IPAddress? ParseAddress(string text) =>
-        IPAddress.TryParse(text, out var address)
-        && (text.Contains(':') ? !text.AsSpan().ContainsAny('%', '[') : address.ToString() == text)
-            ? address
-            : null;
+    /// <summary>Returns null for a host name.</summary>
+    public static IPAddress? ParseAddress(string text) => IPText.TryParse(text, out var address) ? address : null;
 
     private static bool IsSame(IPAddress first, IPAddress second) => first.MapToIPv6().Equals(second.MapToIPv6());
 

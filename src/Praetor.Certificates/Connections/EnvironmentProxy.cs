@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Certificates.Connections;
 
@@ -55,19 +56,19 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
         var host = destination.IdnHost;
         var port = string.Create(CultureInfo.InvariantCulture, $":{destination.Port}");
         var entries = _exclusions.Select(entry => RemovePort(entry, port));
-        if (!IPAddress.TryParse(host, out var parsed))
+        if (!IPText.TryParseHost(host, out var parsed))
         {
             return host == "localhost" || entries.Any(entry => MatchesName(entry, host));
         }
 
-        var address = parsed.IsIPv4MappedToIPv6 ? parsed.MapToIPv4() : parsed;
-        return IPAddress.IsLoopback(address) || entries.Any(entry => MatchesAddress(entry, address));
+        var address = parsed.Unmapped();
+        return address.IsLoopback() || entries.Any(entry => MatchesAddress(entry, address));
     }
 
     /// <summary>An entry with another port stays unchanged, and then matches no host.</summary>
     private static string RemovePort(string entry, string port)
     {
-        var isBareIPv6 = !entry.StartsWith('[') && entry.AsSpan().Count(':') > 1;
+        var isBareIPv6 = entry.AsSpan().Count(':') > 1;
         return !isBareIPv6 && entry.EndsWith(port, StringComparison.Ordinal)
             ? entry[..^port.Length].Trim('[', ']')
             : entry;
@@ -81,11 +82,10 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
             _ => host == entry || host.EndsWith($".{entry}", StringComparison.Ordinal),
         };
 
-    // IPAddress.TryParse would accept "[::2]:81", and ignore the port.
     private static bool MatchesAddress(string entry, IPAddress address) =>
         entry == "*"
-        || (IPNetwork.TryParse(entry, out var network) && network.Contains(address))
-        || (!entry.StartsWith('[') && IPAddress.TryParse(entry, out var single) && single.Equals(address));
+        || (IPText.TryParseNetwork(entry, out var network) && network.Contains(address))
+        || (IPText.TryParse(entry, out var single) && single.Equals(address));
 
     private sealed record Server(Uri Url, NetworkCredential? Credential)
     {

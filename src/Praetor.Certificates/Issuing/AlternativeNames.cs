@@ -1,9 +1,9 @@
 using System.Formats.Asn1;
-using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Praetor.Certificates.Chains;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Certificates.Issuing;
 
@@ -50,7 +50,7 @@ public sealed record AlternativeNames
         using (writer.PushSequence())
         {
             Write(NameKind.Dns, Dns.Select(AsciiOf));
-            Write(NameKind.Address, Addresses.Select(static text => IPAddress.Parse(text).GetAddressBytes()));
+            Write(NameKind.Address, Addresses.Select(static text => IPText.ParseHost(text).GetAddressBytes()));
             Write(NameKind.Uri, Uris.Select(AsciiOf));
         }
 

@@ -1,6 +1,7 @@
 using System.IO.Enumeration;
 using System.Security.Cryptography;
 using Praetor.Certificates.Trust;
+using Praetor.Files;
 
 namespace Praetor.Certificates.Pem;
 
@@ -23,6 +24,7 @@ public static class CAFiles
     /// <exception cref="UnauthorizedAccessException">The directory may not be read.</exception>
     public static IReadOnlyList<string> Under(string path)
     {
+        path = HostPath.ResolveParents(path);
         if (File.Exists(path))
         {
             return [path];

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Praetor.Certificates.Pem;
+using Praetor.Files;
 
 namespace Praetor.Certificates.Trust;
 
@@ -30,10 +31,10 @@ internal static class SystemCAFiles
         var directories = variable("SSL_CERT_DIR") is { Length: > 0 } list
             ? list.Split(':', StringSplitOptions.RemoveEmptyEntries)
             : Directories;
-        var files = ReadEach(directories, Directory.GetFiles).SelectMany(static it => it);
-        var certificates = ReadEach(bundles, File.ReadAllText)
+        var files = ReadEach(directories, static it => Directory.GetFiles(HostPath.ResolveParents(it))).SelectMany(static it => it);
+        var certificates = ReadEach(bundles, HostFile.ReadAllText)
             .Take(1)
-            .Concat(ReadEach(files, File.ReadAllText))
+            .Concat(ReadEach(files, HostFile.ReadAllText))
             .SelectMany(PemBlocks.Certificates)
             .Select(static it => PemEncoding.WriteString("CERTIFICATE", it));
         return string.Join('\n', certificates.Distinct());

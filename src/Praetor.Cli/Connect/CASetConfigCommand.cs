@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
@@ -55,7 +56,7 @@ internal sealed class CASetConfigCommand : ApiCommand
         try
         {
             configuration = GoJson.Decode<CAConfiguration>(
-                await File.ReadAllBytesAsync(_file.Value, cancellationToken)
+                await HostFile.ReadAllBytesAsync(_file.Value, cancellationToken)
             );
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

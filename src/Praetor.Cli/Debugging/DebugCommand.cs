@@ -3,6 +3,7 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.RestClient;
@@ -121,7 +122,7 @@ internal sealed class DebugCommand : ApiCommand
             return $"Capture validation failed: duration ({_duration.Value}) must be longer than interval ({_interval.Value})";
         }
 
-        if (Path.Exists(directory))
+        if (Path.Exists(HostPath.ResolveIfPossible(directory)))
         {
             return $"Capture validation failed: output directory already exists: {directory}";
         }
@@ -147,6 +148,7 @@ internal sealed class DebugCommand : ApiCommand
             Report($"          Duration: '{_duration.Value}'");
             Report($"            Output: '{(_archive.Value ? ArchiveOf(directoryPath) : directoryPath)}'");
             Report($"           Capture: '{string.Join(", ", targets)}'");
+            directoryPath = HostPath.ResolveParents(directoryPath);
             Directory.CreateDirectory(directoryPath);
             var capture = new DebugCapture(client, directoryPath, targets, context.Clock, Report);
             await capture.RecordClusterDetailsAsync(ended.Token);

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.RestClient;
@@ -60,7 +61,7 @@ internal sealed class GatewayCertificate
         {
             try
             {
-                return File.ReadAllText(path);
+                return HostFile.ReadAllText(path);
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {

@@ -1,5 +1,6 @@
 using Microsoft.Win32.SafeHandles;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Hosts;
@@ -54,7 +55,7 @@ internal sealed record HostSystem
     public string? LinkTargetOf(string path) => new FileInfo(Root + path).LinkTarget;
 
     /// <summary>Null if the file does not exist.</summary>
-    public string? Read(string path) => File.Exists(Root + path) ? File.ReadAllText(Root + path) : null;
+    public string? Read(string path) => File.Exists(Root + path) ? HostFile.ReadAllText(Root + path) : null;
 
     /// <summary>Writes a file that all users can read. A null text deletes the file.</summary>
     public void Write(string path, string? text)

@@ -1,5 +1,6 @@
 using System.Net;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
@@ -121,7 +122,7 @@ internal sealed class IntentionCreateCommand : ApiCommand
         {
             try
             {
-                intentions.Add(GoJson.Decode<Intention>(await File.ReadAllBytesAsync(path, cancellationToken)));
+                intentions.Add(GoJson.Decode<Intention>(await HostFile.ReadAllBytesAsync(path, cancellationToken)));
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {

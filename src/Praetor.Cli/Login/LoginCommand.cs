@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Acl;
@@ -80,7 +81,7 @@ internal sealed class LoginCommand : ApiCommand
         {
             bearerToken = _aws.IsUsed
                 ? await context.CreateAwsBearerToken(_aws.Options, cancellationToken)
-                : (await File.ReadAllTextAsync(_bearerFile.Value, cancellationToken)).Trim();
+                : (await HostFile.ReadAllTextAsync(_bearerFile.Value, cancellationToken)).Trim();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

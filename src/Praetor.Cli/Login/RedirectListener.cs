@@ -1,7 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Praetor.Foundation.Network;
 using Praetor.RestClient;
+using Praetor.Sockets;
 
 namespace Praetor.Cli.Login;
 
@@ -17,7 +19,7 @@ internal sealed class RedirectListener : IDisposable
     private const int RequestBytesMax = 64 * 1024;
     private static readonly TimeSpan RequestTimeMax = TimeSpan.FromSeconds(30);
 
-    private readonly TcpListener _listener;
+    private readonly Socket _listener;
     private readonly TimeProvider _clock;
 
     /// <summary>Listens on the port of the URI: at its IP address, or on loopback if it has a host name.</summary>
@@ -25,13 +27,14 @@ internal sealed class RedirectListener : IDisposable
     public RedirectListener(Uri redirect, TimeProvider clock)
     {
         _clock = clock;
-        _listener = new TcpListener(
-            IPAddress.TryParse(redirect.IdnHost, out var address) ? address : IPAddress.Loopback,
+        var local = new IPEndPoint(
+            IPText.TryParseHost(redirect.IdnHost, out var address) ? address : IPAddress.Loopback,
             redirect.Port
         );
         try
         {
-            _listener.Start();
+            _listener = ListenSockets.Bind(local, SocketType.Stream);
+            _listener.Listen();
         }
         catch (SocketException failure)
         {
@@ -69,10 +72,10 @@ internal sealed class RedirectListener : IDisposable
         {
             try
             {
-                using var connection = await _listener.AcceptTcpClientAsync(ended);
+                await using var connection = new NetworkStream(await _listener.AcceptAsync(ended), ownsSocket: true);
                 using var timeout = new CancellationTokenSource(RequestTimeMax, _clock);
                 using var limit = CancellationTokenSource.CreateLinkedTokenSource(ended, timeout.Token);
-                if (await RespondAsync(connection.GetStream(), state, limit.Token) is { } query)
+                if (await RespondAsync(connection, state, limit.Token) is { } query)
                 {
                     return query;
                 }

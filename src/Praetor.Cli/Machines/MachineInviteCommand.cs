@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
@@ -95,7 +96,7 @@ internal sealed class MachineInviteCommand : ApiCommand
         var path = Path.Combine(_directory.Value, Invitations.CAFile);
         try
         {
-            return File.ReadAllText(path);
+            return HostFile.ReadAllText(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,7 +1,7 @@
-using System.Net;
 using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Cli.Resolver;
 
@@ -45,7 +45,7 @@ internal sealed class ResolverEnableCommand : Command
             throw new CommandException("-domain must be a DNS domain, such as consul.");
         }
 
-        if (!IPEndPoint.TryParse(_address.Value, out var agent) || agent.Port == 0)
+        if (!IPText.TryParseEndPoint(_address.Value, out var agent) || agent.Port == 0)
         {
             throw new CommandException("-dns-addr must be an IP address with a port, such as 127.0.0.1:8600.");
         }

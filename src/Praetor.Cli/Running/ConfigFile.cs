@@ -1,3 +1,4 @@
+using Praetor.Files;
 using Praetor.Foundation.Hcl;
 using Praetor.RestClient;
 
@@ -10,14 +11,25 @@ internal sealed record ConfigFile(string Path, ObjectNode Root)
     /// <returns>Consul's error text, or null.</returns>
     public static string? Read(string path, List<ConfigFile> files)
     {
-        if (!Directory.Exists(path))
+        var resolved = HostPath.ResolveIfPossible(path);
+        if (!Directory.Exists(resolved))
         {
-            return IsConfiguration(path) || !File.Exists(path)
+            return IsConfiguration(path) || !File.Exists(resolved)
                 ? ReadFile(path, files)
                 : $"file {path} has unknown extension; must be .hcl or .json, or config format must be set";
         }
 
-        foreach (var file in Directory.EnumerateFiles(path).Where(IsConfiguration).Order(StringComparer.Ordinal))
+        string[] entries;
+        try
+        {
+            entries = Directory.GetFiles(HostPath.ResolveParents(path));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return $"config: Readdir failed on {path}. {failure.Message}";
+        }
+
+        foreach (var file in entries.Where(IsConfiguration).Order(StringComparer.Ordinal))
         {
             if (ReadFile(file, files) is { } error)
             {
@@ -36,7 +48,7 @@ internal sealed record ConfigFile(string Path, ObjectNode Root)
         string text;
         try
         {
-            text = File.ReadAllText(path);
+            text = HostFile.ReadAllText(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

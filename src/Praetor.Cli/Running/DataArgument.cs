@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Files;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Running;
@@ -23,7 +24,7 @@ internal static class DataArgument
             case ['@', .. var path]:
                 try
                 {
-                    return new DataOutcome(await File.ReadAllBytesAsync(path, cancellationToken), "");
+                    return new DataOutcome(await HostFile.ReadAllBytesAsync(path, cancellationToken), "");
                 }
                 catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
                 {

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Win32.SafeHandles;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Running;
@@ -14,6 +15,7 @@ internal static class WholeFile
     /// <exception cref="UnauthorizedAccessException">The directory's permissions do not allow the write.</exception>
     public static void Write(string path, string text, UnixFileMode mode, Action<SafeFileHandle> sync)
     {
+        path = HostPath.ResolveParents(path);
         RejectSpecialFile(new FileInfo(path));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         var temporary = new FileInfo($"{path}.{Path.GetRandomFileName()}");

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
+using Praetor.Sockets;
 
 namespace Praetor.Cli.Services;
 
@@ -39,8 +40,7 @@ internal sealed class ProxyUnit(HostSystem host, SetupKind kind, string id)
         {
             try
             {
-                using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-                socket.Bind(address);
+                ListenSockets.Bind(address, SocketType.Stream).Dispose();
             }
             catch (SocketException failure)
             {

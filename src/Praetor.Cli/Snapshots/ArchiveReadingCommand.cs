@@ -1,5 +1,6 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.RestClient;
@@ -30,7 +31,7 @@ internal abstract class ArchiveReadingCommand : Command
     {
         try
         {
-            await using var file = File.OpenRead(path);
+            await using var file = HostFile.OpenRead(path);
             if (Path.GetFileName(path) != StateName)
             {
                 var reading = ArchiveMeta.ReadAsync(file, state, cancellationToken);
@@ -45,7 +46,7 @@ internal abstract class ArchiveReadingCommand : Command
 
             await file.CopyToAsync(state, cancellationToken);
             var meta = Path.Combine(Path.GetDirectoryName(path) ?? "", MetaName);
-            return ArchiveMeta.Parse(await File.ReadAllBytesAsync(meta, cancellationToken));
+            return ArchiveMeta.Parse(await HostFile.ReadAllBytesAsync(meta, cancellationToken));
         }
         catch (Exception damaged) when (damaged is SnapshotArchiveException or WireFormatException)
         {

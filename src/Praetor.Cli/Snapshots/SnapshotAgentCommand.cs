@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
@@ -98,15 +99,24 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         _s3.Access with
         {
             // Use an absolute path, because other hosts read it from the KV entry about the last backup.
-            DirectoryPath =
-                _localPath.Value.Length > 0 || _bucket.Value.Length == 0
-                    ? Path.GetFullPath(Path.Combine(".", _localPath.Value))
-                    : "",
+            DirectoryPath = _localPath.Value.Length > 0 || _bucket.Value.Length == 0 ? LocalDirectory() : "",
             Bucket = _bucket.Value,
             KeyPrefix = _keyPrefix.Value,
             IsEncrypted = _encryption.Value,
             KmsKey = _kmsKey.Value,
         };
+
+    private string LocalDirectory()
+    {
+        try
+        {
+            return HostPath.Absolute(Path.Combine(".", _localPath.Value));
+        }
+        catch (IOException failure)
+        {
+            throw new CommandException($"Error starting the snapshot agent: {failure.Message}");
+        }
+    }
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

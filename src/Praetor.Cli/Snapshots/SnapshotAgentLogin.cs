@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Acl;
 using Praetor.RestClient;
@@ -86,7 +87,7 @@ internal sealed class SnapshotAgentLogin(GoFlagSet flags)
     {
         try
         {
-            return (await File.ReadAllTextAsync(_bearerFile.Value, cancellationToken)).Trim();
+            return (await HostFile.ReadAllTextAsync(_bearerFile.Value, cancellationToken)).Trim();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Snapshots;
@@ -40,7 +41,7 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
             Share = FileShare.ReadWrite | FileShare.Delete,
             Options = FileOptions.DeleteOnClose,
         };
-        await using var copy = new FileStream(
+        await using var copy = HostFile.Open(
             Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
             options.WithMode(FileModes.Private)
         );

@@ -1,5 +1,6 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Backups;
 using Praetor.RestClient;
 
@@ -43,7 +44,7 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
         Stream archive;
         try
         {
-            archive = arguments[0] == "-" ? context.Input : File.OpenRead(arguments[0]);
+            archive = arguments[0] == "-" ? context.Input : HostFile.OpenRead(arguments[0]);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.RestClient;
@@ -81,7 +82,7 @@ internal sealed class SnapshotSaveCommand : ApiCommand
             }
 
             var meta = await VerifyAsync(context, unfinished, interrupted.Token);
-            File.Move(unfinished, path, overwrite: true);
+            File.Move(HostPath.ResolveParents(unfinished), HostPath.ResolveParents(path), overwrite: true);
             context.Output.WriteLine(
                 string.Create(CultureInfo.InvariantCulture, $"Saved and verified snapshot to index {meta.Index}")
             );
@@ -111,7 +112,7 @@ internal sealed class SnapshotSaveCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        await using var file = File.OpenRead(path);
+        await using var file = HostFile.OpenRead(path);
         var verifying = ArchiveMeta.ReadAsync(file, Stream.Null, cancellationToken);
         await ProgressLine.ShowAsync(context, verifying, () => $"Verifying snapshot {ProgressLine.Bar(file)}");
         return await verifying;
@@ -142,9 +143,9 @@ internal sealed class SnapshotSaveCommand : ApiCommand
     // File.Delete ignores a missing file, but throws for a missing directory.
     private static void DeleteIfThere(string path)
     {
-        if (File.Exists(path))
+        if (File.Exists(HostPath.ResolveIfPossible(path)))
         {
-            File.Delete(path);
+            File.Delete(HostPath.ResolveParents(path));
         }
     }
 
@@ -152,6 +153,6 @@ internal sealed class SnapshotSaveCommand : ApiCommand
     private static FileStream Create(string path)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        return new FileStream(path, options.WithMode(FileModes.Private));
+        return HostFile.Open(path, options.WithMode(FileModes.Private));
     }
 }

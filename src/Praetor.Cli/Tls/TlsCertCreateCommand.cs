@@ -4,7 +4,9 @@ using Praetor.Certificates.Issuing;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Tls;
@@ -99,7 +101,7 @@ internal sealed class TlsCertCreateCommand : Command
         var addresses = new List<IPAddress>();
         foreach (var text in _addresses.Value)
         {
-            if (!IPAddress.TryParse(text, out var address))
+            if (!IPText.TryParse(text, out var address))
             {
                 return Fail(context, $"-additional-ipaddress: invalid IP address: {text}");
             }
@@ -187,7 +189,7 @@ internal sealed class TlsCertCreateCommand : Command
     {
         try
         {
-            content = File.ReadAllText(path);
+            content = HostFile.ReadAllText(path);
             return true;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -1,5 +1,6 @@
 using System.Net;
 using Praetor.Cli.Running;
+using Praetor.Foundation.Network;
 using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Troubleshooting;
@@ -9,7 +10,7 @@ namespace Praetor.Cli.Troubleshooting;
 /// </summary>
 internal sealed class UpstreamsCommand : Command
 {
-    private static readonly IPNetwork VirtualAddresses = IPNetwork.Parse("240.0.0.0/4");
+    private static readonly IPNetwork VirtualAddresses = IPText.ParseNetwork("240.0.0.0/4");
 
     private readonly EnvoyAdmin _admin;
 
@@ -55,7 +56,7 @@ internal sealed class UpstreamsCommand : Command
     private static string LineOf(DumpedUpstream upstream)
     {
         var isVirtual = upstream.Addresses.Any(static it =>
-            IPAddress.TryParse(it, out var ip) && VirtualAddresses.Contains(ip)
+            IPText.TryParse(it, out var ip) && VirtualAddresses.Contains(ip)
         );
         return $"[{string.Join(' ', upstream.Addresses)}] {(isVirtual ? "true" : "false")} [{string.Join(' ', upstream.Clusters)}]";
     }

@@ -1,9 +1,10 @@
 using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// The blocks of addresses that RFCs reserve, by which address templates tell private addresses from public ones.
+/// The blocks of addresses that RFCs reserve, by which the agent tells private addresses from public ones.
 /// </summary>
 internal static class AddressBlocks
 {
@@ -26,6 +27,20 @@ internal static class AddressBlocks
         .. Shared,
         .. Networks("192.88.99.0/24 198.18.0.0/15 64:ff9b::/96 100::/64 2001::/23 2002::/16"),
     ];
+
+    private static readonly IPNetwork[] Private =
+    [
+        .. PrivateV4,
+        .. PrivateV6,
+        .. Shared,
+        .. Networks("127.0.0.0/8 169.254.0.0/16 192.0.0.0/24 192.0.2.0/24 ::1/128 2001:db8::/32 fe80::/10 fec0::/10"),
+    ];
+
+    /// <summary>
+    /// Whether the address counts as private when the agent chooses its advertise address, as observed with Consul 1.7.3.
+    /// Consul's address templates have another definition: special and forwardable.
+    /// </summary>
+    public static bool IsPrivate(IPAddress address) => Private.Any(block => block.Contains(address));
 
     public static bool IsForwardable(IPAddress address) => !Unforwardable.Any(block => block.Contains(address));
 
@@ -73,6 +88,5 @@ internal static class AddressBlocks
             _ => null,
         };
 
-    private static IPNetwork[] Networks(string list) =>
-        [.. list.Split(' ').Select(static text => IPNetwork.Parse(text))];
+    private static IPNetwork[] Networks(string list) => [.. list.Split(' ').Select(IPText.ParseNetwork)];
 }

@@ -95,7 +95,7 @@ internal sealed class AddressBuild(
         var configured =
             Optional(AddressKeys.Advertise)
             ?? Optional(bind.IsIPv4() ? AddressKeys.AdvertiseIPv4 : AddressKeys.AdvertiseIPv6);
-        if (configured is not null || !bind.IsAny())
+        if (configured is not null || !bind.IsUnspecified())
         {
             return configured ?? bind;
         }
@@ -107,11 +107,12 @@ internal sealed class AddressBuild(
                 .Addresses()
                 .Where(address => address.IsUp && !address.IsLoopback)
                 .Select(address => address.Address)
-                .Where(address => bind.IsIPv4() ? address.IsIPv4() : address.IsPublicIPv6())
+                .Where(address => address.IsIPv4() == bind.IsIPv4())
+                .Where(address => address.IsIPv4() || !AddressBlocks.IsPrivate(address))
                 .Distinct(),
         ];
         // Fall back to public addresses if the host has no private address.
-        var found = usable.Exists(AddressText.IsPrivate) ? usable.FindAll(AddressText.IsPrivate) : usable;
+        var found = usable.Exists(AddressBlocks.IsPrivate) ? usable.FindAll(AddressBlocks.IsPrivate) : usable;
         if (found.Count == 1)
         {
             return found[0];
@@ -166,7 +167,7 @@ internal sealed class AddressBuild(
         var networks = new List<IPNetwork>();
         foreach (var text in read.Get(key))
         {
-            if (AddressText.TryParseNetwork(text, out var parsed))
+            if (IPText.TryParseNetwork(text, out var parsed))
             {
                 networks.Add(parsed);
             }
@@ -213,9 +214,9 @@ internal sealed class AddressBuild(
 
     private IPAddress? Parse(ConfigKey key, string word)
     {
-        if (AddressText.TryParse(word, out var address))
+        if (IPText.TryParseHost(word, out var address))
         {
-            return address;
+            return address.Unmapped();
         }
 
         Reject($"{key.Path}: invalid ip address: {word}", key);

@@ -123,7 +123,7 @@ internal static class AddressFilters
         };
 
     private static Func<InterfaceAddress, bool>? OfNetwork(string text) =>
-        AddressText.TryParseNetwork(text, out var network) ? one => network.Contains(one.Address) : null;
+        IPText.TryParseNetwork(text, out var network) ? one => network.Contains(one.Address) : null;
 
     private static Func<InterfaceAddress, bool>? OfRfc(string number) =>
         AddressBlocks.OfRfc(number) is { } blocks ? one => blocks.Any(block => block.Contains(one.Address)) : null;

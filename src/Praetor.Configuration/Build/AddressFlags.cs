@@ -49,29 +49,20 @@ internal static class AddressFlags
     private static Func<IPAddress, bool>? OfAddress(string flag) =>
         flag switch
         {
-            "loopback" => IPAddress.IsLoopback,
-            "multicast" => IsMulticast,
+            "loopback" => AddressClasses.IsLoopback,
+            "multicast" => AddressClasses.IsMulticast,
             "forwardable" => AddressBlocks.IsForwardable,
             "global unicast" => IsGlobalUnicast,
-            "link-local unicast" => IsLinkLocal,
+            "link-local unicast" => AddressClasses.IsLinkLocal,
             "link-local multicast" => static address =>
                 address.GetAddressBytes() is [224, 0, 0, _] || MulticastScope(address) == 2,
             "interface-local multicast" => static address => MulticastScope(address) == 1,
-            "unspecified" => IsUnspecified,
+            "unspecified" => AddressClasses.IsUnspecified,
             _ => null,
         };
 
     private static bool IsGlobalUnicast(IPAddress address) =>
-        !(IPAddress.IsLoopback(address) || IsLinkLocal(address) || IsMulticast(address) || IsUnspecified(address));
-
-    private static bool IsLinkLocal(IPAddress address) =>
-        address.IsIPv6LinkLocal || address.GetAddressBytes() is [169, 254, _, _];
-
-    private static bool IsMulticast(IPAddress address) =>
-        address.IsIPv6Multicast || address.GetAddressBytes() is [>= 224 and < 240, _, _, _];
-
-    private static bool IsUnspecified(IPAddress address) =>
-        address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
+        !(address.IsLoopback() || address.IsLinkLocal() || address.IsMulticast() || address.IsUnspecified());
 
     // RFC 4291, section 2.7.
     private static int? MulticastScope(IPAddress address) =>

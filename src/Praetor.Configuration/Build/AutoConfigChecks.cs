@@ -1,4 +1,4 @@
-using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Configuration.Build;
 
@@ -34,7 +34,7 @@ internal static class AutoConfigChecks
     /// <summary>Warns about invalid IP addresses. As in Consul, they are omitted from the certificate.</summary>
     public static IEnumerable<string> Warnings(AgentConfig config) =>
         from text in config.AutoEncrypt.Addresses.Concat(config.AutoConfig.Addresses)
-        where !IPAddress.TryParse(text, out _)
+        where !IPText.TryParse(text, out _)
         select $"Cannot parse ip \"{text}\" from auto_encrypt.ip_san or auto_config.ip_sans";
 
     private static string? ValidateEncrypting(AgentConfig config) =>

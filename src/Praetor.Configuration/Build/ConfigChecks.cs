@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Praetor.Configuration.Keys;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 
@@ -25,7 +26,7 @@ internal static partial class ConfigChecks
 
     private static IEnumerable<ConfigProblem> Writers(AgentConfig config) =>
         from text in config.Http.AllowWriteFrom
-        where !AddressText.TryParseNetwork(text, out _)
+        where !IPText.TryParseNetwork(text, out _)
         select new ConfigProblem($"invalid CIDR address: {text}", "http_config.allow_write_http_from");
 
     private static IEnumerable<ConfigProblem> Hosts(AgentConfig config) =>

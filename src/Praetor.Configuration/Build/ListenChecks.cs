@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Configuration.Build;
 
@@ -9,12 +10,12 @@ internal static class ListenChecks
     public static IEnumerable<ConfigProblem> All(AgentConfig config)
     {
         var addresses = config.Addresses;
-        if (addresses.Advertise.IsAny())
+        if (addresses.Advertise.IsUnspecified())
         {
             yield return new("Advertise address cannot be 0.0.0.0, :: or [::]", "advertise_addr");
         }
 
-        if (addresses.AdvertiseWan.IsAny() && !addresses.AdvertiseWan.Equals(addresses.Advertise))
+        if (addresses.AdvertiseWan.IsUnspecified() && !addresses.AdvertiseWan.Equals(addresses.Advertise))
         {
             yield return new("Advertise WAN address cannot be 0.0.0.0, :: or [::]", "advertise_addr_wan");
         }
@@ -30,7 +31,7 @@ internal static class ListenChecks
             {
                 yield return new("DNS recursor address cannot be a unix socket", "recursors");
             }
-            else if (AddressText.TryParse(recursor, out var address) && address.IsAny())
+            else if (IPText.TryParseHost(recursor, out var address) && address.IsUnspecified())
             {
                 yield return new("DNS recursor address cannot be 0.0.0.0, :: or [::]", "recursors");
             }

@@ -28,7 +28,7 @@ internal sealed class SourceReader(
             case ConfigPathKind.File:
                 return ReadAll([path]);
             case ConfigPathKind.DirectoryPath when files.List(path, out error) is { } inside:
-                return ReadAll([.. inside.Order(StringComparer.Ordinal).Where(IsConfiguration)]);
+                return ReadAll([.. inside.Order(StringComparer.Ordinal).Select(FollowLink).Where(IsConfiguration)]);
             case ConfigPathKind.DirectoryPath:
                 problems.Add(new($"config: Readdir failed on {path}. {error}", ""));
                 return [];
@@ -90,6 +90,16 @@ internal sealed class SourceReader(
                 yield return raw;
             }
         }
+    }
+
+    /// <summary>
+    /// In a directory, Consul takes the format of a symbolic link from the name of its target. If that name has no known
+    /// extension, Consul skips the file, whereas Praetor uses the name of the link.
+    /// </summary>
+    private string FollowLink(string path)
+    {
+        var target = files.TargetOf(path);
+        return FormatOf(target) is { } actual && actual != FormatOf(path) ? target : path;
     }
 
     private bool IsConfiguration(string path)

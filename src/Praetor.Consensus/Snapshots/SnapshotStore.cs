@@ -41,15 +41,12 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
     /// <exception cref="StorageException">The disk fails.</exception>
     public SnapshotMeta? FindNewest(List<string> skipped)
     {
-        foreach (var name in disk.List(_directory).Where(name => !disk.FileExists(MetaPath(name))))
+        foreach (var name in disk.List(_directory).Where(name => !HasMeta(name)))
         {
             skipped.Add($"{disk.Description}/{_directory}/{name} is not a snapshot");
         }
 
-        foreach (
-            var name in disk.List(_directory)
-                .Where(name => disk.FileExists(MetaPath(name)) && TryReadMeta(name) is null)
-        )
+        foreach (var name in disk.List(_directory).Where(name => HasMeta(name) && TryReadMeta(name) is null))
         {
             _damaged.Add(name);
             skipped.Add($"{disk.Description}/{MetaPath(name)} is damaged");
@@ -150,6 +147,9 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
         }
     }
 
+    // If the directory is a mount point, it contains lost+found, which only root may search.
+    private bool HasMeta(string name) => name != "lost+found" && disk.FileExists(MetaPath(name));
+
     private string MetaPath(string name) => $"{_directory}/{name}/meta.json";
 
     private string StatePath(SnapshotMeta meta) => $"{_directory}/{meta.Id}/state.bin";
@@ -157,7 +157,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
     /// <returns>Null where there is no snapshot of that name, or its meta.json is damaged.</returns>
     private SnapshotMeta? TryReadMeta(string name)
     {
-        if (!disk.FileExists(MetaPath(name)))
+        if (!HasMeta(name))
         {
             return null;
         }

@@ -1,6 +1,6 @@
-using System.Net;
 using System.Net.Sockets;
 using Praetor.Dns.Messages;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Dns.Answers;
 
@@ -12,9 +12,9 @@ internal sealed class CatalogAddress
     public CatalogAddress(string text)
     {
         Text = text;
-        if (IPAddress.TryParse(text, out var ip))
+        if (IPText.TryParse(text, out var ip))
         {
-            ip = ip.IsIPv4MappedToIPv6 ? ip.MapToIPv4() : ip;
+            ip = ip.Unmapped();
             Data = ip.GetAddressBytes();
             Type = ip.AddressFamily == AddressFamily.InterNetwork ? RecordType.A : RecordType.Aaaa;
         }

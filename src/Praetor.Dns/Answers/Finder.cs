@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;
@@ -161,7 +162,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         );
         foreach (var node in nodes.Error is null ? nodes.Value.Nodes ?? [] : [])
         {
-            if (IPAddress.TryParse(node.Address, out var its) && its.ToString() == request.Address)
+            if (IPText.TryParse(node.Address, out var its) && its.ToString() == request.Address)
             {
                 return new Found(ResponseCode.NoError, Node: node);
             }

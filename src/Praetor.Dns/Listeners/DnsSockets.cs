@@ -22,7 +22,8 @@ internal sealed class DnsSockets : IDisposable
 
     private readonly List<Socket> _udp = [];
 
-    private DnsSockets(AddressFamily family) => Tcp = NewSocket(family, SocketType.Stream, ProtocolType.Tcp);
+    private DnsSockets(IPEndPoint address) =>
+        Tcp = ListenSockets.Bind(address, SocketType.Stream, KeepAlive.Default.Enable);
 
     public Socket Tcp { get; }
 
@@ -38,10 +39,10 @@ internal sealed class DnsSockets : IDisposable
     {
         for (var attempt = 1; ; attempt++)
         {
-            var sockets = new DnsSockets(address.AddressFamily);
+            var sockets = new DnsSockets(address);
             try
             {
-                sockets.Bind(address, threads);
+                sockets.Listen(threads);
                 return sockets;
             }
             catch (SocketException failure)
@@ -66,16 +67,13 @@ internal sealed class DnsSockets : IDisposable
         Tcp.Dispose();
     }
 
-    private void Bind(IPEndPoint address, int threads)
+    private void Listen(int threads)
     {
-        KeepAlive.Default.Enable(Tcp);
-        Tcp.Bind(address);
         Tcp.Listen(BacklogMax);
 
         // Bind the first socket before setting SO_REUSEPORT. The bind then fails if another process has the port,
         // instead of sharing the queries with that process.
-        var first = AddUdp();
-        first.Bind(Address);
+        var first = AddUdp(prepare: null);
         if (!OperatingSystem.IsLinux())
         {
             return;
@@ -84,25 +82,17 @@ internal sealed class DnsSockets : IDisposable
         SharePort(first);
         while (_udp.Count < Math.Min(threads, ThreadsMax))
         {
-            var next = AddUdp();
-            SharePort(next);
-            next.Bind(Address);
+            AddUdp(SharePort);
         }
     }
 
-    private Socket AddUdp()
+    private Socket AddUdp(Action<Socket>? prepare)
     {
-        var socket = NewSocket(Tcp.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        var socket = ListenSockets.Bind(Address, SocketType.Dgram, prepare);
         _udp.Add(socket);
         socket.ReceiveBufferSize = ReceiveBufferSize;
         return socket;
     }
-
-    /// <summary>Creates a socket. An IPv6 socket that is bound to <c>::</c> also accepts IPv4.</summary>
-    private static Socket NewSocket(AddressFamily family, SocketType type, ProtocolType protocol) =>
-        family == AddressFamily.InterNetworkV6
-            ? new(family, type, protocol) { DualMode = true }
-            : new(family, type, protocol);
 
     private static void SharePort(Socket socket) =>
         socket.SetRawSocketOption(SocketLevel, ReusePort, BitConverter.GetBytes(1));

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Dns.Listeners;
 
@@ -51,9 +52,7 @@ internal sealed partial class WildcardSocket
 
     /// <summary>Null for a socket that is bound to one address, and on other systems than Linux.</summary>
     public static WildcardSocket? Of(Socket socket) =>
-        OperatingSystem.IsLinux()
-        && socket.LocalEndPoint is IPEndPoint { Address: var bound }
-        && (bound.Equals(IPAddress.Any) || bound.Equals(IPAddress.IPv6Any))
+        OperatingSystem.IsLinux() && socket.LocalEndPoint is IPEndPoint { Address: var bound } && bound.IsUnspecified()
             ? new(socket)
             : null;
 

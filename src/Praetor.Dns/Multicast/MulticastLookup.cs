@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using Praetor.Dns.Messages;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Dns.Multicast;
 
@@ -9,7 +10,7 @@ namespace Praetor.Dns.Multicast;
 public static class MulticastLookup
 {
     /// <summary>The IPv4 multicast group and port of mDNS.</summary>
-    public static readonly IPEndPoint Group = new(IPAddress.Parse("224.0.0.251"), 5353);
+    public static readonly IPEndPoint Group = new(IPText.ParseHost("224.0.0.251"), 5353);
 
     private const int MessageMax = 9000;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Dns.Questions;
 
@@ -44,6 +45,6 @@ internal static class ClientAddress
     {
         var any = sender.Family == AddressFamily.InterNetwork ? IPAddress.Any : IPAddress.IPv6Any;
         var address = ((IPEndPoint)new IPEndPoint(any, 0).Create(sender)).Address;
-        return address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+        return address.Unmapped();
     }
 }

@@ -30,6 +30,9 @@ public interface IConfigFiles
     /// <returns>Null if the directory cannot be read.</returns>
     IReadOnlyList<string>? List(string directory, out string reason);
 
+    /// <summary>Follows symbolic links. Returns the path itself if it cannot be resolved.</summary>
+    string TargetOf(string path) => path;
+
     /// <summary>The whole text of a file.</summary>
     /// <returns>Null when the file cannot be read, or is larger than a configuration can be.</returns>
     string? Read(string path, out string reason);

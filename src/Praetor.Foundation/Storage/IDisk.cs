@@ -26,6 +26,7 @@ public interface IDisk
     void CreateDirectory(string path);
 
     /// <summary>Whether the file exists. Returns false for a directory.</summary>
+    /// <exception cref="StorageException">The path cannot be examined, so the file may exist.</exception>
     bool FileExists(string path);
 
     /// <summary>

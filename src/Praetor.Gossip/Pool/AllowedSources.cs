@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Gossip.Pool;
 
@@ -15,7 +16,7 @@ internal static class AllowedSources
             return true;
         }
 
-        var plain = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+        var plain = address.Unmapped();
         foreach (var network in networks)
         {
             if (network.Contains(plain))

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Wire;
@@ -34,7 +33,7 @@ internal static class JoinAddress
             throw new TransportException("lookup : no such host");
         }
 
-        if (IPAddress.TryParse(host, out var address))
+        if (IPText.TryParseHost(host, out var address))
         {
             return [new GossipAddress(address, port)];
         }

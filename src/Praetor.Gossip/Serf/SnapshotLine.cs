@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Serf;
@@ -55,7 +55,7 @@ internal abstract record SnapshotLine
         {
             // The address has no spaces; a name might.
             var space = line.LastIndexOf(' ');
-            return space > AliveMark.Length - 1 && IPEndPoint.TryParse(line[(space + 1)..], out var address)
+            return space > AliveMark.Length - 1 && IPText.TryParseEndPoint(line[(space + 1)..], out var address)
                 ? new Alive(line[AliveMark.Length..space], new GossipAddress(address.Address, (ushort)address.Port))
                 : null;
         }

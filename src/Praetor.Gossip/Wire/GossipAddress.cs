@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Gossip.Wire;
@@ -54,5 +55,5 @@ public readonly record struct GossipAddress(IPAddress Address, ushort Port)
     /// <summary>
     /// Converts an IPv4-mapped IPv6 address to IPv4, because Go sends some IPv4 addresses as 16 bytes.
     /// </summary>
-    public GossipAddress Plain() => Address.IsIPv4MappedToIPv6 ? this with { Address = Address.MapToIPv4() } : this;
+    public GossipAddress Plain() => this with { Address = Address.Unmapped() };
 }

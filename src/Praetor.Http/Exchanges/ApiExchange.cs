@@ -8,6 +8,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent.Audit;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Routing;
 using Praetor.Model.Json;
@@ -122,8 +123,8 @@ internal sealed partial class ApiExchange : IDisposable
     /// </summary>
     public bool IsFromLocalHost =>
         ClientAddress is not { } client
-        || IPAddress.IsLoopback(client)
-        || client.Equals(Unmapped(_features.Get<IHttpConnectionFeature>()?.LocalIpAddress));
+        || client.IsLoopback()
+        || client.Equals(_features.Get<IHttpConnectionFeature>()?.LocalIpAddress?.Unmapped());
 
     /// <summary>Begins the next request of the connection.</summary>
     public void Begin(IFeatureCollection features)
@@ -137,7 +138,7 @@ internal sealed partial class ApiExchange : IDisposable
             _body = features.GetRequiredFeature<IHttpResponseBodyFeature>();
             _lifetime = features.GetRequiredFeature<IHttpRequestLifetimeFeature>();
             _requestBody = features.Get<IRequestBodyPipeFeature>();
-            ClientAddress = Unmapped(features.Get<IHttpConnectionFeature>()?.RemoteIpAddress);
+            ClientAddress = features.Get<IHttpConnectionFeature>()?.RemoteIpAddress?.Unmapped();
         }
 
         _aborted = null;
@@ -149,9 +150,6 @@ internal sealed partial class ApiExchange : IDisposable
         IsDenialExpected = false;
         Audited = null;
     }
-
-    private static IPAddress? Unmapped(IPAddress? address) =>
-        address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
 
     /// <summary>Ends the request and frees its memory, even if no response was sent.</summary>
     public void End()

@@ -1,4 +1,4 @@
-using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Http.Exchanges;
 
@@ -13,6 +13,6 @@ internal static class ClientSource
     {
         var forwarded = exchange.RequestHeaders["X-Forwarded-For"].ToString();
         var first = forwarded.Split(',', 2)[0].Trim();
-        return IPAddress.TryParse(first, out var named) ? named.ToString() : exchange.ClientAddress?.ToString() ?? "";
+        return IPText.TryParse(first, out var named) ? named.ToString() : exchange.ClientAddress?.ToString() ?? "";
     }
 }

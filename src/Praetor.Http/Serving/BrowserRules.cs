@@ -1,6 +1,6 @@
-using System.Net;
 using System.Text;
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Network;
 using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Serving;
@@ -23,7 +23,9 @@ internal static class BrowserRules
         }
 
         var host = new HostString(exchange.RequestHeaders.Host.ToString()).Host;
-        return IPAddress.TryParse(host, out _) || Ascii.EqualsIgnoreCase(host, "localhost") || IsListed(host, settings);
+        return IPText.TryParseHost(host, out _)
+            || Ascii.EqualsIgnoreCase(host, "localhost")
+            || IsListed(host, settings);
     }
 
     /// <summary>

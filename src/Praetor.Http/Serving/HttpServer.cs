@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 using Praetor.Http.Routing;
+using Praetor.Sockets;
 
 namespace Praetor.Http.Serving;
 
@@ -80,8 +81,7 @@ public sealed class HttpServer : IAsyncDisposable
 
         foreach (var address in _addresses.OfType<UnixDomainSocketEndPoint>())
         {
-            // A killed agent leaves its socket file behind, which would make the bind fail.
-            File.Delete(address.ToString());
+            ListenSockets.DeleteFile(address.ToString());
         }
 
         try
@@ -100,7 +100,7 @@ public sealed class HttpServer : IAsyncDisposable
     public IReadOnlyList<EndPoint> BoundAddresses =>
         [
             .. (_kestrel.Features.Get<IServerAddressesFeature>()?.Addresses ?? []).Select(static address =>
-                (EndPoint)IPEndPoint.Parse(new Uri(address).Authority)
+                (EndPoint)IPText.ParseEndPoint(new Uri(address).Authority)
             ),
         ];
 

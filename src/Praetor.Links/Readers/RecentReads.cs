@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Diagnosis;
 
@@ -113,9 +114,7 @@ public sealed class RecentReads(int countMax, TimeProvider time)
         new()
         {
             Via = read.Via,
-            Address =
-                (read.Client is { IsIPv4MappedToIPv6: true } mapped ? mapped.MapToIPv4() : read.Client)?.ToString()
-                ?? "",
+            Address = read.Client?.Unmapped().ToString() ?? "",
             Program = read.Program,
             Recursive = read.Subject == ReadSubject.Prefix,
             Name = read.Name,

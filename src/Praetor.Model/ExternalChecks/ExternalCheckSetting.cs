@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -35,7 +36,7 @@ public sealed partial record ExternalCheckSetting
 
     /// <summary>Accepts only the canonical form, because 010.0.0.0/8 or 10.0.0.5/3 is probably a mistake.</summary>
     public static IPNetwork? ParseNetwork(string text) =>
-        IPNetwork.TryParse(text, out var network)
+        IPText.TryParseNetwork(text, out var network)
         && !network.BaseAddress.IsIPv4MappedToIPv6
         && network.ToString() == text
             ? network

@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Model.ExternalChecks;
 
@@ -8,18 +9,18 @@ namespace Praetor.Model.ExternalChecks;
 public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyList<IPAddress> Servers)
 {
     // A connection to an unspecified address reaches the local host.
-    private static readonly IPNetwork[] Unspecified = [IPNetwork.Parse("0.0.0.0/8"), IPNetwork.Parse("::/128")];
+    private static readonly IPNetwork[] Unspecified = [IPText.ParseNetwork("0.0.0.0/8"), IPText.ParseNetwork("::/128")];
 
     private static readonly IPNetwork[] Protected =
     [
-        IPNetwork.Parse("127.0.0.0/8"),
-        IPNetwork.Parse("::1/128"),
-        IPNetwork.Parse("169.254.0.0/16"),
-        IPNetwork.Parse("fe80::/10"),
+        IPText.ParseNetwork("127.0.0.0/8"),
+        IPText.ParseNetwork("::1/128"),
+        IPText.ParseNetwork("169.254.0.0/16"),
+        IPText.ParseNetwork("fe80::/10"),
         // NAT64 (RFC 6052 and RFC 8215) would bypass the rules for IPv4.
-        IPNetwork.Parse("64:ff9b::/32"),
+        IPText.ParseNetwork("64:ff9b::/32"),
         // The IPv6 address of AWS's metadata service is not link-local.
-        IPNetwork.Parse("fd00:ec2::254/128"),
+        IPText.ParseNetwork("fd00:ec2::254/128"),
     ];
 
     /// <summary>Returns the reason why the address may not be probed, or null if it may.</summary>
@@ -51,6 +52,5 @@ public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyLi
     }
 
     /// <summary>Removes the IPv4 mapping and the IPv6 zone, with which equal addresses would differ.</summary>
-    private static IPAddress Normalize(IPAddress address) =>
-        address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : new IPAddress(address.GetAddressBytes());
+    private static IPAddress Normalize(IPAddress address) => new(address.Unmapped().GetAddressBytes());
 }

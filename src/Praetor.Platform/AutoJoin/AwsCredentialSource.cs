@@ -2,6 +2,7 @@ using Amazon;
 using Amazon.Runtime;
 using Amazon.Runtime.CredentialManagement;
 using Amazon.Util;
+using Praetor.Files;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -107,7 +108,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
 
     private AssumeRoleWithWebIdentityCredentials? WebIdentity() =>
         Variable("AWS_WEB_IDENTITY_TOKEN_FILE") is { } file
-            ? new(Path.GetFullPath(file), Variable("AWS_ROLE_ARN"), Variable("AWS_ROLE_SESSION_NAME"))
+            ? new(HostPath.Absolute(file), Variable("AWS_ROLE_ARN"), Variable("AWS_ROLE_SESSION_NAME"))
             : null;
 
     /// <summary>

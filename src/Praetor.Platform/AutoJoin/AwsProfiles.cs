@@ -1,4 +1,5 @@
 using Amazon.Runtime.CredentialManagement;
+using Praetor.Files;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -112,7 +113,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     {
         try
         {
-            return File.ReadAllLines(file);
+            return File.ReadAllLines(HostPath.ResolveParents(file));
         }
         catch (Exception absent) when (absent is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,7 @@
 using Amazon;
 using Amazon.Runtime;
 using Amazon.SecurityToken;
+using Praetor.Files;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -27,7 +28,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
             {
                 RoleArn = identity.RoleArn,
                 RoleSessionName = identity.RoleSessionName,
-                WebIdentityToken = await File.ReadAllTextAsync(identity.WebIdentityTokenFile, cancellationToken),
+                WebIdentityToken = await HostFile.ReadAllTextAsync(identity.WebIdentityTokenFile, cancellationToken),
             },
             cancellationToken
         );

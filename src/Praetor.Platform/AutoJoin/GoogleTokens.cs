@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Praetor.Files;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -43,7 +44,7 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
     {
         try
         {
-            using var document = JsonDocument.Parse(File.ReadAllBytes(file));
+            using var document = JsonDocument.Parse(HostFile.ReadAllBytes(file));
             return document.RootElement.Clone();
         }
         catch (Exception failure) when (failure is JsonException or IOException or UnauthorizedAccessException)

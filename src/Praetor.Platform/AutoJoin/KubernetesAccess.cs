@@ -4,6 +4,7 @@ using k8s;
 using k8s.KubeConfigModels;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
+using Praetor.Files;
 using YamlDotNet.Core;
 
 namespace Praetor.Platform.AutoJoin;
@@ -56,13 +57,13 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
             throw new AutoJoinException("discover-k8s: no kubeconfig is given, and the agent does not run in a pod");
         }
 
-        var tls = new TlsClient { Trust = TrustOf(File.ReadAllText(AccountDirectory + "/ca.crt")) };
+        var tls = new TlsClient { Trust = TrustOf(HostFile.ReadAllText(AccountDirectory + "/ca.crt")) };
         var server = new UriBuilder(
             Uri.UriSchemeHttps,
             host,
             int.Parse(port, System.Globalization.CultureInfo.InvariantCulture)
         ).Uri;
-        return new KubernetesAccess(server, tls, File.ReadAllText(AccountDirectory + "/token").Trim());
+        return new KubernetesAccess(server, tls, HostFile.ReadAllText(AccountDirectory + "/token").Trim());
     }
 
     /// <summary>
@@ -71,7 +72,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     /// </summary>
     private static KubernetesAccess OfFile(string file)
     {
-        using var stream = new MemoryStream(File.ReadAllBytes(file));
+        using var stream = new MemoryStream(HostFile.ReadAllBytes(file));
         // An empty file gives null, and so does an empty item of a list.
         var config = KubernetesClientConfiguration.LoadKubeConfig(stream) ?? new K8SConfiguration();
         var context = config.Contexts?.FirstOrDefault(it => it?.Name == config.CurrentContext)?.ContextDetails;
@@ -97,7 +98,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         // A relative path starts at the directory of the kubeconfig.
         string? PemOf(string? base64, string? path) =>
             base64 is { Length: > 0 } ? Encoding.ASCII.GetString(Convert.FromBase64String(base64))
-            : path is { Length: > 0 } ? File.ReadAllText(Path.Combine(Path.GetDirectoryName(file) ?? "", path))
+            : path is { Length: > 0 } ? HostFile.ReadAllText(Path.Combine(Path.GetDirectoryName(file) ?? "", path))
             : null;
     }
 

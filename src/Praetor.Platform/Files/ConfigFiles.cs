@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Praetor.Files;
 using Praetor.Foundation.Files;
 
 namespace Praetor.Platform.Files;
@@ -17,8 +18,10 @@ public sealed class ConfigFiles : IConfigFiles
     {
         try
         {
-            var attributes = File.GetAttributes(FileLinks.Resolve(path));
             reason = "";
+            // The shell passes <(command) as a link to a pipe, which can be opened but has no resolved path.
+            var isDescriptor = path == "/dev/stdin" || Path.GetDirectoryName(path) is "/dev/fd" or "/proc/self/fd";
+            var attributes = File.GetAttributes(isDescriptor ? path : HostPath.Resolve(path));
             return attributes.HasFlag(FileAttributes.Directory) ? ConfigPathKind.DirectoryPath : ConfigPathKind.File;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
@@ -37,7 +40,7 @@ public sealed class ConfigFiles : IConfigFiles
             return
             [
                 .. Directory
-                    .EnumerateFileSystemEntries(FileLinks.ResolveParents(directory))
+                    .EnumerateFileSystemEntries(HostPath.ResolveParents(directory))
                     .Where(static path => !Directory.Exists(path)),
             ];
         }
@@ -53,7 +56,7 @@ public sealed class ConfigFiles : IConfigFiles
     {
         try
         {
-            using var file = File.OpenRead(FileLinks.ResolveParents(path));
+            using var file = HostFile.OpenRead(path);
             var bytes = new MemoryStream();
             var buffer = new byte[16 * 1024];
             for (int read; (read = file.Read(buffer)) > 0; )
@@ -75,6 +78,9 @@ public sealed class ConfigFiles : IConfigFiles
             return null;
         }
     }
+
+    /// <inheritdoc/>
+    public string TargetOf(string path) => HostPath.ResolveIfPossible(path);
 
     /// <summary>The system's error text, as C programs and Go print it.</summary>
     private static string Words(Exception failure) =>

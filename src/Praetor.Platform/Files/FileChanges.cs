@@ -1,3 +1,5 @@
+using Praetor.Files;
+
 namespace Praetor.Platform.Files;
 
 /// <summary>
@@ -35,7 +37,7 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     {
         try
         {
-            var resolved = FileLinks.ResolveParents(path);
+            var resolved = HostPath.ResolveParents(path);
             return Directory.Exists(resolved) ? Directory.GetFiles(resolved) : [path];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -48,7 +50,7 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     {
         try
         {
-            var target = new FileInfo(FileLinks.Resolve(path));
+            var target = new FileInfo(HostPath.Resolve(path));
             return new Mark(path, target.Exists ? target.Length : -1, target.LastWriteTimeUtc);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Praetor.Files;
 
 namespace Praetor.Platform.Files;
 
@@ -35,16 +36,16 @@ public static partial class NonBlockingFile
         };
         if (OperatingSystem.IsWindows())
         {
-            return new FileStream(path, options);
+            return HostFile.Open(path, options);
         }
 
-        if (!File.Exists(path))
+        if (!HostFile.Exists(path))
         {
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
-            new FileStream(path, options).Dispose();
+            HostFile.Open(path, options).Dispose();
         }
 
-        return new FileStream(HandleOf(Path.GetFullPath(path), Flags | Appending), FileAccess.Write, bufferSize: 0);
+        return new FileStream(HandleOf(HostPath.Absolute(path), Flags | Appending), FileAccess.Write, bufferSize: 0);
     }
 
     /// <summary>
@@ -58,7 +59,7 @@ public static partial class NonBlockingFile
     /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
     public static FileStream OpenRead(string path)
     {
-        var file = new FileStream(HandleOf(Path.GetFullPath(path), Flags), FileAccess.Read, bufferSize: 0);
+        var file = new FileStream(HandleOf(HostPath.Absolute(path), Flags), FileAccess.Read, bufferSize: 0);
         if (file.CanSeek && !File.GetAttributes(file.SafeFileHandle).HasFlag(FileAttributes.Directory))
         {
             return file;

@@ -1,3 +1,5 @@
+using Praetor.Files;
+
 namespace Praetor.Platform.Files;
 
 /// <summary>
@@ -10,7 +12,7 @@ public sealed class ServedDirectory(string root)
     private const long SizeMax = 64 * 1024 * 1024;
 
     private readonly string _root =
-        Path.TrimEndingDirectorySeparator(Path.GetFullPath(root)) + Path.DirectorySeparatorChar;
+        Path.TrimEndingDirectorySeparator(HostPath.Absolute(root)) + Path.DirectorySeparatorChar;
 
     /// <summary>The content of a file; null if there is none that may be read.</summary>
     /// <param name="name">The relative path from the request.</param>
@@ -19,7 +21,7 @@ public sealed class ServedDirectory(string root)
     {
         try
         {
-            var path = Path.GetFullPath(_root + name);
+            var path = HostPath.AbsoluteAsText(_root + name);
             var file = new FileInfo(path);
             if (!path.StartsWith(_root, StringComparison.Ordinal) || !IsServed(file))
             {
@@ -27,7 +29,7 @@ public sealed class ServedDirectory(string root)
             }
 
             // Named pipes and devices have length 0. Opening one could block the thread for ever.
-            return file.Length == 0 ? [] : await File.ReadAllBytesAsync(path, cancellationToken);
+            return file.Length == 0 ? [] : await HostFile.ReadAllBytesAsync(path, cancellationToken);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -1,3 +1,5 @@
+using Praetor.Files;
+
 namespace Praetor.Platform.Files;
 
 /// <summary>Sets the owner and the mode of a Unix socket, which control who may connect.</summary>
@@ -23,7 +25,7 @@ public static class SocketFile
         // Set the mode first, because only the owner may change it.
         if (mode.Length > 0)
         {
-            File.SetUnixFileMode(path, ModeOf(mode));
+            File.SetUnixFileMode(HostPath.ResolveParents(path), ModeOf(mode));
         }
 
         owner.Give(path);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Logging;
@@ -32,7 +33,7 @@ public sealed class LogFile : IDisposable
     {
         _settings = settings;
         _time = time;
-        var path = _current = Path.GetFullPath(
+        var path = _current = HostPath.AbsoluteAsText(
             settings.Path.EndsWith('/') ? settings.Path + DefaultName : settings.Path
         );
         _directory = Path.GetDirectoryName(path) ?? "/"; // Only the root has no parent.
@@ -94,7 +95,7 @@ public sealed class LogFile : IDisposable
                 // Programs that rotate logs rename and truncate the file while it is written.
                 Share = FileShare.ReadWrite | FileShare.Delete,
             };
-            return new FileStream(_current, options.WithMode(_settings.Mode));
+            return HostFile.Open(_current, options.WithMode(_settings.Mode));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -129,9 +130,9 @@ public sealed class LogFile : IDisposable
         // and time identify the file. Opening it for each write would be simpler, but would lose the log when the
         // process has no descriptor left.
         var named = new FileInfo(_current);
-        named = named.LinkTarget is null ? named : named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo;
+        named = named.LinkTarget is null ? named : new FileInfo(HostPath.ResolveIfPossible(_current));
         if (
-            named is not { Exists: true }
+            !named.Exists
             || named.Length != _file.Length
             || named.LastWriteTimeUtc != File.GetLastWriteTimeUtc(_file.SafeFileHandle)
         )

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Praetor.Files;
 
 namespace Praetor.Platform.Machine;
 
@@ -40,7 +41,7 @@ public readonly partial record struct DiskUsage(
     {
         try
         {
-            var drive = new DriveInfo(Path.GetFullPath(path));
+            var drive = new DriveInfo(HostPath.AbsoluteAsText(path));
             return new DiskUsage
             {
                 FragmentSize = 1,

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Files;
 
 namespace Praetor.Platform.Machine;
 
@@ -29,7 +30,7 @@ public static class MachineId
     {
         try
         {
-            return Guid.TryParse(File.ReadAllText(path).Trim(), out var id) ? id.ToString("D") : null;
+            return Guid.TryParse(HostFile.ReadAllText(path).Trim(), out var id) ? id.ToString("D") : null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Net;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 using Praetor.Sockets;
 
 namespace Praetor.Platform.Network;
@@ -90,7 +90,7 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
 
     private static (string Host, int Port) Parse(string text)
     {
-        var colon = IPAddress.TryParse(text, out _) ? -1 : text.LastIndexOf(':');
+        var colon = IPText.TryParseHost(text, out _) ? -1 : text.LastIndexOf(':');
         return colon >= 0 && ushort.TryParse(text.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
             ? (text[..colon].Trim('[', ']'), port)
             : (text, PortDefault);

@@ -34,7 +34,7 @@ public sealed class SocketTransport : ITransport
         _any = packets.AddressFamily == AddressFamily.InterNetwork ? AnyV4 : AnyV6;
         _self = LocalAddress.Address.Equals(_any.Address)
             ? new IPEndPoint(IPAddress.Loopback, LocalAddress.Port)
-            : Plain(LocalAddress);
+            : LocalAddress.Unmapped();
     }
 
     /// <inheritdoc/>
@@ -56,13 +56,10 @@ public sealed class SocketTransport : ITransport
             var doing = "start TCP listener";
             try
             {
-                streams = NewSocket(address, SocketType.Stream, ProtocolType.Tcp);
-                KeepAlive.Default.Enable(streams);
-                streams.Bind(address);
+                streams = ListenSockets.Bind(address, SocketType.Stream, KeepAlive.Default.Enable);
                 streams.Listen(Backlog);
                 doing = "start UDP listener";
-                packets = NewSocket(address, SocketType.Dgram, ProtocolType.Udp);
-                packets.Bind(new IPEndPoint(address.Address, ((IPEndPoint)streams.LocalEndPoint!).Port)); // Bound.
+                packets = ListenSockets.Bind(streams.LocalEndPoint!, SocketType.Dgram); // Bound.
                 packets.ReceiveBufferSize = ReceiveBufferBytes;
 
                 // A send that finds the socket full fails at once: the loop that sends must not wait.
@@ -197,27 +194,12 @@ public sealed class SocketTransport : ITransport
     {
         EndPoint from = _any;
         return _packets.Poll(PollMax, SelectMode.SelectRead)
-            ? new ReceivedPacket(_packets.ReceiveFrom(buffer, ref from), Plain((IPEndPoint)from))
+            ? new ReceivedPacket(_packets.ReceiveFrom(buffer, ref from), ((IPEndPoint)from).Unmapped())
             : null;
-    }
-
-    /// <summary>Creates a socket. An IPv6 socket also accepts IPv4.</summary>
-    private static Socket NewSocket(IPEndPoint address, SocketType type, ProtocolType protocol)
-    {
-        var socket = new Socket(address.AddressFamily, type, protocol);
-        if (address.AddressFamily == AddressFamily.InterNetworkV6)
-        {
-            socket.DualMode = true;
-        }
-
-        return socket;
     }
 
     private IPEndPoint Fit(IPEndPoint to) =>
         _packets.AddressFamily == AddressFamily.InterNetworkV6 && to.AddressFamily == AddressFamily.InterNetwork
             ? new IPEndPoint(to.Address.MapToIPv6(), to.Port)
             : to;
-
-    internal static IPEndPoint Plain(IPEndPoint address) =>
-        address.Address.IsIPv4MappedToIPv6 ? new IPEndPoint(address.Address.MapToIPv4(), address.Port) : address;
 }

@@ -1,3 +1,4 @@
+using Praetor.Files;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
 using Praetor.Platform.Loops;
@@ -27,12 +28,14 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
     /// </summary>
     internal TimeSpan ResponseTimeMax { get; init; } = TimeSpan.FromSeconds(30);
 
+    private string ResolvedPath => HostPath.ResolveParents(directory);
+
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
         WithFilesAsync(
             (_, _) =>
                 // .NET reports a file as missing if its name is not valid UTF-8.
                 Task.FromResult<IReadOnlyList<StoredFile>>([
-                    .. new DirectoryInfo(directory)
+                    .. new DirectoryInfo(ResolvedPath)
                         .EnumerateFiles()
                         .Where(static it => it.Exists)
                         .Select(static it => new StoredFile(it.Name, it.Length)),
@@ -48,7 +51,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
         WithFilesAsync(
             async (opened, abandoned) =>
             {
-                var disk = new FileDisk(directory);
+                var disk = new FileDisk(ResolvedPath);
                 disk.CreateDirectory("");
                 try
                 {
@@ -77,7 +80,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
         WithFilesAsync(
             async (opened, abandoned) =>
             {
-                await using var file = File.OpenRead(Path.Combine(directory, name));
+                await using var file = HostFile.OpenRead(Path.Combine(directory, name));
                 opened();
                 abandoned.ThrowIfCancellationRequested();
                 return await read(file);
@@ -89,7 +92,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
         WithFilesAsync(
             (_, _) =>
             {
-                new FileDisk(directory).Delete(name);
+                new FileDisk(ResolvedPath).Delete(name);
                 return Task.FromResult(name);
             },
             cancellationToken
@@ -97,7 +100,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
 
     public async Task DeleteUnfinishedAsync(DateTimeOffset begunBefore, CancellationToken cancellationToken)
     {
-        var exists = await WithFilesAsync((_, _) => Task.FromResult(Directory.Exists(directory)), cancellationToken);
+        var exists = await WithFilesAsync((_, _) => Task.FromResult(Directory.Exists(ResolvedPath)), cancellationToken);
         foreach (var (name, _) in exists ? await ListAsync(cancellationToken) : [])
         {
             if (
@@ -117,7 +120,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
     private FileStream CreatePrivately(string name)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        return new FileStream(Path.Combine(directory, name), options.WithMode(FileModes.Private));
+        return HostFile.Open(Path.Combine(directory, name), options.WithMode(FileModes.Private));
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Files;
 
 namespace Praetor.Platform.Processes;
 
@@ -11,10 +12,10 @@ public sealed class ProcessIdFile : IDisposable
     /// <exception cref="IOException">It cannot be written.</exception>
     public ProcessIdFile(string path)
     {
-        _path = path;
         try
         {
-            File.WriteAllText(path, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
+            _path = HostPath.ResolveParents(path);
+            File.WriteAllText(_path, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

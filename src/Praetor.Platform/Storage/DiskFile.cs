@@ -1,4 +1,5 @@
 using Microsoft.Win32.SafeHandles;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Storage;
@@ -138,7 +139,7 @@ internal static class PrivateFile
             Share = share,
             BufferSize = 0,
         };
-        return new FileStream(fullPath, options.WithMode(FileModes.Private));
+        return HostFile.Open(fullPath, options.WithMode(FileModes.Private));
     }
 }
 

@@ -1,3 +1,4 @@
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Storage;
@@ -15,14 +16,14 @@ public sealed class FileDisk : IDisk
     public FileDisk(string root)
     {
         ArgumentException.ThrowIfNullOrEmpty(root);
-        _root = Path.GetFullPath(root);
+        _root = HostPath.AbsoluteAsText(root);
     }
 
     public string Description => _root;
 
     public void CreateDirectory(string path) => Do("creating the directory", path, CreatePrivateDirectory);
 
-    public bool FileExists(string path) => File.Exists(FullPath(path));
+    public bool FileExists(string path) => Do("examining", path, HostFile.Exists);
 
     public IReadOnlyList<string> List(string path) => Do("listing", path, ListNames);
 
@@ -105,15 +106,21 @@ public sealed class FileDisk : IDisk
 
     private static string[] ListNames(string full)
     {
-        var directory = new DirectoryInfo(full);
-        if (!directory.Exists)
+        try
         {
+            return
+            [
+                .. new DirectoryInfo(full)
+                    .EnumerateFileSystemInfos()
+                    .Select(static it => it.Name)
+                    .Order(StringComparer.Ordinal),
+            ];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // Directory.Exists would also be false for a directory that cannot be examined.
             return [];
         }
-
-        var names = directory.EnumerateFileSystemInfos().Select(entry => entry.Name).ToArray();
-        Array.Sort(names, string.CompareOrdinal);
-        return names;
     }
 
     private static void DeleteIfThere(string full)

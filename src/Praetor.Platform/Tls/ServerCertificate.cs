@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Issuing;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
+using Praetor.Files;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Platform.Storage;
@@ -57,7 +58,10 @@ public sealed partial class ServerCertificate(
     {
         try
         {
-            var (caCertificates, now) = (await File.ReadAllTextAsync(files.CAFile), time.GetUtcNow());
+            var (caCertificates, now) = (
+                await HostFile.ReadAllTextAsync(files.CAFile, CancellationToken.None),
+                time.GetUtcNow()
+            );
             using var ca = new AgentCA(KeyPair.FromPem(caCertificates, caKey));
             if (IsDue(ca, now))
             {
@@ -76,7 +80,7 @@ public sealed partial class ServerCertificate(
     {
         try
         {
-            var text = File.ReadAllText(files.CertificateFile);
+            var text = HostFile.ReadAllText(files.CertificateFile);
             using var present = KeyPair.FromPem(text, text);
             return present.NotAfter.ToUniversalTime() - now < RemainderMin
                 || CertificateTrust.FromPem(ca.Certificate.ExportCertificatePem()) is not { } trust
@@ -105,7 +109,7 @@ public sealed partial class ServerCertificate(
         };
         using var issued = ca.Issue(options, now - ClockMargin);
         using var key = issued.GetECDsaPrivateKey();
-        var file = new FileInfo(files.CertificateFile);
+        var file = new FileInfo(HostPath.ResolveParents(files.CertificateFile));
         var text = $"{issued.ExportCertificatePem()}\n{key?.ExportECPrivateKeyPem()}\n";
         await ReplacedFile.WriteAsync(new FileDisk(file.DirectoryName ?? "."), file.Name, Encoding.UTF8.GetBytes(text));
     }

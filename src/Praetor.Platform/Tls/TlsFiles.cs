@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Praetor.Certificates.Pem;
+using Praetor.Files;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
@@ -59,13 +60,13 @@ internal sealed class TlsFiles
 
         try
         {
-            if (new FileInfo(path).Length > SizeMax)
+            if (new FileInfo(HostPath.ResolveParents(path)).Length > SizeMax)
             {
                 _errors[path] = $"{path} is larger than {SizeMax} bytes";
                 return;
             }
 
-            _texts[path] = File.ReadAllText(path);
+            _texts[path] = HostFile.ReadAllText(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

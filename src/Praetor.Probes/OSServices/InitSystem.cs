@@ -1,4 +1,5 @@
 using Praetor.Agent.Checks;
+using Praetor.Files;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 
@@ -20,7 +21,7 @@ internal abstract class InitSystem
         }
 
         // Containers often have the scripts, but not the process that runs them.
-        if (Directory.Exists(ScriptDirectory) && File.ReadAllText("/proc/1/comm").Trim() == "init")
+        if (Directory.Exists(ScriptDirectory) && HostFile.ReadAllText("/proc/1/comm").Trim() == "init")
         {
             return new InitScripts(ScriptDirectory);
         }

@@ -4,6 +4,7 @@ using Envoy.Config.Core.V3;
 using Envoy.Service.Auth.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Network;
 using Praetor.Mesh.Spiffe;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Reporting;
@@ -61,11 +62,7 @@ internal sealed class CheckRequests
         {
             IPEndPoint ip => new()
             {
-                SocketAddress = new()
-                {
-                    Address = $"{(ip.Address.IsIPv4MappedToIPv6 ? ip.Address.MapToIPv4() : ip.Address)}",
-                    PortValue = (uint)ip.Port,
-                },
+                SocketAddress = new() { Address = $"{ip.Address.Unmapped()}", PortValue = (uint)ip.Port },
             },
             null => null,
             _ => new() { Pipe = new() { Path = $"{address}" } },

@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Streams;
 using Praetor.Proxy.Tls;
@@ -27,7 +28,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <summary>The address of the listener that has accepted it.</summary>
     public EndPoint Listener => listener;
 
-    public EndPoint? Remote { get; } = connection.Socket.RemoteEndPoint;
+    public EndPoint? Remote { get; } =
+        (connection.Socket.RemoteEndPoint as IPEndPoint)?.Unmapped() ?? connection.Socket.RemoteEndPoint;
 
     /// <summary>The address that the client has dialled, if the connection was redirected from there.</summary>
     public IPEndPoint? RedirectedFrom { get; set; }
@@ -66,7 +68,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <summary>The task that serves it.</summary>
     public Task Served { get; set; } = Task.CompletedTask;
 
-    private EndPoint? Local { get; } = connection.Socket.LocalEndPoint;
+    private EndPoint? Local { get; } =
+        (connection.Socket.LocalEndPoint as IPEndPoint)?.Unmapped() ?? connection.Socket.LocalEndPoint;
 
     public void Close(string reason)
     {

@@ -7,6 +7,7 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Envoy.Extensions.Filters.Network.Rbac.V3;
 using Envoy.Extensions.Filters.Network.SniCluster.V3;
 using Envoy.Extensions.Filters.Network.TcpProxy.V3;
+using Praetor.Foundation.Network;
 using Praetor.Proxy.Authorization;
 using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Http;
@@ -117,7 +118,7 @@ internal sealed class FilterChainTable
                 .FirstOrDefault();
 
     private static IPNetwork NetworkOf(CidrRange range) =>
-        IPNetwork.TryParse($"{range.AddressPrefix}/{range.PrefixLen ?? 0}", out var network)
+        IPText.TryParseNetwork($"{range.AddressPrefix}/{range.PrefixLen ?? 0}", out var network)
             ? network
             : throw new RejectedResourceException($"the range {range} is invalid");
 }

@@ -1,8 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Files;
 using Praetor.Foundation.Loops;
 using Praetor.Platform.Files;
 using Praetor.Proxy.Reporting;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Listeners;
 
@@ -32,6 +34,12 @@ internal sealed class ListeningPort(
     private volatile string _bindError = "";
 
     public EndPoint Address => address;
+
+    /// <summary>The address under which the kernel lists the socket.</summary>
+    public EndPoint BoundAddress => IsDualStack && address is IPEndPoint ip ? ListenSockets.Widen(ip) : address;
+
+    /// <summary>Whether a wildcard address accepts both IPv4 and IPv6.</summary>
+    public bool IsDualStack { get; init; } = true;
 
     public string Mode => mode;
 
@@ -138,14 +146,13 @@ internal sealed class ListeningPort(
         Socket? listener = null;
         try
         {
-            listener = NewSocket();
             if (address is IPEndPoint)
             {
-                BindPort(listener);
+                BindPort(out listener);
             }
             else
             {
-                BindFile(listener, $"{address}");
+                BindFile($"{address}", out listener);
             }
 
             return listener;
@@ -161,29 +168,13 @@ internal sealed class ListeningPort(
     }
 
     /// <summary>
-    /// .NET sets SO_REUSEADDR only for <see cref="ProtocolType.Tcp"/>. Without it, connections in TIME_WAIT would block
-    /// a restart.
-    /// </summary>
-    private Socket NewSocket() =>
-        new(
-            address.AddressFamily,
-            SocketType.Stream,
-            address is IPEndPoint ? ProtocolType.Tcp : ProtocolType.Unspecified
-        );
-
-    /// <summary>
     /// Without a predecessor, SO_REUSEPORT is set only after the port has been bound. Otherwise two proxies that start
     /// at the same time could both get the port.
     /// </summary>
-    private void BindPort(Socket listener)
+    private void BindPort(out Socket listener)
     {
         var hasPredecessor = PortClaim.Exists(proxy, address);
-        if (hasPredecessor)
-        {
-            AllowSharing(listener);
-        }
-
-        listener.Bind(address);
+        listener = ListenSockets.Bind(address, SocketType.Stream, hasPredecessor ? AllowSharing : null, IsDualStack);
         listener.Listen();
         AllowSharing(listener);
         if (hasPredecessor)
@@ -205,15 +196,16 @@ internal sealed class ListeningPort(
     /// Binds under a temporary name and then renames the file, so the path always refers to a listening socket with the
     /// right mode.
     /// </summary>
-    private void BindFile(Socket listener, string path)
+    private void BindFile(string path, out Socket listener)
     {
         if (path.StartsWith('@'))
         {
-            listener.Bind(address);
+            listener = ListenSockets.Bind(address, SocketType.Stream);
             listener.Listen();
             return;
         }
 
+        path = HostPath.ResolveParents(path);
         if (new FileInfo(path) is { Exists: true, Length: > 0 })
         {
             throw new IOException("a non-empty file already exists at this path");
@@ -226,7 +218,7 @@ internal sealed class ListeningPort(
 
         var first = $"{path}~";
         File.Delete(first);
-        listener.Bind(new UnixDomainSocketEndPoint(first));
+        listener = ListenSockets.Bind(ListenSockets.UnixAddress(first), SocketType.Stream);
         SocketFile.SetAccess(first, user: "", group: "", mode);
         listener.Listen();
         File.Move(first, path, overwrite: true);
@@ -238,7 +230,7 @@ internal sealed class ListeningPort(
     /// </summary>
     private bool HasListener()
     {
-        using var probe = NewSocket();
+        using var probe = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         probe.Blocking = false;
         try
         {

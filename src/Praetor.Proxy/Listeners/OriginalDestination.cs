@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Proxy.Listeners;
 
@@ -17,10 +18,13 @@ internal static class OriginalDestination
     /// <summary>Null if the connection was not redirected.</summary>
     public static IPEndPoint? Of(Socket socket)
     {
-        if (!OperatingSystem.IsLinux() || socket.LocalEndPoint is not IPEndPoint local)
+        if (!OperatingSystem.IsLinux() || socket.LocalEndPoint is not IPEndPoint reported)
         {
             return null;
         }
+
+        // The kernel tracks an IPv4 connection as IPv4 even if a dual-stack socket has accepted it.
+        var local = reported.Unmapped();
 
         // A sockaddr_in or a sockaddr_in6.
         Span<byte> address = stackalloc byte[28];

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Listeners;
 
@@ -30,17 +31,17 @@ internal static class PortClaim
     {
         foreach (var name in NamesOf(proxy, address))
         {
-            var claim = NewSocket();
+            Socket? claim = null;
             try
             {
-                claim.Bind(name);
+                claim = ListenSockets.Bind(name, SocketType.Seqpacket);
                 claim.Listen();
                 return claim;
             }
             catch (SocketException)
             {
                 // Another process of this proxy has the slot.
-                claim.Dispose();
+                claim?.Dispose();
             }
         }
 
@@ -52,7 +53,7 @@ internal static class PortClaim
 
     private static bool IsHeldByThisUser(UnixDomainSocketEndPoint name)
     {
-        using var probe = NewSocket();
+        using var probe = new Socket(AddressFamily.Unix, SocketType.Seqpacket, ProtocolType.Unspecified);
         probe.Blocking = false;
         try
         {
@@ -71,8 +72,10 @@ internal static class PortClaim
     /// <summary>The peer of a listening socket is its own process.</summary>
     private static uint OwnUser()
     {
-        using var own = NewSocket();
-        own.Bind(new UnixDomainSocketEndPoint($"\0praetor-proxy/{Guid.NewGuid()}"));
+        using var own = ListenSockets.Bind(
+            new UnixDomainSocketEndPoint($"\0praetor-proxy/{Guid.NewGuid()}"),
+            SocketType.Seqpacket
+        );
         own.Listen();
         return PeerUserOf(own);
     }
@@ -94,6 +97,4 @@ internal static class PortClaim
             .Range(0, OperatingSystem.IsLinux() ? Slots : 0)
             .Select(slot => new UnixDomainSocketEndPoint($"\0praetor-proxy/{hash}/{slot}"));
     }
-
-    private static Socket NewSocket() => new(AddressFamily.Unix, SocketType.Seqpacket, ProtocolType.Unspecified);
 }

@@ -1,8 +1,8 @@
-using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Network;
 using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Reporting;
@@ -39,7 +39,7 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
     /// </summary>
     public Task ServeAllAsync(HttpContext context)
     {
-        if (context.Request.Host.Host != "localhost" && !IPAddress.TryParse(context.Request.Host.Host, out _))
+        if (context.Request.Host.Host != "localhost" && !IPText.TryParseHost(context.Request.Host.Host, out _))
         {
             return RespondAsync(context, 403, "Use localhost or an IP address.\n");
         }

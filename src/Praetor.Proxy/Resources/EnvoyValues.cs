@@ -4,6 +4,7 @@ using System.Text;
 using Envoy.Config.Core.V3;
 using Envoy.Type.V3;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Network;
 using Praetor.Platform.Files;
 
 namespace Praetor.Proxy.Resources;
@@ -79,7 +80,7 @@ internal static class EnvoyValues
             {
                 { Pipe.Path: ['@', .. var name] } => new UnixDomainSocketEndPoint($"\0{name}"),
                 { Pipe.Path: var path } => new UnixDomainSocketEndPoint(path),
-                { SocketAddress: { } socket } => IPAddress.TryParse(socket.Address, out var ip)
+                { SocketAddress: { } socket } => IPText.TryParseHost(socket.Address, out var ip)
                     ? new IPEndPoint(ip, (int)socket.PortValue)
                     : new DnsEndPoint(socket.Address, (int)socket.PortValue),
                 _ => throw new RejectedResourceException("an address is missing"),

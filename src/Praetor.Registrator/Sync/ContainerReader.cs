@@ -142,7 +142,7 @@ internal sealed class ContainerReader(
             // Use only the first IPv4 address. For the local host name, .NET appends those of all interfaces.
             var addresses = await NameLookups.Shared.ResolveAsync(hostName, stopping);
             var first = addresses.FirstOrDefault(static it => it.AddressFamily == AddressFamily.InterNetwork);
-            return first is not null && IPAddress.IsLoopback(first) ? "" : first?.ToString();
+            return first is not null && first.IsLoopback() ? "" : first?.ToString();
         }
         catch (SocketException)
         {

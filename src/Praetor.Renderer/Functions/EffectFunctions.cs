@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Praetor.Files;
 using Praetor.Foundation.Text;
 using Praetor.Platform.Files;
 using Praetor.Processes.Children;
@@ -126,6 +127,7 @@ internal static class EffectFunctions
         try
         {
             var (bits, owner) = (Setting.ModeOf(mode), FileOwner.Named(user, group));
+            path = HostPath.ResolveParents(path);
             var appends = string.Concat(flags).Contains("append", StringComparison.Ordinal);
             if (!appends && Path.GetDirectoryName(path) is { Length: > 0 } directory)
             {
@@ -167,9 +169,9 @@ internal static class EffectFunctions
     private static FileStream OpenUnlessLink(string path, FileMode mode)
     {
         var named = new FileInfo(path);
-        var expected = Path.Combine(FileLinks.Resolve(named.DirectoryName ?? "/"), named.Name);
+        var expected = Path.Combine(HostPath.Resolve(named.DirectoryName ?? "/"), named.Name);
         var file = named.LinkTarget is null ? DestinationFile.OpenPrivately(expected, mode) : null;
-        if (file is not null && (FileLinks.PathOf(file.SafeFileHandle) ?? expected) == expected)
+        if (file is not null && (HostPath.PathOf(file.SafeFileHandle) ?? expected) == expected)
         {
             return file;
         }

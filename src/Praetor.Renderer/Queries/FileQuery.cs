@@ -1,3 +1,4 @@
+using Praetor.Files;
 using Praetor.Foundation.Text;
 using Praetor.Platform.Files;
 using Praetor.RestClient;
@@ -24,7 +25,7 @@ internal sealed class FileQuery(string path, string sandbox)
     {
         try
         {
-            return sandbox.Length == 0 ? path : InSandbox(FileLinks.Resolve(path));
+            return sandbox.Length == 0 ? path : InSandbox(HostPath.Resolve(path));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -37,7 +38,7 @@ internal sealed class FileQuery(string path, string sandbox)
         try
         {
             await using var file = NonBlockingFile.OpenRead(CheckedPath());
-            if (sandbox.Length > 0 && FileLinks.PathOf(file.SafeFileHandle) is { } opened)
+            if (sandbox.Length > 0 && HostPath.PathOf(file.SafeFileHandle) is { } opened)
             {
                 // A part of the path may have become a link since it was checked.
                 InSandbox(opened);
@@ -61,7 +62,7 @@ internal sealed class FileQuery(string path, string sandbox)
 
     private string InSandbox(string resolved) =>
         resolved.StartsWith(
-            FileLinks.Resolve(sandbox).TrimEnd(Path.DirectorySeparatorChar) + Path.DirectorySeparatorChar,
+            HostPath.Resolve(sandbox).TrimEnd(Path.DirectorySeparatorChar) + Path.DirectorySeparatorChar,
             StringComparison.Ordinal
         )
             ? resolved

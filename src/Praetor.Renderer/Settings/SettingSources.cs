@@ -1,3 +1,4 @@
+using Praetor.Files;
 using Praetor.Foundation.Files;
 using Praetor.Platform.Files;
 using Praetor.RestClient;
@@ -86,7 +87,7 @@ internal static class SettingSources
                 ConfigPathKind.DirectoryPath =>
                 [
                     .. Directory
-                        .GetFiles(path, "*", SearchOption.AllDirectories)
+                        .GetFiles(HostPath.ResolveParents(path), "*", SearchOption.AllDirectories)
                         .OrderBy(
                             // Sort a subdirectory's files at the position of the subdirectory's name.
                             static file =>

@@ -1,3 +1,4 @@
+using Praetor.Files;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Commands;
 using Praetor.RestClient;
@@ -95,7 +96,7 @@ internal sealed class TemplateSettings
             {
                 ("", "") => throw new RendererException("template: must specify exactly one of 'source' or 'contents'"),
                 ("", _) => contents,
-                (_, "") => GoString.FromBytes(File.ReadAllBytes(source)),
+                (_, "") => GoString.FromBytes(HostFile.ReadAllBytes(source)),
                 _ => throw new RendererException("template: cannot specify both 'source' and 'contents'"),
             };
         }

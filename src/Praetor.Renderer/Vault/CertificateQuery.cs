@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Praetor.Files;
 using Praetor.Platform.Files;
 using Praetor.Renderer.Queries;
 using Praetor.RestClient;
@@ -78,7 +79,9 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     {
         try
         {
-            return File.Exists(Source) ? Encoding.UTF8.GetString(NonBlockingFile.ReadAll(Source)) : "";
+            return File.Exists(HostPath.ResolveIfPossible(Source))
+                ? Encoding.UTF8.GetString(NonBlockingFile.ReadAll(Source))
+                : "";
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

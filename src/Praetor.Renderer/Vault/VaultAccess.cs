@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using Praetor.Files;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Queries;
@@ -178,7 +179,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     {
         try
         {
-            return File.ReadAllText(path).Trim();
+            return HostFile.ReadAllText(path).Trim();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

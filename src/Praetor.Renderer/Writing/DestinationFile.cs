@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Files;
 using Praetor.Foundation.Storage;
 using Praetor.Platform.Files;
 using Praetor.Platform.Storage;
@@ -27,9 +28,9 @@ internal sealed class DestinationFile(TemplateSettings settings)
     private const int IsMountPoint = 16;
     private const int IsReadOnlyFileSystem = 30;
 
-    private string Target => settings.Destination;
+    private string Target => HostPath.ResolveParents(settings.Destination);
 
-    private string DirectoryPath => Path.GetDirectoryName(Path.GetFullPath(Target)) ?? "/"; // Only the root has no parent.
+    private string DirectoryPath => Path.GetDirectoryName(HostPath.Absolute(Target)) ?? "/"; // Only the root has no parent.
 
     /// <summary>
     /// Where the old file is kept until the new one is validated. The name is deterministic, so that a later process
@@ -59,7 +60,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
             Share = FileShare.ReadWrite,
             BufferSize = 0,
         };
-        return new FileStream(path, options.WithMode(FileModes.Private));
+        return HostFile.Open(path, options.WithMode(FileModes.Private));
     }
 
     /// <summary>The present content; null if there is no file.</summary>
@@ -75,7 +76,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw Failure("reading file", FileFailure.Opening(Target, failure));
+            throw Failure("reading file", FileFailure.Opening(settings.Destination, failure));
         }
     }
 
@@ -102,12 +103,12 @@ internal sealed class DestinationFile(TemplateSettings settings)
                 WriteNew(temporary, content, exists);
                 if (exists && settings.KeepsBackup)
                 {
-                    FileLinks.LinkOrCopy(Target, $"{Target}.bak");
+                    HostPath.LinkOrCopy(Target, $"{Target}.bak");
                 }
 
                 if (exists && settings.Validation is not null && !File.Exists(Previous))
                 {
-                    FileLinks.LinkOrCopy(Target, Previous);
+                    HostPath.LinkOrCopy(Target, Previous);
                 }
 
                 MoveToTarget(temporary);
@@ -159,7 +160,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
         }
         catch (IOException failure) when (failure.HResult == IsMountPoint)
         {
-            WriteInPlace(File.ReadAllBytes(source));
+            WriteInPlace(HostFile.ReadAllBytes(source));
             File.Delete(source);
         }
     }

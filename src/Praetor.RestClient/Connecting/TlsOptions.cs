@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
+using Praetor.Files;
 
 namespace Praetor.RestClient.Connecting;
 
@@ -64,7 +65,7 @@ public static class TlsOptions
         }
     }
 
-    private static string TextOf(string doing, string path) => Reading(doing, path, File.ReadAllText);
+    private static string TextOf(string doing, string path) => Reading(doing, path, HostFile.ReadAllText);
 
     private static T Reading<T>(string doing, string path, Func<string, T> read)
     {

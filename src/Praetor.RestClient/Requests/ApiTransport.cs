@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text;
 using Praetor.Certificates.Connections;
+using Praetor.Files;
 using Praetor.RestClient.Connecting;
 using Praetor.Sockets;
 
@@ -231,7 +232,7 @@ public sealed class ApiTransport : IDisposable
 
         try
         {
-            return File.ReadAllText(settings.TokenFile).Trim();
+            return HostFile.ReadAllText(settings.TokenFile).Trim();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -77,7 +77,7 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
         CancellationToken cancellationToken
     )
     {
-        if (!IPEndPoint.TryParse(server.Address, out var endPoint))
+        if (!IPText.TryParseEndPoint(server.Address, out var endPoint))
         {
             throw new IOException($"dial tcp {server.Address}: invalid address");
         }

@@ -56,16 +56,7 @@ public sealed partial class PortListener(
         {
             try
             {
-                // .NET sets SO_REUSEADDR only if the protocol is named. Without it a restart fails while closed
-                // connections are in TIME_WAIT.
-                var type = address is IPEndPoint ? ProtocolType.Tcp : ProtocolType.Unspecified;
-                _sockets.Add(new Socket(address.AddressFamily, SocketType.Stream, type));
-                if (address is IPEndPoint ip && ip.Address.Equals(IPAddress.IPv6Any))
-                {
-                    _sockets[^1].DualMode = true;
-                }
-
-                _sockets[^1].Bind(address);
+                _sockets.Add(ListenSockets.Bind(address, SocketType.Stream));
                 _sockets[^1].Listen(512);
             }
             catch (SocketException rejected)
@@ -129,7 +120,7 @@ public sealed partial class PortListener(
     {
         var isLocal = socket.AddressFamily == AddressFamily.Unix;
         var client = isLocal ? IPAddress.Loopback : (socket.RemoteEndPoint as IPEndPoint)?.Address;
-        client = client is { IsIPv4MappedToIPv6: true } ? client.MapToIPv4() : client;
+        client = client?.Unmapped();
         if (client is null || !_connections.TryEnter(client, ConnectionsPerClientMax))
         {
             if (client is not null && _tooMany.IsDue(out var suppressed))

@@ -1,6 +1,6 @@
-using System.Net;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Network;
 using Praetor.Links;
 using Praetor.Server.Requests;
 
@@ -118,5 +118,5 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
     }
 
     // Parsing cannot fail, because a member's address is formatted from an IP endpoint.
-    private static string HostOf(string address) => IPEndPoint.Parse(address).Address.ToString();
+    private static string HostOf(string address) => IPText.ParseEndPoint(address).Address.ToString();
 }

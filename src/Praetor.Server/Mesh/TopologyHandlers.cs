@@ -1,5 +1,5 @@
-using System.Net;
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
@@ -187,18 +187,15 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         return fault ?? await proposals.ProposeAddressesAsync(command, cancellationToken);
     }
 
-    /// <summary>
-    /// .NET also parses forms that Go rejects, such as <c>1</c>. Consul's error text shows <c>&lt;nil&gt;</c> for an
-    /// unparsable address.
-    /// </summary>
+    /// <summary>Consul's error text shows <c>&lt;nil&gt;</c> for an unparsable address.</summary>
     private static RpcError? ValidateAddress(string text)
     {
-        if (IPAddress.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal))
+        if (IPText.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal))
         {
             return RpcError.Invalid($"\"{address}\" is not a valid IPv4 address");
         }
 
-        if (address?.ToString() != text)
+        if (address is null)
         {
             return RpcError.Invalid("\"<nil>\" is not a valid IPv4 address");
         }

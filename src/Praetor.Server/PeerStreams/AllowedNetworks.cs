@@ -41,7 +41,7 @@ internal static class AllowedNetworks
 
         var networks = allowed
             .Split(',', StringSplitOptions.TrimEntries)
-            .SelectMany(static text => IPNetwork.TryParse(text, out var network) ? new[] { network } : [])
+            .SelectMany(static text => IPText.TryParseNetwork(text, out var network) ? new[] { network } : [])
             .ToList();
         return hosts.FirstOrDefault(host => !IsIn(networks, host)) is { } other
             ? $"the address \"{other}\" is not in the peering's {MetaKey}"
@@ -50,7 +50,7 @@ internal static class AllowedNetworks
 
     // Accepts only the canonical form. A proxy could read 010.1 as a host name or as a different address.
     private static bool IsIn(List<IPNetwork> networks, string host) =>
-        IPAddress.TryParse(host, out var address)
+        IPText.TryParse(host, out var address)
         && address.ToString() == host
         && networks.Exists(it => it.Contains(address));
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using Praetor.Consensus;
 using Praetor.Consensus.Transport;
+using Praetor.Foundation.Network;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
@@ -72,7 +73,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
                 .Where(static it => it.IsAlive)
                 .Select(static it => it.Server.Address.Address)
                 .Concat(RaftPeers().Servers.Select(static it => it.Address))
-                .Select(static it => IPEndPoint.TryParse(it, out var endpoint) ? endpoint.Address : null)
+                .Select(static it => IPText.TryParseEndPoint(it, out var endpoint) ? endpoint.Address : null)
                 .OfType<IPAddress>(),
         ];
 

@@ -1,6 +1,6 @@
-using System.Net;
 using System.Runtime.InteropServices;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Network;
 using Praetor.Model.Catalog;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Kv;
@@ -247,7 +247,7 @@ internal static partial class Schema
     /// Builds the key of an address. IP addresses are normalized, and host names are case-insensitive.
     /// </summary>
     public static byte[] AddressKey(string address, string peer) =>
-        Keys.Create(peer, IPAddress.TryParse(address, out var parsed) ? parsed.ToString() : address);
+        Keys.Create(peer, IPText.TryParse(address, out var parsed) ? parsed.ToString() : address);
 
     /// <summary>The array of a key, without copying it if the key has one of its own.</summary>
     public static byte[] BytesOf(ByteString key) =>

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Envoy.Config.Core.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using SocketAddress = Envoy.Config.Core.V3.SocketAddress;
 
@@ -39,19 +40,8 @@ internal static class Basics
             Pipe = new Pipe { Path = path, Mode = mode },
         };
 
-    /// <summary>
-    /// Parses an IP address as strictly as Envoy, or returns null. .NET also accepts <c>10.1</c>, <c>0x7f.1</c>,
-    /// brackets and ports.
-    /// </summary>
-    public static IPAddress? ParseIP(string text) =>
-        IPAddress.TryParse(text, out var address)
-        && (
-            address.AddressFamily == AddressFamily.InterNetwork
-                ? address.ToString() == text
-                : !text.AsSpan().ContainsAny('[', '%')
-        )
-            ? address
-            : null;
+    /// <summary>Returns null for a text that Envoy does not accept as an IP address.</summary>
+    public static IPAddress? ParseIP(string text) => IPText.TryParse(text, out var address) ? address : null;
 
     /// <summary>Returns the CIDR range that contains only this address.</summary>
     public static CidrRange RangeOf(IPAddress address) =>

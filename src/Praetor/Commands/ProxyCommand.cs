@@ -9,6 +9,7 @@ using Praetor.Composition;
 using Praetor.Configuration;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Logging;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Logging;
 using Praetor.Model.Catalog;
@@ -147,7 +148,7 @@ internal sealed class ProxyCommand : ApiCommand
             context.Error.WriteLine("-pprof-addr has no effect");
         }
 
-        if (_unregistered.Of(_proxy.ServiceAlone, _gateway.Registers) is { } sidecar)
+        if (await _unregistered.OfAsync(_proxy.ServiceAlone, _gateway.Registers, cancellationToken) is { } sidecar)
         {
             return plan with
             {
@@ -205,7 +206,7 @@ internal sealed class ProxyCommand : ApiCommand
             Metrics = await AddressOfAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
             Collector = ProxyTraceVariables.CollectorOf(context.Environment, context.Error.WriteLine),
         };
-        if (plan.Admin is { } admin && !IPAddress.IsLoopback(admin.Address))
+        if (plan.Admin is { } admin && !admin.Address.IsLoopback())
         {
             throw new CommandException(
                 "-admin-bind must be a loopback address, because it reveals the proxy's configuration. To serve "
@@ -324,18 +325,18 @@ internal sealed class ProxyCommand : ApiCommand
     {
         // If no CA certificates are configured, a loopback address is trusted without verification, like the HTTP port.
         // Other addresses are verified with the system's CAs.
-        var isOffHost = agent.Port is { } resolved && !IPAddress.IsLoopback(IPAddress.Parse(resolved.Host));
+        var isOffHost = agent.Port is { } resolved && !IPText.ParseHost(resolved.Host).IsLoopback();
         var isRemote = isOffHost && agent.CACertificates is "";
         EndPoint address = agent.Port switch
         {
-            null => new UnixDomainSocketEndPoint(agent.SocketPath),
+            null => SocketOf(agent.SocketPath),
             // A host name that resolved to loopback is not resolved again. It might later point to a remote host, whose
             // certificate would need verification.
-            { } port when isOffHost && !IPAddress.TryParse(agent.HostName, out _) => new DnsEndPoint(
+            { } port when isOffHost && !IPText.TryParseHost(agent.HostName, out _) => new DnsEndPoint(
                 agent.HostName,
                 port.Port
             ),
-            { } port => IPEndPoint.Parse($"{port}"),
+            { } port => IPText.ParseEndPoint($"{port}"),
         };
         var serverName = client.Tls.ServerName.Length > 0 ? client.Tls.ServerName : agent.HostName;
         return new XdsSource(choice.Id, service)
@@ -373,9 +374,21 @@ internal sealed class ProxyCommand : ApiCommand
     ) =>
         text.Length == 0
             ? null
-            : IPEndPoint.Parse(
+            : IPText.ParseEndPoint(
                 $"{await HostAndPort.Require(text, flag).Or(hostDefault).ResolveAsync(flag, cancellationToken)}"
             );
+
+    private static UnixDomainSocketEndPoint SocketOf(string path)
+    {
+        try
+        {
+            return new UnixDomainSocketEndPoint(path);
+        }
+        catch (ArgumentException)
+        {
+            throw new CommandException($"dial unix {path}: the path of a socket must have 1 to about 100 bytes");
+        }
+    }
 
     private async Task<int> RunAsync(CommandContext context, ProxyOptions plan, CancellationToken cancellationToken)
     {

@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
+using Praetor.Files;
 using Praetor.Processes.Children;
 
 namespace Praetor.Commands;
@@ -117,7 +118,7 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
     private static async Task<string?> StartSuccessorAsync(CancellationToken stopping)
     {
         // Unlike Environment.ProcessPath, this has the path from the unit, which can be a link to a new version.
-        var command = (await File.ReadAllTextAsync("/proc/self/cmdline", stopping)).Split('\0')[..^1];
+        var command = (await HostFile.ReadAllTextAsync("/proc/self/cmdline", stopping)).Split('\0')[..^1];
         await using var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
         using (pipe.ClientSafePipeHandle)
         {

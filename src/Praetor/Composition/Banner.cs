@@ -70,7 +70,7 @@ internal static class Banner
         }
         where config.Ui.IsServed
         from address in listeners.All.Select(static it => it.EndPoint).OfType<IPEndPoint>()
-        let isWildcard = address.Address.Equals(IPAddress.Any) || address.Address.Equals(IPAddress.IPv6Any)
+        let isWildcard = address.Address.IsUnspecified()
         let reachable = isWildcard ? new IPEndPoint(config.Addresses.Advertise, address.Port) : address
         select $"{listeners.Scheme}://{reachable}/{config.Ui.ContentPath.Trim('/')}";
 

@@ -4,9 +4,11 @@ using Microsoft.Extensions.Logging;
 using Praetor.Configuration;
 using Praetor.Dns;
 using Praetor.Dns.Listeners;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Platform.Loops;
+using Praetor.Sockets;
 
 namespace Praetor.Composition;
 
@@ -27,7 +29,7 @@ internal static class DnsInterface
                 .. config
                     .Addresses.Dns.Select(address => address.EndPoint)
                     .OfType<IPEndPoint>()
-                    .Select(Wildcards.Widen)
+                    .Select(ListenSockets.Widen)
                     .Distinct(),
             ],
             Settings(config, token),
@@ -77,7 +79,7 @@ internal static class DnsInterface
     /// <summary>Parses a recursor's IP address or host name. The port defaults to 53.</summary>
     private static EndPoint RecursorOf(string text)
     {
-        if (IPEndPoint.TryParse(text, out var address))
+        if (IPText.TryParseEndPoint(text, out var address))
         {
             return new IPEndPoint(address.Address, address.Port == 0 ? DnsPort : address.Port);
         }

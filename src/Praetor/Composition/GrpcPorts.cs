@@ -14,6 +14,7 @@ using Praetor.Grpc.Serving;
 using Praetor.Model.Peerings;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Port;
+using Praetor.Sockets;
 using Praetor.Xds;
 
 namespace Praetor.Composition;
@@ -81,8 +82,7 @@ internal sealed class GrpcPorts : IDisposable
             var path in _addresses.Grpc.Concat(_addresses.GrpcTls).Select(static it => it.SocketPath).OfType<string>()
         )
         {
-            // A killed agent leaves its socket file behind, which would make the bind fail.
-            File.Delete(path);
+            ListenSockets.DeleteFile(path);
         }
 
         _plain.Bind();

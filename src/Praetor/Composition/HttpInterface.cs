@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Connections;
 using Praetor.Configuration;
@@ -8,6 +7,7 @@ using Praetor.Foundation.Logging;
 using Praetor.Http.Requests;
 using Praetor.Http.Serving;
 using Praetor.Platform.Tls;
+using Praetor.Sockets;
 
 namespace Praetor.Composition;
 
@@ -64,7 +64,7 @@ internal static partial class HttpInterface
     }
 
     public static EndPoint EndPointOf(ListenAddress address) =>
-        address.EndPoint is { } ip ? Wildcards.Widen(ip) : new UnixDomainSocketEndPoint(address.SocketPath!); // It has one of the two.
+        address.EndPoint is { } ip ? ListenSockets.Widen(ip) : ListenSockets.UnixAddress(address.SocketPath!); // It has one of the two.
 
     private static ApiSettings SettingsOf(AgentConfig config, ILoggerFactory loggers) =>
         new()

@@ -98,13 +98,13 @@ internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certi
     private async Task<IEnumerable<IPEndPoint>> ResolveAsync(string entry, CancellationToken cancellationToken)
     {
         var (host, port) =
-            IPEndPoint.TryParse(entry, out var point) ? (point.Address.ToString(), point.Port)
+            IPText.TryParseEndPoint(entry, out var point) ? (point.Address.ToString(), point.Port)
             : entry.Split(':') is [var name, var text]
             && ushort.TryParse(text, CultureInfo.InvariantCulture, out var number)
                 ? (name, number)
             : (entry, 0);
         port = port > 0 && config.AutoConfig.Enabled ? port : config.Ports.Server;
-        var addresses = IPAddress.TryParse(host, out var address)
+        var addresses = IPText.TryParseHost(host, out var address)
             ? [address]
             : await new SystemResolver().ResolveAsync(host, cancellationToken);
         return addresses.Select(it => new IPEndPoint(it, port));

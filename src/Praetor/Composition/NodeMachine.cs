@@ -5,6 +5,7 @@ using Praetor.Agent.Membership;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Platform.Files;
 using Praetor.Platform.Tls;
@@ -64,8 +65,7 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
         }
     }
 
-    private static bool IsSpecific(IPAddress address) =>
-        !address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any);
+    private static bool IsSpecific(IPAddress address) => !address.IsUnspecified();
 
     /// <summary>
     /// Returns the DNS names for the server's certificate. Other agents verify the first three names, and HTTPS clients

@@ -35,7 +35,7 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
             return await open(
                 new PoolWorld
                 {
-                    Bind = address => SocketTransport.Bind(Wildcards.Widen(address), TimeProvider.System, descriptors),
+                    Bind = address => SocketTransport.Bind(address, TimeProvider.System, descriptors),
                     Names = new SystemResolver(),
                     Disk = disk,
                     Time = TimeProvider.System,

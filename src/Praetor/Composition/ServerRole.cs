@@ -44,6 +44,7 @@ using Praetor.Server;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.Requests;
 using Praetor.Server.Takeover;
+using Praetor.Sockets;
 
 namespace Praetor.Composition;
 
@@ -311,7 +312,7 @@ internal sealed class ServerRole : IAgentRole
     ) =>
         new()
         {
-            Address = Wildcards.Widen(new IPEndPoint(config.Addresses.Bind, config.Ports.Server)),
+            Address = ListenSockets.Widen(new IPEndPoint(config.Addresses.Bind, config.Ports.Server)),
             LinkFor = client => new RecordingLink(
                 calls with
                 {

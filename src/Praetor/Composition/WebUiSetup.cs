@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
+using Praetor.Files;
 using Praetor.Http.WebUi;
 using Praetor.Platform.Files;
 using Praetor.Platform.Ids;
@@ -26,7 +27,7 @@ internal static class WebUiSetup
                 Config = () => agent.Config,
                 IsEmbedded = isEmbedded,
                 ReadFile = isEmbedded ? ReadResourceAsync : new ServedDirectory(ui.Directory).ReadAsync,
-                ReadScript = File.ReadAllTextAsync,
+                ReadScript = HostFile.ReadAllTextAsync,
                 QueryMetricsBackend = MetricsBackend.GetAsync,
                 Entropy = new SystemEntropy(),
                 Logger = loggers.CreateLogger<WebUiFiles>(),

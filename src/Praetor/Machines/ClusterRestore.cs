@@ -1,6 +1,6 @@
-using System.Net;
 using Praetor.Cli.Running;
 using Praetor.Commands;
+using Praetor.Foundation.Network;
 using Praetor.Model.Machines;
 using Praetor.Model.Recovery;
 using Praetor.RestClient;
@@ -29,7 +29,7 @@ internal static class ClusterRestore
 
         async Task<string?> ProbeAsync(KeyValuePair<string, string> server)
         {
-            if (!IPEndPoint.TryParse(server.Value, out var address))
+            if (!IPText.TryParseEndPoint(server.Value, out var address))
             {
                 return null;
             }

@@ -6,6 +6,8 @@ using Praetor.Cli.Running;
 using Praetor.Composition;
 using Praetor.Configuration;
 using Praetor.Configuration.Sources;
+using Praetor.Files;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Machines;
 using Praetor.Model.Recovery;
@@ -184,7 +186,7 @@ internal sealed record MachineFiles
             return null;
         }
 
-        var isWildcard = listener.Address.Equals(IPAddress.Any) || listener.Address.Equals(IPAddress.IPv6Any);
+        var isWildcard = listener.Address.IsUnspecified();
         return $"https://{new IPEndPoint(isWildcard ? config.Addresses.Advertise : listener.Address, listener.Port)}/";
     }
 
@@ -250,7 +252,8 @@ internal sealed record MachineFiles
             : [];
 
     private bool HoldsConfiguration(FileSystemInfo entry) =>
-        Path.GetFullPath(GetPath(CAKey))
+        HostPath
+            .AbsoluteAsText(GetPath(CAKey))
             .StartsWith(entry.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private AgentConfig Load(params string[] fragments)

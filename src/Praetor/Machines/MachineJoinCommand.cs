@@ -3,6 +3,7 @@ using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
 
@@ -123,7 +124,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
     }
 
     private static IPEndPoint AddressOf(string text, int port) =>
-        IPEndPoint.TryParse(text, out var address)
+        IPText.TryParseEndPoint(text, out var address)
             ? new IPEndPoint(address.Address, address.Port > 0 ? address.Port : port)
             : throw new CommandException($"{text} is not an IP address. Options come before the token.");
 }

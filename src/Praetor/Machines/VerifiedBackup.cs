@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Backups;
 using Praetor.Model.Recovery;
 
@@ -24,7 +25,7 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
     {
         var name = Path.GetFileName(address);
         var place = access.At(address[..^name.Length]);
-        var isDirectory = name.Length == 0 || Directory.Exists(address);
+        var isDirectory = name.Length == 0 || Directory.Exists(HostPath.ResolveIfPossible(address));
         if ((isDirectory ? "name one backup from the output of `praetor snapshot list`" : place.Fault()) is { } fault)
         {
             throw Rejection(fault);

@@ -1,4 +1,5 @@
 using Praetor.Configuration.Build;
+using Praetor.Foundation.Network;
 using Praetor.TestKit.Configuration;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
@@ -8,11 +9,14 @@ namespace Praetor.Configuration.Tests;
 public sealed class AddressFuzzTests
 {
     [Fact]
-    [FuzzTarget(typeof(AddressText))]
+    [FuzzTarget(typeof(IPText))]
     public void Decoder_survives_broken_addresses_and_networks() =>
         DecoderFuzz.RunTexts(
-            ["10.0.0.0/8", "fe80::1%eth0/64", "[::ffff:10.0.0.1]/96", "192.168.1.255"],
-            static text => AddressText.TryParseNetwork(text, out _) | AddressText.TryParse(text, out _)
+            ["10.0.0.0/8", "[fe80::1%eth0]:64", "::ffff:10.0.0.1/96", "192.168.1.255"],
+            static text =>
+                IPText.TryParseNetwork(text, out _)
+                | IPText.TryParse(text, out _)
+                | IPText.TryParseEndPoint(text, out _)
         );
 
     [Fact]

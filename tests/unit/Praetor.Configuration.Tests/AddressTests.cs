@@ -232,6 +232,28 @@ public sealed class AddressTests
         Assert.Equal("127.0.0.1", machine.Load("-data-dir=/d").Config?.Addresses.Advertise.ToString());
     }
 
+    /// <summary>Each row was observed with Consul 1.7.3. Null means that the agent does not start.</summary>
+    [Theory]
+    [InlineData("0.0.0.0", "100.64.0.1 8.8.8.8", "100.64.0.1")]
+    [InlineData("0.0.0.0", "169.254.1.1 8.8.8.8", "169.254.1.1")]
+    [InlineData("0.0.0.0", "192.0.2.1 8.8.8.8", "192.0.2.1")]
+    [InlineData("0.0.0.0", "100.64.0.1 10.0.0.1", null)]
+    [InlineData("0.0.0.0", "198.18.0.1 8.8.8.8", null)]
+    [InlineData("[::]", "2600::1 fd00::1", "2600::1")]
+    [InlineData("[::]", "a00::1", "a00::1")]
+    [InlineData("[::]", "2001:db8::1", null)]
+    [InlineData("[::]", "fec0::1", null)]
+    [InlineData("::ffff:127.0.0.1", "10.0.0.1", "127.0.0.1")]
+    public void Advertise_address_is_chosen_as_in_Consul(string bind, string present, string? expected)
+    {
+        var machine = new ScriptedMachine();
+        var device = machine.Interfaces[^1];
+        machine.Interfaces.RemoveAll(static it => !it.IsLoopback);
+        machine.Interfaces.AddRange(present.Split(' ').Select(it => device with { Address = IPAddress.Parse(it) }));
+
+        Assert.Equal(expected, machine.Load("-data-dir=/d", $"-bind={bind}").Config?.Addresses.Advertise.ToString());
+    }
+
     [Fact]
     public void Agent_with_two_private_addresses_and_no_bind_address_is_rejected()
     {

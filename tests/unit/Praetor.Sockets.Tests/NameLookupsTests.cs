@@ -73,6 +73,12 @@ public sealed class NameLookupsTests : IDisposable
         Assert.Equal(2, _lookups.Count);
     }
 
+    [Theory]
+    [InlineData("127.0.0.010")]
+    [InlineData("0x7f.1")]
+    public Task Malformed_address_is_an_unknown_name(string name) =>
+        Assert.ThrowsAsync<SocketException>(() => ResolveAsync(NameLookups.Shared, name));
+
     public void Dispose()
     {
         _responds.Set();

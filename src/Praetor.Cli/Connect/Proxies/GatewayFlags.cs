@@ -4,9 +4,11 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.RestClient;
+using Praetor.Sockets;
 
 namespace Praetor.Cli.Connect.Proxies;
 
@@ -163,15 +165,14 @@ public sealed class GatewayFlags(GoFlagSet flags)
 
     private static bool CanBind(HostAndPort address)
     {
-        if (!IPAddress.TryParse(address.Host, out var ip))
+        if (!IPText.TryParseHost(address.Host, out var ip))
         {
             return false;
         }
 
         try
         {
-            using var socket = new Socket(ip.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
-            socket.Bind(new IPEndPoint(ip, 0));
+            ListenSockets.Bind(new IPEndPoint(ip, 0), SocketType.Dgram).Dispose();
             return true;
         }
         catch (SocketException)

@@ -1,6 +1,6 @@
-using System.Net;
 using System.Net.Sockets;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.RestClient;
 using Praetor.RestClient.Agents;
 using Praetor.Sockets;
@@ -31,7 +31,7 @@ public sealed record GrpcPortSearch(string Host)
     /// <summary>Whether the user has given CA certificates with which the proxy can verify the agent.</summary>
     public bool HasCACertificates { get; init; }
 
-    private bool IsLocal => Host == "localhost" || (IPAddress.TryParse(Host, out var ip) && IPAddress.IsLoopback(ip));
+    private bool IsLocal => Host == "localhost" || (IPText.TryParseHost(Host, out var ip) && ip.IsLoopback());
 
     private bool RequiresTls => IsHttps && !IsLocal;
 

@@ -42,7 +42,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
     /// <param name="service">Empty if the command line names a registered proxy.</param>
     /// <param name="registers">The value of <c>-register</c>.</param>
     /// <exception cref="CommandException">A flag is malformed, or does not fit the others.</exception>
-    public AgentService? Of(string service, bool registers)
+    public async Task<AgentService?> OfAsync(string service, bool registers, CancellationToken cancellationToken)
     {
         if (Validate(service, registers) is { } fault)
         {
@@ -50,6 +50,11 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
         }
 
         var listen = _listen.Value.Length > 0 ? AddressOf(_listen.Value, "-listen") : null;
+        if (listen is { Host.Length: > 0 })
+        {
+            listen = await listen.ResolveAsync("-listen", cancellationToken);
+        }
+
         var application = listen is null ? null : AddressOf(_application.Value, "-service-addr");
         return service.Length == 0
             ? null

@@ -1,5 +1,6 @@
 using Praetor.Certificates.Pem;
 using Praetor.Cli.Running;
+using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.RestClient;
 
@@ -162,7 +163,7 @@ public sealed class XdsFlags(GoFlagSet flags)
 
         try
         {
-            var texts = (file.Length > 0 ? [file] : CAFiles.Under(directory)).Select(File.ReadAllText);
+            var texts = (file.Length > 0 ? [file] : CAFiles.Under(directory)).Select(HostFile.ReadAllText);
             var pem = string.Concat(texts.Select(static text => text.EndsWith('\n') ? text : text + "\n"));
 
             // Without a certificate Envoy would accept any server.

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Foundation.Network;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Library.Formats;
 using Praetor.Templates.Values;
@@ -66,11 +67,8 @@ internal static class SprigCertificates
             it as string ?? throw new TemplateException($"{error}: {Casts.Text(it)} is not a string")
         );
 
-    // .NET also accepts "1" and "1.2" as addresses, so an IPv4 address must be in its canonical form.
     private static IPAddress AddressOf(string text) =>
-        IPAddress.TryParse(text, out var address) && (text.Contains(':') || address.ToString() == text)
-            ? address
-            : throw new TemplateException($"error parsing ip: {text}");
+        IPText.TryParse(text, out var address) ? address : throw new TemplateException($"error parsing ip: {text}");
 
     private static GoStruct Issue(CertificateParameters parameters, string? keyPem, LibraryInputs inputs)
     {

@@ -4,15 +4,19 @@ using System.Text;
 using System.Text.Unicode;
 using Microsoft.Win32.SafeHandles;
 
-namespace Praetor.Platform.Files;
+namespace Praetor.Files;
 
 /// <summary>
-/// Adds the link operations that .NET lacks: creating a hard link, and resolving all symbolic links in a path.
+/// Resolves paths as the kernel does. .NET removes <c>link/..</c> as text, and joins a relative link to the path by
+/// which it was reached, so it can arrive at another file.
 /// </summary>
-public static partial class FileLinks
+public static partial class HostPath
 {
     // PATH_MAX of Linux, which is above that of macOS.
     private const int PathBytesMax = 4096;
+
+    // ENOENT.
+    private const int NoEntry = 2;
 
     /// <summary>
     /// Creates a hard link, replacing any file with that name. It copies the file if linking is not possible.
@@ -47,7 +51,10 @@ public static partial class FileLinks
         if (RealPath(path, resolved) == 0)
         {
             var cause = new Win32Exception(Marshal.GetLastPInvokeError());
-            throw new IOException($"lstat {path}: {cause.Message.ToLowerInvariant()}", cause);
+            var message = $"lstat {path}: {cause.Message.ToLowerInvariant()}";
+            throw cause.NativeErrorCode == NoEntry
+                ? new DirectoryNotFoundException(message, cause)
+                : new IOException(message, cause);
         }
 
         // With replacement characters the result would name another file.
@@ -58,15 +65,38 @@ public static partial class FileLinks
     }
 
     /// <summary>
-    /// Lets the kernel resolve a path up to its last <c>..</c>, so that .NET can open the result. .NET removes
-    /// <c>link/..</c> as text, whereas the kernel goes to the parent of the link's target. The rest of the path need
-    /// not exist.
+    /// Lets the kernel resolve a path up to its last <c>..</c>, so that .NET can open the result. The rest of the
+    /// path need not exist, and its links stay in the result because their targets may change.
     /// </summary>
     /// <exception cref="IOException">The part up to the last <c>..</c> cannot be resolved.</exception>
     public static string ResolveParents(string path)
     {
         var at = $"{path}/".LastIndexOf("/../", StringComparison.Ordinal);
         return at < 0 || OperatingSystem.IsWindows() ? path : Resolve(path[..(at + 3)]) + path[(at + 3)..];
+    }
+
+    /// <summary>Returns an absolute path to the same file, which need not exist.</summary>
+    /// <inheritdoc cref="ResolveParents"/>
+    public static string Absolute(string path) => Path.GetFullPath(ResolveParents(path));
+
+    /// <summary>
+    /// Returns an absolute path from which <c>link/..</c> is removed as text. Consul treats <c>data_dir</c> and
+    /// <c>log_file</c> in this way, and an agent must find the state that Consul has saved.
+    /// </summary>
+    public static string AbsoluteAsText(string path) => Path.GetFullPath(path);
+
+    /// <summary>Like <see cref="Resolve"/>, but returns the path itself if it cannot be resolved.</summary>
+    public static string ResolveIfPossible(string path)
+    {
+        try
+        {
+            return Resolve(path);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            // The caller learns the reason when it opens the path.
+            return path;
+        }
     }
 
     /// <summary>

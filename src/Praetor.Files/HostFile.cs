@@ -1,0 +1,33 @@
+namespace Praetor.Files;
+
+/// <summary>
+/// Replaces the methods of <see cref="File"/> that read or open a file, so that a path means the same file as in other
+/// programs. See <see cref="HostPath.ResolveParents"/>. The methods throw the same exceptions as .NET's.
+/// </summary>
+public static class HostFile
+{
+    public static string ReadAllText(string path) => File.ReadAllText(HostPath.ResolveParents(path));
+
+    public static Task<string> ReadAllTextAsync(string path, CancellationToken cancellationToken) =>
+        File.ReadAllTextAsync(HostPath.ResolveParents(path), cancellationToken);
+
+    public static byte[] ReadAllBytes(string path) => File.ReadAllBytes(HostPath.ResolveParents(path));
+
+    public static Task<byte[]> ReadAllBytesAsync(string path, CancellationToken cancellationToken) =>
+        File.ReadAllBytesAsync(HostPath.ResolveParents(path), cancellationToken);
+
+    public static FileStream OpenRead(string path) => File.OpenRead(HostPath.ResolveParents(path));
+
+    public static FileStream Open(string path, FileStreamOptions options) =>
+        new(HostPath.ResolveParents(path), options);
+
+    /// <summary>
+    /// Whether the path names something other than a directory, which includes a broken link.
+    /// <see cref="File.Exists"/> also returns false if it cannot tell, so an agent would start without its saved state.
+    /// </summary>
+    /// <exception cref="UnauthorizedAccessException">A directory in the path may not be searched.</exception>
+    /// <exception cref="IOException">The path cannot be examined for another reason.</exception>
+    public static bool Exists(string path) =>
+        // For a missing file, .NET sets all attributes, including Directory.
+        !new FileInfo(HostPath.ResolveParents(path)).Attributes.HasFlag(FileAttributes.Directory);
+}
