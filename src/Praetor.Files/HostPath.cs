@@ -77,13 +77,13 @@ public static partial class HostPath
 
     /// <summary>Returns an absolute path to the same file, which need not exist.</summary>
     /// <inheritdoc cref="ResolveParents"/>
-    public static string Absolute(string path) => Path.GetFullPath(ResolveParents(path));
+    public static string MakeAbsolute(string path) => Path.GetFullPath(ResolveParents(path));
 
     /// <summary>
     /// Returns an absolute path from which <c>link/..</c> is removed as text. Consul treats <c>data_dir</c> and
     /// <c>log_file</c> in this way, and an agent must find the state that Consul has saved.
     /// </summary>
-    public static string AbsoluteAsText(string path) => Path.GetFullPath(path);
+    public static string MakeAbsoluteAsText(string path) => Path.GetFullPath(path);
 
     /// <summary>Like <see cref="Resolve"/>, but returns the path itself if it cannot be resolved.</summary>
     public static string ResolveIfPossible(string path)

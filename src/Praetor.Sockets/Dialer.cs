@@ -70,7 +70,7 @@ public sealed record Dialer
 
     private async Task<Socket> AttemptAsync(EndPoint target, CancellationToken cancellationToken)
     {
-        target = (target as IPEndPoint)?.Unmapped() ?? target;
+        target = (target as IPEndPoint)?.Unmap() ?? target;
         var isTcp = target is IPEndPoint && _type == SocketType.Stream;
         var socket = new Socket(target.AddressFamily, _type, isTcp ? ProtocolType.Tcp : ProtocolType.Unspecified);
         try

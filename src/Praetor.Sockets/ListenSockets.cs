@@ -53,11 +53,11 @@ public static class ListenSockets
     public static IPEndPoint Widen(IPEndPoint address) =>
         address.Address.IsUnspecified()
             ? new IPEndPoint(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, address.Port)
-            : address.Unmapped();
+            : address.Unmap();
 
     /// <summary>Returns the address for a listener on a Unix socket.</summary>
     /// <exception cref="IOException">The path is empty, is too long or cannot be resolved.</exception>
-    public static UnixDomainSocketEndPoint UnixAddress(string path)
+    public static UnixDomainSocketEndPoint CreateUnixAddress(string path)
     {
         try
         {

@@ -54,7 +54,7 @@ internal static class ServiceDefinitions
             return definition.TaggedAddresses;
         }
 
-        var family = address.Unmapped().IsIPv4() ? "ipv4" : "ipv6";
+        var family = address.Unmap().IsIPv4() ? "ipv4" : "ipv6";
         var own = new ServiceAddress { Address = definition.Address, Port = GetPort(definition) };
         var tagged = new SortedList<string, ServiceAddress>(StringComparer.Ordinal)
         {

@@ -16,7 +16,7 @@ public static class CipherSuites
     /// </summary>
     public static CipherSuitesPolicy? ForHealthChecks { get; } =
         OperatingSystem.IsLinux()
-            ? PolicyOf([
+            ? CreatePolicy([
                 TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,
                 TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,
                 TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,
@@ -43,6 +43,6 @@ public static class CipherSuites
     /// off.
     /// </summary>
     [UnsupportedOSPlatform("windows")]
-    public static CipherSuitesPolicy PolicyOf(IEnumerable<TlsCipherSuite> suites) =>
+    public static CipherSuitesPolicy CreatePolicy(IEnumerable<TlsCipherSuite> suites) =>
         new([TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256, .. suites]);
 }

@@ -61,7 +61,7 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
             return host == "localhost" || entries.Any(entry => MatchesName(entry, host));
         }
 
-        var address = parsed.Unmapped();
+        var address = parsed.Unmap();
         return address.IsLoopback() || entries.Any(entry => MatchesAddress(entry, address));
     }
 

@@ -63,8 +63,8 @@ public sealed class OwnCertificate
     /// <summary>Like <see cref="FromPem"/>, but the caller must report the <see cref="Fault"/>.</summary>
     public static OwnCertificate Parse(string certificatePem, string keyPem, Func<CertificateTrust?>? trust)
     {
-        certificatePem = PemBlocks.WithoutHeaders(certificatePem);
-        var pair = ForHandshakes(KeyPair.FromPem(certificatePem, PemBlocks.WithoutHeaders(keyPem)));
+        certificatePem = PemBlocks.RemoveHeaders(certificatePem);
+        var pair = ForHandshakes(KeyPair.FromPem(certificatePem, PemBlocks.RemoveHeaders(keyPem)));
         X509Certificate2[] further =
         [
             .. PemBlocks
@@ -74,9 +74,7 @@ public sealed class OwnCertificate
         ];
         try
         {
-            return FindFault(pair, further) is null
-                ? new(pair, further)
-                : WithoutRejected(pair, further, trust?.Invoke());
+            return FindFault(pair, further) is null ? new(pair, further) : OmitRejected(pair, further, trust?.Invoke());
         }
         catch (NotSupportedException unusable)
         {
@@ -87,7 +85,7 @@ public sealed class OwnCertificate
     private static string? FindFault(X509Certificate2 pair, X509Certificate2[] further) =>
         TrialHandshake.FindFault(NewContext(pair, further.AsReadOnly(), trust: null));
 
-    private static OwnCertificate WithoutRejected(
+    private static OwnCertificate OmitRejected(
         X509Certificate2 pair,
         X509Certificate2[] further,
         CertificateTrust? trust
@@ -143,7 +141,7 @@ public sealed class OwnCertificate
     /// Returns a context whose handshakes name these CAs, so that a client with several certificates selects the right
     /// one. If the names are too long, or the system is not Linux, it names no CA, which permits any certificate.
     /// </summary>
-    internal SslStreamCertificateContext ContextNaming(CertificateTrust trust, CertificateTrust? further)
+    internal SslStreamCertificateContext GetNamingContext(CertificateTrust trust, CertificateTrust? further)
     {
         if (_namingContexts.TryGetValue(trust, out var known) && known.Further == further)
         {

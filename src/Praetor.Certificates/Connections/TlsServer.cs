@@ -32,7 +32,7 @@ public sealed record TlsServer
         {
             ServerCertificateContext =
                 ClientTrust is not null && TrustFor is null
-                    ? Certificate.ContextNaming(ClientTrust, FurtherTrust)
+                    ? Certificate.GetNamingContext(ClientTrust, FurtherTrust)
                     : Certificate.Context,
             ClientCertificateRequired = ClientTrust is not null,
             // A resumed session has no intermediate certificates, and may have been verified with other CAs.

@@ -25,7 +25,7 @@ internal static partial class PemBlocks
     /// Removes headers such as <c>Comment: text</c> (RFC 1421), whose blocks would be skipped. Go accepts headers in a
     /// key pair, but does not trust a CA certificate that has them.
     /// </summary>
-    public static string WithoutHeaders(string pem) => Headers().Replace(pem, "$1");
+    public static string RemoveHeaders(string pem) => Headers().Replace(pem, "$1");
 
     [GeneratedRegex(@"^(-----BEGIN .*\n)(?:[^:\n]*:.*\n)+", RegexOptions.Multiline)]
     private static partial Regex Headers();

@@ -31,7 +31,8 @@ internal static class SystemCAFiles
         var directories = variable("SSL_CERT_DIR") is { Length: > 0 } list
             ? list.Split(':', StringSplitOptions.RemoveEmptyEntries)
             : Directories;
-        var files = ReadEach(directories, static it => Directory.GetFiles(HostPath.ResolveParents(it))).SelectMany(static it => it);
+        var files = ReadEach(directories, static it => Directory.GetFiles(HostPath.ResolveParents(it)))
+            .SelectMany(static it => it);
         var certificates = ReadEach(bundles, HostFile.ReadAllText)
             .Take(1)
             .Concat(ReadEach(files, HostFile.ReadAllText))

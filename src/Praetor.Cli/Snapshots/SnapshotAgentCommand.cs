@@ -99,18 +99,18 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         _s3.Access with
         {
             // Use an absolute path, because other hosts read it from the KV entry about the last backup.
-            DirectoryPath = _localPath.Value.Length > 0 || _bucket.Value.Length == 0 ? LocalDirectory() : "",
+            DirectoryPath = _localPath.Value.Length > 0 || _bucket.Value.Length == 0 ? ResolveDirectory() : "",
             Bucket = _bucket.Value,
             KeyPrefix = _keyPrefix.Value,
             IsEncrypted = _encryption.Value,
             KmsKey = _kmsKey.Value,
         };
 
-    private string LocalDirectory()
+    private string ResolveDirectory()
     {
         try
         {
-            return HostPath.Absolute(Path.Combine(".", _localPath.Value));
+            return HostPath.MakeAbsolute(Path.Combine(".", _localPath.Value));
         }
         catch (IOException failure)
         {

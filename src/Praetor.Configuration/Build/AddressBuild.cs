@@ -216,7 +216,7 @@ internal sealed class AddressBuild(
     {
         if (IPText.TryParseHost(word, out var address))
         {
-            return address.Unmapped();
+            return address.Unmap();
         }
 
         Reject($"{key.Path}: invalid ip address: {word}", key);

@@ -98,7 +98,7 @@ internal sealed class SourceReader(
     /// </summary>
     private string FollowLink(string path)
     {
-        var target = files.TargetOf(path);
+        var target = files.ResolveLinks(path);
         return FormatOf(target) is { } actual && actual != FormatOf(path) ? target : path;
     }
 

@@ -14,7 +14,7 @@ internal sealed class CatalogAddress
         Text = text;
         if (IPText.TryParse(text, out var ip))
         {
-            ip = ip.Unmapped();
+            ip = ip.Unmap();
             Data = ip.GetAddressBytes();
             Type = ip.AddressFamily == AddressFamily.InterNetwork ? RecordType.A : RecordType.Aaaa;
         }

@@ -45,6 +45,6 @@ internal static class ClientAddress
     {
         var any = sender.Family == AddressFamily.InterNetwork ? IPAddress.Any : IPAddress.IPv6Any;
         var address = ((IPEndPoint)new IPEndPoint(any, 0).Create(sender)).Address;
-        return address.Unmapped();
+        return address.Unmap();
     }
 }

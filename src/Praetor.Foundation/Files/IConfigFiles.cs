@@ -31,7 +31,7 @@ public interface IConfigFiles
     IReadOnlyList<string>? List(string directory, out string reason);
 
     /// <summary>Follows symbolic links. Returns the path itself if it cannot be resolved.</summary>
-    string TargetOf(string path) => path;
+    string ResolveLinks(string path) => path;
 
     /// <summary>The whole text of a file.</summary>
     /// <returns>Null when the file cannot be read, or is larger than a configuration can be.</returns>

@@ -14,23 +14,22 @@ public static class AddressClasses
         address.AddressFamily == System.Net.Sockets.AddressFamily.InterNetwork;
 
     /// <summary>Converts an IPv4-mapped address to IPv4, and returns any other address unchanged.</summary>
-    public static IPAddress Unmapped(this IPAddress address) =>
-        address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+    public static IPAddress Unmap(this IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
 
-    public static bool IsLoopback(this IPAddress address) => IPAddress.IsLoopback(address.Unmapped());
+    public static bool IsLoopback(this IPAddress address) => IPAddress.IsLoopback(address.Unmap());
 #pragma warning restore RS0030
 
-    /// <inheritdoc cref="Unmapped(IPAddress)"/>
-    public static IPEndPoint Unmapped(this IPEndPoint endPoint) =>
-        endPoint.Address.IsIPv4MappedToIPv6 ? new(endPoint.Address.Unmapped(), endPoint.Port) : endPoint;
+    /// <inheritdoc cref="Unmap(IPAddress)"/>
+    public static IPEndPoint Unmap(this IPEndPoint endPoint) =>
+        endPoint.Address.IsIPv4MappedToIPv6 ? new(endPoint.Address.Unmap(), endPoint.Port) : endPoint;
 
     /// <summary>Whether this is the wildcard address <c>0.0.0.0</c> or <c>::</c>.</summary>
     public static bool IsUnspecified(this IPAddress address) =>
-        address.Unmapped().Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
+        address.Unmap().Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
 
     public static bool IsLinkLocal(this IPAddress address) =>
-        address.IsIPv6LinkLocal || address.Unmapped().GetAddressBytes() is [169, 254, _, _];
+        address.IsIPv6LinkLocal || address.Unmap().GetAddressBytes() is [169, 254, _, _];
 
     public static bool IsMulticast(this IPAddress address) =>
-        address.IsIPv6Multicast || address.Unmapped().GetAddressBytes() is [>= 224 and < 240, _, _, _];
+        address.IsIPv6Multicast || address.Unmap().GetAddressBytes() is [>= 224 and < 240, _, _, _];
 }

@@ -16,7 +16,7 @@ internal static class AllowedSources
             return true;
         }
 
-        var plain = address.Unmapped();
+        var plain = address.Unmap();
         foreach (var network in networks)
         {
             if (network.Contains(plain))

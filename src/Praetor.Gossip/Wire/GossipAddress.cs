@@ -55,5 +55,5 @@ public readonly record struct GossipAddress(IPAddress Address, ushort Port)
     /// <summary>
     /// Converts an IPv4-mapped IPv6 address to IPv4, because Go sends some IPv4 addresses as 16 bytes.
     /// </summary>
-    public GossipAddress Plain() => this with { Address = Address.Unmapped() };
+    public GossipAddress Plain() => this with { Address = Address.Unmap() };
 }

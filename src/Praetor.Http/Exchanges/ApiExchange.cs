@@ -124,7 +124,7 @@ internal sealed partial class ApiExchange : IDisposable
     public bool IsFromLocalHost =>
         ClientAddress is not { } client
         || client.IsLoopback()
-        || client.Equals(_features.Get<IHttpConnectionFeature>()?.LocalIpAddress?.Unmapped());
+        || client.Equals(_features.Get<IHttpConnectionFeature>()?.LocalIpAddress?.Unmap());
 
     /// <summary>Begins the next request of the connection.</summary>
     public void Begin(IFeatureCollection features)
@@ -138,7 +138,7 @@ internal sealed partial class ApiExchange : IDisposable
             _body = features.GetRequiredFeature<IHttpResponseBodyFeature>();
             _lifetime = features.GetRequiredFeature<IHttpRequestLifetimeFeature>();
             _requestBody = features.Get<IRequestBodyPipeFeature>();
-            ClientAddress = features.Get<IHttpConnectionFeature>()?.RemoteIpAddress?.Unmapped();
+            ClientAddress = features.Get<IHttpConnectionFeature>()?.RemoteIpAddress?.Unmap();
         }
 
         _aborted = null;

@@ -114,7 +114,7 @@ public sealed class RecentReads(int countMax, TimeProvider time)
         new()
         {
             Via = read.Via,
-            Address = read.Client?.Unmapped().ToString() ?? "",
+            Address = read.Client?.Unmap().ToString() ?? "",
             Program = read.Program,
             Recursive = read.Subject == ReadSubject.Prefix,
             Name = read.Name,

@@ -52,5 +52,5 @@ public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyLi
     }
 
     /// <summary>Removes the IPv4 mapping and the IPv6 zone, with which equal addresses would differ.</summary>
-    private static IPAddress Normalize(IPAddress address) => new(address.Unmapped().GetAddressBytes());
+    private static IPAddress Normalize(IPAddress address) => new(address.Unmap().GetAddressBytes());
 }

@@ -108,7 +108,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
 
     private AssumeRoleWithWebIdentityCredentials? WebIdentity() =>
         Variable("AWS_WEB_IDENTITY_TOKEN_FILE") is { } file
-            ? new(HostPath.Absolute(file), Variable("AWS_ROLE_ARN"), Variable("AWS_ROLE_SESSION_NAME"))
+            ? new(HostPath.MakeAbsolute(file), Variable("AWS_ROLE_ARN"), Variable("AWS_ROLE_SESSION_NAME"))
             : null;
 
     /// <summary>

@@ -80,7 +80,7 @@ public sealed class ConfigFiles : IConfigFiles
     }
 
     /// <inheritdoc/>
-    public string TargetOf(string path) => HostPath.ResolveIfPossible(path);
+    public string ResolveLinks(string path) => HostPath.ResolveIfPossible(path);
 
     /// <summary>The system's error text, as C programs and Go print it.</summary>
     private static string Words(Exception failure) =>

@@ -45,7 +45,11 @@ public static partial class NonBlockingFile
             HostFile.Open(path, options).Dispose();
         }
 
-        return new FileStream(HandleOf(HostPath.Absolute(path), Flags | Appending), FileAccess.Write, bufferSize: 0);
+        return new FileStream(
+            HandleOf(HostPath.MakeAbsolute(path), Flags | Appending),
+            FileAccess.Write,
+            bufferSize: 0
+        );
     }
 
     /// <summary>
@@ -59,7 +63,7 @@ public static partial class NonBlockingFile
     /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
     public static FileStream OpenRead(string path)
     {
-        var file = new FileStream(HandleOf(HostPath.Absolute(path), Flags), FileAccess.Read, bufferSize: 0);
+        var file = new FileStream(HandleOf(HostPath.MakeAbsolute(path), Flags), FileAccess.Read, bufferSize: 0);
         if (file.CanSeek && !File.GetAttributes(file.SafeFileHandle).HasFlag(FileAttributes.Directory))
         {
             return file;

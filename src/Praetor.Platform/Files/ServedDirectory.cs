@@ -12,7 +12,7 @@ public sealed class ServedDirectory(string root)
     private const long SizeMax = 64 * 1024 * 1024;
 
     private readonly string _root =
-        Path.TrimEndingDirectorySeparator(HostPath.Absolute(root)) + Path.DirectorySeparatorChar;
+        Path.TrimEndingDirectorySeparator(HostPath.MakeAbsolute(root)) + Path.DirectorySeparatorChar;
 
     /// <summary>The content of a file; null if there is none that may be read.</summary>
     /// <param name="name">The relative path from the request.</param>
@@ -21,7 +21,7 @@ public sealed class ServedDirectory(string root)
     {
         try
         {
-            var path = HostPath.AbsoluteAsText(_root + name);
+            var path = HostPath.MakeAbsoluteAsText(_root + name);
             var file = new FileInfo(path);
             if (!path.StartsWith(_root, StringComparison.Ordinal) || !IsServed(file))
             {

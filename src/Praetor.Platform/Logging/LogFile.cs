@@ -33,7 +33,7 @@ public sealed class LogFile : IDisposable
     {
         _settings = settings;
         _time = time;
-        var path = _current = HostPath.AbsoluteAsText(
+        var path = _current = HostPath.MakeAbsoluteAsText(
             settings.Path.EndsWith('/') ? settings.Path + DefaultName : settings.Path
         );
         _directory = Path.GetDirectoryName(path) ?? "/"; // Only the root has no parent.

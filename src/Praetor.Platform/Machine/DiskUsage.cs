@@ -41,7 +41,7 @@ public readonly partial record struct DiskUsage(
     {
         try
         {
-            var drive = new DriveInfo(HostPath.AbsoluteAsText(path));
+            var drive = new DriveInfo(HostPath.MakeAbsoluteAsText(path));
             return new DiskUsage
             {
                 FragmentSize = 1,

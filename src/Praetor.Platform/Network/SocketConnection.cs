@@ -23,7 +23,7 @@ internal sealed class SocketConnection : ITransportConnection
             socket.NoDelay = true;
             if (socket.RemoteEndPoint is IPEndPoint remote)
             {
-                return new SocketConnection(socket, remote.Unmapped());
+                return new SocketConnection(socket, remote.Unmap());
             }
         }
         catch (SocketException)

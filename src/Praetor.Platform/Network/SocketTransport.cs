@@ -34,7 +34,7 @@ public sealed class SocketTransport : ITransport
         _any = packets.AddressFamily == AddressFamily.InterNetwork ? AnyV4 : AnyV6;
         _self = LocalAddress.Address.Equals(_any.Address)
             ? new IPEndPoint(IPAddress.Loopback, LocalAddress.Port)
-            : LocalAddress.Unmapped();
+            : LocalAddress.Unmap();
     }
 
     /// <inheritdoc/>
@@ -194,7 +194,7 @@ public sealed class SocketTransport : ITransport
     {
         EndPoint from = _any;
         return _packets.Poll(PollMax, SelectMode.SelectRead)
-            ? new ReceivedPacket(_packets.ReceiveFrom(buffer, ref from), ((IPEndPoint)from).Unmapped())
+            ? new ReceivedPacket(_packets.ReceiveFrom(buffer, ref from), ((IPEndPoint)from).Unmap())
             : null;
     }
 

@@ -16,7 +16,7 @@ public sealed class FileDisk : IDisk
     public FileDisk(string root)
     {
         ArgumentException.ThrowIfNullOrEmpty(root);
-        _root = HostPath.AbsoluteAsText(root);
+        _root = HostPath.MakeAbsoluteAsText(root);
     }
 
     public string Description => _root;

@@ -358,7 +358,7 @@ public sealed class TlsProfile
             );
         }
 
-        return CipherSuites.PolicyOf(suites);
+        return CipherSuites.CreatePolicy(suites);
     }
 
     private sealed class AcceptedStream(Stream connection) : SslStream(connection)

@@ -62,7 +62,7 @@ internal sealed class CheckRequests
         {
             IPEndPoint ip => new()
             {
-                SocketAddress = new() { Address = $"{ip.Address.Unmapped()}", PortValue = (uint)ip.Port },
+                SocketAddress = new() { Address = $"{ip.Address.Unmap()}", PortValue = (uint)ip.Port },
             },
             null => null,
             _ => new() { Pipe = new() { Path = $"{address}" } },

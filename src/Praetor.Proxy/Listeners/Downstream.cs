@@ -29,7 +29,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     public EndPoint Listener => listener;
 
     public EndPoint? Remote { get; } =
-        (connection.Socket.RemoteEndPoint as IPEndPoint)?.Unmapped() ?? connection.Socket.RemoteEndPoint;
+        (connection.Socket.RemoteEndPoint as IPEndPoint)?.Unmap() ?? connection.Socket.RemoteEndPoint;
 
     /// <summary>The address that the client has dialled, if the connection was redirected from there.</summary>
     public IPEndPoint? RedirectedFrom { get; set; }
@@ -69,7 +69,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     public Task Served { get; set; } = Task.CompletedTask;
 
     private EndPoint? Local { get; } =
-        (connection.Socket.LocalEndPoint as IPEndPoint)?.Unmapped() ?? connection.Socket.LocalEndPoint;
+        (connection.Socket.LocalEndPoint as IPEndPoint)?.Unmap() ?? connection.Socket.LocalEndPoint;
 
     public void Close(string reason)
     {

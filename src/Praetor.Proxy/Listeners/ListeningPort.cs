@@ -218,7 +218,7 @@ internal sealed class ListeningPort(
 
         var first = $"{path}~";
         File.Delete(first);
-        listener = ListenSockets.Bind(ListenSockets.UnixAddress(first), SocketType.Stream);
+        listener = ListenSockets.Bind(ListenSockets.CreateUnixAddress(first), SocketType.Stream);
         SocketFile.SetAccess(first, user: "", group: "", mode);
         listener.Listen();
         File.Move(first, path, overwrite: true);

@@ -24,7 +24,7 @@ internal static class OriginalDestination
         }
 
         // The kernel tracks an IPv4 connection as IPv4 even if a dual-stack socket has accepted it.
-        var local = reported.Unmapped();
+        var local = reported.Unmap();
 
         // A sockaddr_in or a sockaddr_in6.
         Span<byte> address = stackalloc byte[28];

@@ -125,7 +125,7 @@ internal sealed class TlsMaterials(Action<string> warn)
             throw RejectedResourceException.Unsupported("a choice of cipher suites on Windows");
         }
 
-        return CipherSuites.PolicyOf(parameters.CipherSuites.Select(SuiteOf));
+        return CipherSuites.CreatePolicy(parameters.CipherSuites.Select(SuiteOf));
     }
 
     /// <summary>The ALPN protocols; null if there are none.</summary>

@@ -30,7 +30,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
     private string Target => HostPath.ResolveParents(settings.Destination);
 
-    private string DirectoryPath => Path.GetDirectoryName(HostPath.Absolute(Target)) ?? "/"; // Only the root has no parent.
+    private string DirectoryPath => Path.GetDirectoryName(HostPath.MakeAbsolute(Target)) ?? "/"; // Only the root has no parent.
 
     /// <summary>
     /// Where the old file is kept until the new one is validated. The name is deterministic, so that a later process

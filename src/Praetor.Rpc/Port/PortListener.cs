@@ -120,7 +120,7 @@ public sealed partial class PortListener(
     {
         var isLocal = socket.AddressFamily == AddressFamily.Unix;
         var client = isLocal ? IPAddress.Loopback : (socket.RemoteEndPoint as IPEndPoint)?.Address;
-        client = client?.Unmapped();
+        client = client?.Unmap();
         if (client is null || !_connections.TryEnter(client, ConnectionsPerClientMax))
         {
             if (client is not null && _tooMany.IsDue(out var suppressed))

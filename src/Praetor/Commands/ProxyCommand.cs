@@ -148,7 +148,7 @@ internal sealed class ProxyCommand : ApiCommand
             context.Error.WriteLine("-pprof-addr has no effect");
         }
 
-        if (await _unregistered.OfAsync(_proxy.ServiceAlone, _gateway.Registers, cancellationToken) is { } sidecar)
+        if (await _unregistered.BuildAsync(_proxy.ServiceAlone, _gateway.Registers, cancellationToken) is { } sidecar)
         {
             return plan with
             {
@@ -329,7 +329,7 @@ internal sealed class ProxyCommand : ApiCommand
         var isRemote = isOffHost && agent.CACertificates is "";
         EndPoint address = agent.Port switch
         {
-            null => SocketOf(agent.SocketPath),
+            null => ParseSocket(agent.SocketPath),
             // A host name that resolved to loopback is not resolved again. It might later point to a remote host, whose
             // certificate would need verification.
             { } port when isOffHost && !IPText.TryParseHost(agent.HostName, out _) => new DnsEndPoint(
@@ -378,7 +378,7 @@ internal sealed class ProxyCommand : ApiCommand
                 $"{await HostAndPort.Require(text, flag).Or(hostDefault).ResolveAsync(flag, cancellationToken)}"
             );
 
-    private static UnixDomainSocketEndPoint SocketOf(string path)
+    private static UnixDomainSocketEndPoint ParseSocket(string path)
     {
         try
         {

@@ -64,7 +64,7 @@ internal static partial class HttpInterface
     }
 
     public static EndPoint EndPointOf(ListenAddress address) =>
-        address.EndPoint is { } ip ? ListenSockets.Widen(ip) : ListenSockets.UnixAddress(address.SocketPath!); // It has one of the two.
+        address.EndPoint is { } ip ? ListenSockets.Widen(ip) : ListenSockets.CreateUnixAddress(address.SocketPath!); // It has one of the two.
 
     private static ApiSettings SettingsOf(AgentConfig config, ILoggerFactory loggers) =>
         new()

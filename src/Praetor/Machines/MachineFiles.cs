@@ -253,7 +253,7 @@ internal sealed record MachineFiles
 
     private bool HoldsConfiguration(FileSystemInfo entry) =>
         HostPath
-            .AbsoluteAsText(GetPath(CAKey))
+            .MakeAbsoluteAsText(GetPath(CAKey))
             .StartsWith(entry.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private AgentConfig Load(params string[] fragments)

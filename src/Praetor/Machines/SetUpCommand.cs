@@ -97,7 +97,7 @@ internal abstract class SetUpCommand : Command
 
     /// <summary>Resolves a path against the directory in which the operator has started the command.</summary>
     protected static string ResolvePath(CommandContext context, string path) =>
-        HostPath.Absolute(Path.Combine(context.Environment(ChildVariable) ?? ".", path));
+        HostPath.MakeAbsolute(Path.Combine(context.Environment(ChildVariable) ?? ".", path));
 
     /// <summary>
     /// Runs the setup as the service's user. That user must own the files, and root must not follow links in that
@@ -160,6 +160,6 @@ internal abstract class SetUpCommand : Command
 
     private static string FullPathOf(GoFlag<string> directory) =>
         directory.Value.Length > 0
-            ? HostPath.Absolute(directory.Value)
+            ? HostPath.MakeAbsolute(directory.Value)
             : throw new CommandException($"-{directory.Name} cannot be empty.");
 }

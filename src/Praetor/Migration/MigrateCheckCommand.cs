@@ -151,7 +151,7 @@ internal sealed class MigrateCheckCommand : ApiCommand
     {
         public ConfigPathKind Examine(string path, out string reason) => files.Examine(path, out reason);
 
-        public string TargetOf(string path) => files.TargetOf(path);
+        public string ResolveLinks(string path) => files.ResolveLinks(path);
 
         public IReadOnlyList<string> List(string directory, out string reason) =>
             files.List(directory, out reason) ?? throw Unreadable(directory, reason);

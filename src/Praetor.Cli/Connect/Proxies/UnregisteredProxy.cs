@@ -42,7 +42,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
     /// <param name="service">Empty if the command line names a registered proxy.</param>
     /// <param name="registers">The value of <c>-register</c>.</param>
     /// <exception cref="CommandException">A flag is malformed, or does not fit the others.</exception>
-    public async Task<AgentService?> OfAsync(string service, bool registers, CancellationToken cancellationToken)
+    public async Task<AgentService?> BuildAsync(string service, bool registers, CancellationToken cancellationToken)
     {
         if (Validate(service, registers) is { } fault)
         {
