@@ -130,7 +130,6 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.MaxRequestBufferSize = Math.Max(headersMax, 1024 * 1024);
         options.Limits.MaxRequestLineSize = headersMax;
         options.Limits.MaxRequestHeadersTotalSize = headersMax;
-        options.Limits.Http2.MaxRequestHeaderFieldSize = headersMax;
         options.Limits.MaxRequestHeaderCount = 10_000;
         // Disconnect a client that does not finish its request or read its response. A blocking query is not affected,
         // because nothing is sent while it waits.

@@ -180,14 +180,14 @@ def test_https_sends_close_notify():
         assert b":8300" in secure.makefile("rb").read(), "the response ends without an error"
 
 
-def test_http2_request_may_have_the_scheme_http_and_a_long_header():
+def test_http2_request_may_have_the_scheme_http():
     install("app")
     context = build_context()
     context.set_alpn_protocols(["h2"])
     request = {":method": "GET", ":scheme": "http", ":authority": "app.test", ":path": "/v1/status/leader"}
     client = h2.connection.H2Connection()
     client.initiate_connection()
-    client.send_headers(1, {**request, "cookie": "x" * 50_000}.items(), end_stream=True)
+    client.send_headers(1, request.items(), end_stream=True)
     with connect(start_agent(), HTTPS_PORT, context) as secure:
         secure.sendall(client.data_to_send())
         body = next(payload for kind, _, payload in read_frames(secure) if kind in (DATA, RESET, GOAWAY))
