@@ -7,8 +7,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Caching;
 
 /// <summary>
-/// The link for DNS. With <c>dns_config.use_cache</c> the health of services and the results of prepared queries are
-/// read from the agent's cache.
+/// The link for DNS. With <c>dns_config.use_cache</c>, nodes, the health of services and the results of prepared
+/// queries are read from the agent's cache.
 /// </summary>
 /// <param name="inner">The link for everything else.</param>
 /// <param name="cache">The agent's cache.</param>
@@ -28,6 +28,11 @@ public sealed class CachedLink(IServerLink inner, AgentCache cache, Func<DnsConf
                 IndexedCheckServiceNodes,
                 TReply
             >(HealthMethods.ServiceNodes, health, cancellationToken),
+            NodeSpecificRequest node when method == (object)CatalogMethods.NodeServices => ReadAsync<
+                NodeSpecificRequest,
+                IndexedNodeServices,
+                TReply
+            >(CatalogMethods.NodeServices, node, cancellationToken),
             PreparedQueryExecuteRequest query when method == (object)PreparedQueryMethods.Execute => ReadAsync<
                 PreparedQueryExecuteRequest,
                 PreparedQueryExecuteResponse,

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Praetor.Dns.Messages;
 using Praetor.Foundation.Network;
+using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
@@ -39,18 +40,17 @@ internal sealed class CatalogAddress
 
 /// <summary>The addresses of a node or an instance. The query type selects one of them.</summary>
 /// <param name="Default">The address for query types other than A and AAAA.</param>
-/// <param name="V4">The tagged IPv4 address, or else the default.</param>
-/// <param name="V6">The tagged IPv6 address, or else the default.</param>
+/// <param name="V4">The tagged IPv4 address, or else the plain address.</param>
+/// <param name="V6">The tagged IPv6 address, or else the plain address.</param>
 internal sealed record Addresses(CatalogAddress Default, CatalogAddress V4, CatalogAddress V6)
 {
-    /// <summary>Parses the addresses. A tagged address takes precedence over the default address.</summary>
-    public static Addresses Of(string address, string? tagged4, string? tagged6)
+    public static Addresses Parse(AddressChoice choice)
     {
-        var standard = new CatalogAddress(address);
+        var any = new CatalogAddress(choice.Any);
         return new Addresses(
-            standard,
-            string.IsNullOrEmpty(tagged4) ? standard : new CatalogAddress(tagged4),
-            string.IsNullOrEmpty(tagged6) ? standard : new CatalogAddress(tagged6)
+            any,
+            choice.IPv4 == choice.Any ? any : new CatalogAddress(choice.IPv4),
+            choice.IPv6 == choice.Any ? any : new CatalogAddress(choice.IPv6)
         );
     }
 

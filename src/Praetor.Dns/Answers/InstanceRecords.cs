@@ -17,22 +17,15 @@ internal sealed class InstanceRecords
         Node = zone.GetRecords(node);
         var isAcrossWan = zone.IsAcrossWan(node);
         var tagged = service.TaggedAddresses;
-        var wan = isAcrossWan ? tagged?.GetValueOrDefault("wan") : null;
-        var address = wan is { Address.Length: > 0 } ? wan.Address : service.Address;
-        var port = wan is { Port: > 0 } ? wan.Port : service.Port;
-        var tagged4 = tagged?.GetValueOrDefault(isAcrossWan ? "wan_ipv4" : "lan_ipv4")?.Address;
-        var tagged6 = tagged?.GetValueOrDefault(isAcrossWan ? "wan_ipv6" : "lan_ipv6")?.Address;
-        OwnAddresses =
-            address.Length > 0 || !string.IsNullOrEmpty(tagged4) || !string.IsNullOrEmpty(tagged6)
-                ? Addresses.Of(address, tagged4, tagged6)
-                : null;
-
-        SrvAddress = address.Length > 0 ? new CatalogAddress(address) : Node.Addresses.Default;
+        var port = isAcrossWan ? AddressChoice.ChooseWanPort(service.Port, tagged) : service.Port;
+        var choice = AddressChoice.Choose(service.Address, tagged, isAcrossWan);
+        OwnAddresses = choice.Any.Length > 0 ? Addresses.Parse(choice) : null;
+        SrvAddress = (OwnAddresses ?? Node.Addresses).Default;
         SrvHead = new byte[6];
         BinaryPrimitives.WriteUInt16BigEndian(SrvHead, Priority);
         BinaryPrimitives.WriteUInt16BigEndian(SrvHead.AsSpan(2), WeightOf(service.Weights, instance.Checks));
         BinaryPrimitives.WriteUInt16BigEndian(SrvHead.AsSpan(4), (ushort)Math.Clamp(port, 0, ushort.MaxValue));
-        var isNodeAddress = address.Length == 0 && !Node.IsTranslated;
+        var isNodeAddress = OwnAddresses is null && !Node.IsTranslated;
         Target = SrvAddress.HostName ?? (isNodeAddress ? Node.Name : AddressName(zone, node));
         Identity = $"{node.Name}:{SrvAddress.Text}:{port}";
     }

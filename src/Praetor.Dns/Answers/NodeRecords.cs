@@ -16,13 +16,7 @@ internal sealed class NodeRecords
     {
         var place = node.PeerName.Length > 0 ? $"{node.PeerName}.peer" : node.Datacenter;
         Name = DnsName.FromText($"{node.Name}.node.{place}.{zone.Text}");
-        var isAcrossWan = zone.IsAcrossWan(node);
-        var tagged = node.TaggedAddresses;
-        Addresses = Addresses.Of(
-            isAcrossWan && tagged?.GetValueOrDefault("wan") is { Length: > 0 } wan ? wan : node.Address,
-            tagged?.GetValueOrDefault(isAcrossWan ? "wan_ipv4" : "lan_ipv4"),
-            tagged?.GetValueOrDefault(isAcrossWan ? "wan_ipv6" : "lan_ipv6")
-        );
+        Addresses = Addresses.Parse(AddressChoice.Choose(node.Address, node.TaggedAddresses, zone.IsAcrossWan(node)));
         IsTranslated = Addresses.Default.Text != node.Address;
         Texts = [.. (node.Meta ?? new SortedList<string, string>()).Select(pair => Encode(pair.Key, pair.Value))];
     }
@@ -33,7 +27,7 @@ internal sealed class NodeRecords
     public Addresses Addresses { get; }
 
     /// <summary>
-    /// Whether WAN translation has replaced the registered address, which <see cref="Name"/> stands for.
+    /// Whether a tagged address has replaced the registered address, which <see cref="Name"/> stands for.
     /// </summary>
     public bool IsTranslated { get; }
 

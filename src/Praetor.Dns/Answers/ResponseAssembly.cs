@@ -5,7 +5,7 @@ namespace Praetor.Dns.Answers;
 /// <summary>Serializes a planned response, and omits the records that do not fit. Not thread-safe.</summary>
 /// <remarks>
 /// 1. Limit the number of answer records.
-/// 2. If the message is too long, drop the additional records that belong to no answer record.
+/// 2. If the message is too long, keep only the additional records with the addresses of the answers' targets.
 /// 3. If it is still too long, keep as many answer records as fit with their additional records.
 /// 4. If the message is too long even without answer records, drop the authority section.
 /// If step 1 has cut a 512-byte response, two or more records must also fit without compression, as in Consul. Some
@@ -35,7 +35,7 @@ internal sealed class ResponseAssembly(DnsSettings settings)
 
         // 1. Limit the number of answer records.
         var count = Math.Min(plan.AnswerCount, limits.AnswersMax);
-        var part = new Part(count, count < plan.AnswerCount, HasFreeExtras: true, HasAuthority: true)
+        var part = new Part(count, count < plan.AnswerCount, HasOptionalExtras: true, HasAuthority: true)
         {
             MustFitInFull = count < plan.AnswerCount && limits.IsDefaultSize && !settings.DisableCompression,
         };
@@ -44,18 +44,22 @@ internal sealed class ResponseAssembly(DnsSettings settings)
             return length;
         }
 
-        // 2. Drop the additional records that belong to no answer record.
+        // 2. Drop the optional records. As in Consul, losing only the metadata of SRV targets is no truncation.
         part = part with
         {
-            IsCut = true,
-            HasFreeExtras = false,
+            IsCut = part.IsCut || plan.HasFreeExtras,
+            HasOptionalExtras = false,
         };
-        if (plan.HasFreeExtras && TryWrite(query, plan, part, buffer, out length))
+        if (TryWrite(query, plan, part, buffer, out length))
         {
             return length;
         }
 
         // 3. Find the largest count that fits by binary search. It lies between fits and fails - 1.
+        part = part with
+        {
+            IsCut = true,
+        };
         var (fits, fails) = (0, count);
         while (fails - fits > 1)
         {
@@ -180,10 +184,11 @@ internal sealed class ResponseAssembly(DnsSettings settings)
     {
         if (extra.Answer == ResponsePlan.AllAnswers)
         {
-            return part.HasFreeExtras;
+            return part.HasOptionalExtras;
         }
 
         return extra.Answer < part.Answers
+            && (extra.Record.Type != RecordType.Txt || part is { HasOptionalExtras: true, IsCut: false })
             && (!part.IsCut || plan.Answers[extra.Answer].Name.AsSpan().SequenceEqual(extra.Record.Owner));
     }
 
@@ -212,7 +217,7 @@ internal sealed class ResponseAssembly(DnsSettings settings)
     private readonly record struct Part(
         int Answers,
         bool IsCut,
-        bool HasFreeExtras,
+        bool HasOptionalExtras,
         bool HasAuthority,
         bool MustFitInFull = false
     );

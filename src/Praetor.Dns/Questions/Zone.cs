@@ -48,7 +48,7 @@ internal sealed class Zone
 
     /// <summary>Whether responses use the WAN addresses of this node and its services.</summary>
     public bool IsAcrossWan(Node node) =>
-        _settings.TranslateWanAddresses && node.PeerName.Length == 0 && node.Datacenter != _settings.Datacenter;
+        _settings.TranslateWanAddresses && (node.PeerName.Length > 0 || node.Datacenter != _settings.Datacenter);
 
     /// <summary>
     /// Returns the encoded records of the instances, cached by object identity. The state store returns the same

@@ -4,23 +4,24 @@ namespace Praetor.Http.Catalog;
 
 /// <summary>
 /// Implements <c>translate_wan_addrs</c>. In responses about another datacenter, it replaces the addresses of nodes and
-/// services with their tagged address <c>wan</c>, if they have one.
+/// services with the tagged addresses that <see cref="AddressChoice"/> selects.
 /// </summary>
 internal static class WanAddresses
 {
-    private const string Wan = "wan";
-
     public static Node Translate(Node node) =>
-        Find(node.TaggedAddresses) is { } address ? node with { Address = address } : node;
+        node with
+        {
+            Address = AddressChoice.Choose(node.Address, node.TaggedAddresses, isAcrossWan: true).Any,
+        };
 
     public static ServiceNode Translate(ServiceNode instance)
     {
-        var service = instance.ServiceTaggedAddresses?.GetValueOrDefault(Wan);
+        var tagged = instance.ServiceTaggedAddresses;
         return instance with
         {
-            Address = Find(instance.TaggedAddresses) ?? instance.Address,
-            ServiceAddress = service is { Address.Length: > 0 } ? service.Address : instance.ServiceAddress,
-            ServicePort = service is { Port: > 0 } ? service.Port : instance.ServicePort,
+            Address = AddressChoice.Choose(instance.Address, instance.TaggedAddresses, isAcrossWan: true).Any,
+            ServiceAddress = AddressChoice.Choose(instance.ServiceAddress, tagged, isAcrossWan: true).Any,
+            ServicePort = AddressChoice.ChooseWanPort(instance.ServicePort, tagged),
         };
     }
 
@@ -53,14 +54,9 @@ internal static class WanAddresses
         };
 
     private static NodeService Translate(NodeService service) =>
-        service.TaggedAddresses?.GetValueOrDefault(Wan) is { Address.Length: > 0 } wan
-            ? service with
-            {
-                Address = wan.Address,
-                Port = wan.Port > 0 ? wan.Port : service.Port,
-            }
-            : service;
-
-    private static string? Find(IReadOnlyDictionary<string, string>? tagged) =>
-        tagged?.GetValueOrDefault(Wan) is { Length: > 0 } address ? address : null;
+        service with
+        {
+            Address = AddressChoice.Choose(service.Address, service.TaggedAddresses, isAcrossWan: true).Any,
+            Port = AddressChoice.ChooseWanPort(service.Port, service.TaggedAddresses),
+        };
 }

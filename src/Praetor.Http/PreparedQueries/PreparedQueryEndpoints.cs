@@ -224,7 +224,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                 Connect = connect,
                 Source = new QuerySource
                 {
-                    Datacenter = agent.Datacenter,
+                    Datacenter = datacenter,
                     Node = exchange.Query.Get("near"),
                     IP = ClientSource.AddressOf(exchange),
                 },

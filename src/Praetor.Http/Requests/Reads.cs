@@ -136,7 +136,11 @@ internal static class Reads
     /// </summary>
     public static QuerySource Near(QueryParameters query, ApiAgent agent) =>
         query.Get("near") is { Length: > 0 } near
-            ? new QuerySource { Datacenter = agent.Datacenter, Node = near == "_agent" ? agent.NodeName : near }
+            ? new QuerySource
+            {
+                Datacenter = ReadOptions.GetDatacenter(query, agent.Datacenter),
+                Node = near == "_agent" ? agent.NodeName : near,
+            }
             : QuerySource.Empty;
 
     /// <summary>Writes a record, or null.</summary>

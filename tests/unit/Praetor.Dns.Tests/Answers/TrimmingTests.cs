@@ -34,13 +34,13 @@ public sealed class TrimmingTests
         );
 
     [Fact]
-    public void Truncation_flag_is_set_exactly_when_it_is_enabled_and_records_were_left_out() =>
+    public void Truncation_flag_is_set_exactly_when_it_is_enabled_and_answer_records_were_left_out() =>
         Cases.Sample(
             it =>
             {
                 var part = Decoded.Read(it.AskRaw(Transport.Udp));
                 var whole = Decoded.Read(it.AskRaw(Transport.Tcp));
-                var isCut = part.Answers.Count < whole.Answers.Count || Records(part).Count < Records(whole).Count;
+                var isCut = part.Answers.Count < whole.Answers.Count;
                 Assert.Equal(it.EnableTruncate && isCut, part.Flags.Contains("tc", StringComparison.Ordinal));
             },
             iter: 300
@@ -56,7 +56,13 @@ public sealed class TrimmingTests
                     var part = Decoded.Read(it.AskRaw(Transport.Udp));
                     var targets = part.Answers.Select(response => response.Split(' ')[^1]).ToList();
                     var owners = Records(part).Select(extra => extra.Split(' ')[0]);
-                    Assert.Equal(targets.SelectMany(target => Enumerable.Repeat(target, it.Metas + 1)), owners);
+                    // Bug: node metadata displaced SRV records, down to an empty response.
+                    var hasMetadata = targets.Count == it.Instances && Records(part).Count > targets.Count;
+                    Assert.Equal(
+                        targets.SelectMany(target => Enumerable.Repeat(target, hasMetadata ? it.Metas + 1 : 1)),
+                        owners
+                    );
+                    Assert.Equal(it.Instances > 0, targets.Count > 0);
                 },
                 iter: 300
             );

@@ -1,0 +1,22 @@
+using Praetor.Model.Catalog;
+using Xunit;
+
+namespace Praetor.Model.Tests.Catalog;
+
+public sealed class AddressChoiceTests
+{
+    /// <summary>The rule was observed with Consul 1.7.3. Here, each tagged address is the name of its tag.</summary>
+    [Theory]
+    [InlineData("wan wan_ipv4 wan_ipv6", false, "plain plain plain")]
+    [InlineData("lan_ipv4", false, "lan_ipv4 lan_ipv4 plain")]
+    [InlineData("lan_ipv4 lan_ipv6", false, "lan_ipv6 lan_ipv4 lan_ipv6")]
+    [InlineData("lan_ipv6", true, "lan_ipv6 plain lan_ipv6")]
+    [InlineData("wan", true, "wan wan wan")]
+    [InlineData("wan lan_ipv4", true, "lan_ipv4 lan_ipv4 wan")]
+    [InlineData("wan lan_ipv4 wan_ipv4", true, "wan_ipv4 wan_ipv4 wan")]
+    public void Tagged_addresses_are_chosen_as_in_Consul(string tags, bool isAcrossWan, string expected)
+    {
+        var choice = AddressChoice.Choose("plain", tags.Split(' ').ToDictionary(static it => it), isAcrossWan);
+        Assert.Equal(expected, $"{choice.Any} {choice.IPv4} {choice.IPv6}");
+    }
+}
