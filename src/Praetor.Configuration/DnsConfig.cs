@@ -91,6 +91,10 @@ public sealed record DnsConfig
             SoaRetry = read.Get(DnsKeys.SoaRetry),
             SoaExpire = read.Get(DnsKeys.SoaExpire),
             SoaMinTtl = read.Get(DnsKeys.SoaMinTtl),
-            Recursors = read.Get(DnsKeys.Recursors),
+            Recursors =
+            [
+                .. read.Get(DnsKeys.Recursors)
+                    .SelectMany(static it => it.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+            ],
         };
 }

@@ -37,10 +37,7 @@ internal sealed class AddressBuild(
         }
 
         var advertise = Advertised(bind);
-        var advertiseWan =
-            Optional(AddressKeys.AdvertiseWan)
-            ?? Optional(advertise.IsIPv4() ? AddressKeys.AdvertiseWanIPv4 : AddressKeys.AdvertiseWanIPv6)
-            ?? advertise;
+        var advertiseWan = Optional(AddressKeys.AdvertiseWan) ?? advertise;
         return new AddressesConfig
         {
             Bind = bind,
@@ -92,9 +89,7 @@ internal sealed class AddressBuild(
     /// </summary>
     private IPAddress Advertised(IPAddress bind)
     {
-        var configured =
-            Optional(AddressKeys.Advertise)
-            ?? Optional(bind.IsIPv4() ? AddressKeys.AdvertiseIPv4 : AddressKeys.AdvertiseIPv6);
+        var configured = Optional(AddressKeys.Advertise);
         if (configured is not null || !bind.IsUnspecified())
         {
             return configured ?? bind;

@@ -127,7 +127,7 @@ internal static class CheckDefinitionKeys
     public static readonly ConfigKey<string> Shell = Keys.Text(
             "shell",
             "",
-            "The shell in the container that runs the command if args is a single command line."
+            "Is only stored, as in Consul. To use a shell in the container, name it in args."
         )
         .HasEffect();
 

@@ -22,6 +22,7 @@ internal static class ConnectKeys
             "The initial CA provider: consul (built in) or vault. To change the provider of an existing cluster, "
                 + "use praetor connect ca set-config."
         )
+        .DefaultsIfEmpty()
         .HasEffect();
 
     public static readonly ConfigKey<ObjectNode> CaConfig = Keys.Opaque(

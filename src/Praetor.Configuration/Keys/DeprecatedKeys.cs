@@ -87,7 +87,8 @@ internal static class DeprecatedKeys
             raw.Add(replacement, deprecation.Translate(value.Value), value.Source);
         }
 
-        if (deprecation.TurnsOn is { } turnsOn && !raw.Has(turnsOn))
+        // As in Consul, acl_datacenter wins over acl.enabled = false, so that a migration opens no cluster.
+        if (deprecation.TurnsOn is { } turnsOn && (turnsOn == AclKeys.Enabled || !raw.Has(turnsOn)))
         {
             raw.Set(turnsOn, true, value.Source);
         }

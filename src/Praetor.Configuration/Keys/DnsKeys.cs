@@ -90,6 +90,7 @@ internal static class DnsKeys
             "The order in which the agent tries the recursors: sequential or random."
         )
         .Reloads(ReloadPart.Dns)
+        .DefaultsIfEmpty()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RecursorTimeout = Keys.Duration(
@@ -98,6 +99,8 @@ internal static class DnsKeys
             "How long the agent waits for a response from each recursor."
         )
         .Reloads(ReloadPart.Dns)
+        .DefaultsUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<bool> NodeMetaTxt = Keys.Bool(

@@ -13,6 +13,7 @@ internal static class GossipKeys
             3,
             "The number of random members to which the agent sends gossip messages in each gossip_interval."
         )
+        .CapsAt(10_000)
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LanInterval = Keys.Duration(
@@ -61,6 +62,7 @@ internal static class GossipKeys
             "The number of random members to which the agent sends gossip messages in each gossip_interval."
         )
         .ServerOnly()
+        .CapsAt(10_000)
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanInterval = Keys.Duration(

@@ -18,6 +18,7 @@ internal static class HttpKeys
             "http_config.response_headers",
             "HTTP headers that the agent adds to every response."
         )
+        .KeepsValidHeaders()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> AllowWriteFrom = Keys.List(
@@ -48,6 +49,7 @@ internal static class HttpKeys
             0,
             "The maximum size of a request's headers, in bytes. 0 means 1 MiB."
         )
+        .CapsAt(256 << 20)
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> ReadHeaderTimeout = Keys.Duration(
@@ -92,6 +94,8 @@ internal static class HttpKeys
             "How long a blocking query waits if it has no ?wait."
         )
         .Flag("default-query-time")
+        .DefaultsUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> MaxQueryTime = Keys.Duration(
@@ -100,6 +104,8 @@ internal static class HttpKeys
             "The upper limit for the ?wait parameter of a blocking query."
         )
         .Flag("max-query-time")
+        .DefaultsUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> DiscoveryMaxStale = Keys.Duration(

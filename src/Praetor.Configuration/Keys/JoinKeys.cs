@@ -23,6 +23,7 @@ internal static class JoinKeys
             "The time between attempts to join the addresses in retry_join."
         )
         .Flag("retry-interval")
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<int> RetryMax = Keys.Integer(
@@ -50,6 +51,7 @@ internal static class JoinKeys
         )
         .Flag("retry-interval-wan")
         .ServerOnly()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<int> RetryMaxWan = Keys.Integer(
@@ -77,6 +79,7 @@ internal static class JoinKeys
             "The maximum time between attempts to join the primary datacenter through its mesh gateways."
         )
         .ServerOnly()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> ReconnectTimeout = Keys.Duration(

@@ -22,6 +22,8 @@ internal static class LimitKeys
             "5s",
             "How long a client of the HTTPS API may take for the TLS handshake."
         )
+        .DefaultsUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RpcHandshakeTimeout = Keys.Duration(
@@ -30,6 +32,8 @@ internal static class LimitKeys
             "How long a connection to the server port may take for its first byte and for a TLS handshake."
         )
         .ServerOnly()
+        .DefaultsUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RpcClientTimeout = Keys.Duration(
@@ -38,6 +42,8 @@ internal static class LimitKeys
             "The timeout of an RPC to a server, except for blocking queries."
         )
         .Reloads(ReloadPart.RpcLimits)
+        .WaitsLongestUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<int> RpcMaxConnectionsPerClient = Keys.Integer(
@@ -65,6 +71,7 @@ internal static class LimitKeys
         )
         .Reloads(ReloadPart.RpcLimits)
         .ClientOnly()
+        .DefaultsUnlessPositive()
         .HasEffect();
 
     public static readonly ConfigKey<string> RequestMode = Keys.Text(
@@ -75,6 +82,7 @@ internal static class LimitKeys
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
+        .DefaultsIfEmpty()
         .HasEffect();
 
     public static readonly ConfigKey<double> RequestReadRate = Keys.Fraction(

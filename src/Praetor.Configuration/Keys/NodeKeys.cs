@@ -138,6 +138,7 @@ internal static class NodeKeys
             "The protocol version that the agent announces: 2 or 3."
         )
         .Flag("protocol")
+        .DefaultsUnlessPositive()
         .HasEffect();
 
     public static readonly ConfigKey<string> PidFile = Keys.Text(

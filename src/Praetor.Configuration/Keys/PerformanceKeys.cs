@@ -26,6 +26,7 @@ internal static class PerformanceKeys
                 + "switch to other servers."
         )
         .ServerOnly()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RpcHoldTimeout = Keys.Duration(
@@ -33,6 +34,7 @@ internal static class PerformanceKeys
             "7s",
             "How long a request waits for a leader to be elected before the request fails."
         )
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveInterval = Keys.Duration(

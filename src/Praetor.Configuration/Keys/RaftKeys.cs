@@ -22,6 +22,7 @@ internal static class RaftKeys
         )
         .Reloads(ReloadPart.Raft)
         .ServerOnly()
+        .DefaultsUnlessPositive()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> SnapshotInterval = Keys.Duration(
@@ -31,6 +32,8 @@ internal static class RaftKeys
         )
         .Reloads(ReloadPart.Raft)
         .ServerOnly()
+        .DefaultsUnlessPositive()
+        .SetsTimer()
         .HasEffect();
 
     public static readonly ConfigKey<int> TrailingLogs = Keys.Integer(

@@ -29,6 +29,9 @@ internal abstract class ConfigKey
     /// <summary>One or two sentences.</summary>
     public string Help { get; }
 
+    /// <summary>The sentences of the reference page about empty, zero and extreme values.</summary>
+    public string RangeText { get; private protected set; } = "";
+
     /// <summary>The equivalent command-line flag without its dash, or null.</summary>
     public string? FlagName { get; private protected set; }
 
@@ -80,6 +83,7 @@ internal abstract class ConfigKey
 internal sealed class ConfigKey<T> : ConfigKey
 {
     private readonly ValueKind<T> _kind;
+    private Func<T, T> _adjust = static value => value;
 
     public ConfigKey(string path, ValueKind<T> kind, T fallback, string defaultText, string help)
         : base(path, kind.Name, defaultText, help)
@@ -113,6 +117,15 @@ internal sealed class ConfigKey<T> : ConfigKey
     {
         DevValue = _kind.Parse(raw, out var error);
         Foundation.Invariant.Check(error is null, "the development default of a key is valid");
+        return this;
+    }
+
+    /// <summary>Replaces some values when they are read. See <see cref="KeyRanges"/>.</summary>
+    public ConfigKey<T> Adjust(Func<T, T> adjust, string explanation)
+    {
+        var earlier = _adjust;
+        _adjust = value => adjust(earlier(value));
+        RangeText += " " + explanation;
         return this;
     }
 
@@ -178,7 +191,7 @@ internal sealed class ConfigKey<T> : ConfigKey
     }
 
     /// <summary>Converts a raw value to the key's type.</summary>
-    public T Parse(object raw, out string? error) => _kind.Parse(raw, out error);
+    public T Parse(object raw, out string? error) => _adjust(_kind.Parse(raw, out error));
 
     public override object? Decode(ValueNode node, string path, DecodeErrors errors) =>
         _kind.Decode(node, path, errors);

@@ -107,7 +107,8 @@ public sealed class AgentFlags
                 return errors.WrongValues[0];
             }
 
-            (key.Collects ? _lists : _scalars).Add(key, value, "-" + name);
+            // The items of a list come before those of files, but the pairs of a map override those of files.
+            (key is ConfigKey<IReadOnlyList<string>> ? _lists : _scalars).Add(key, value, "-" + name);
             return null;
         }
 

@@ -86,7 +86,7 @@ internal static class DnsInterface
 
         var colon = text.LastIndexOf(':');
         return colon >= 0 && ushort.TryParse(text.AsSpan(colon + 1), out var port)
-            ? new DnsEndPoint(text[..colon], port)
+            ? new DnsEndPoint(colon > 0 ? text[..colon] : "localhost", port)
             : new DnsEndPoint(text, DnsPort);
     }
 

@@ -137,4 +137,13 @@ public sealed class SourceOrderTests
             outcome.Config!.Warnings
         );
     }
+
+    /// <summary>Bug: a migration turned ACLs off.</summary>
+    [Fact]
+    public void Old_key_acl_datacenter_wins_over_disabled_ACLs() =>
+        Assert.True(
+            new ScriptedMachine()
+                .Load("-data-dir=/d", "-hcl=acl_datacenter = \"dc1\", acl { enabled = false }")
+                .Config?.Acl.Settings.IsEnabled
+        );
 }
