@@ -71,6 +71,12 @@ public static partial class HostPath
     /// <exception cref="IOException">The part up to the last <c>..</c> cannot be resolved.</exception>
     public static string ResolveParents(string path)
     {
+        if (path.Length == 0)
+        {
+            // This is the kernel's error. .NET would throw an ArgumentException, which no caller expects.
+            throw new FileNotFoundException("open : no such file or directory");
+        }
+
         var at = $"{path}/".LastIndexOf("/../", StringComparison.Ordinal);
         return at < 0 || OperatingSystem.IsWindows() ? path : Resolve(path[..(at + 3)]) + path[(at + 3)..];
     }

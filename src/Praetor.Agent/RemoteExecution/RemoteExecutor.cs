@@ -98,27 +98,27 @@ internal sealed partial class RemoteExecutor(
 
             LogStarts(logger, request.Session);
             await using var output = new RemoteOutput(request, reports, job.Wait.ToTimeSpan(), time, stopping);
-            var exitCode = await RunAsync(job, output);
+            var exitCode = await RunAsync(job, output, stopping);
             await output.EndAsync();
-            await reports.WriteExitCodeAsync(request, exitCode, stopping);
+            // Without the exit code, the operator's command fails, and so does not pass a part of the output for all.
+            if (output.IsLost || !await reports.WriteExitCodeAsync(request, exitCode, stopping))
+            {
+                LogNotReported(logger, request.Session);
+            }
         }
-        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
-        {
-            // The session has ended, and with it the operator's command.
-            LogNotReported(logger, request.Session);
-        }
-        catch (Exception unexpected) when (unexpected is not OperationCanceledException)
+        catch (Exception unexpected)
+            when (unexpected is not OperationCanceledException || !stopping.IsCancellationRequested)
         {
             // This is the boundary of a request. A job goes to all agents, and must not crash them.
             LogJobFailed(logger, request.Session, unexpected);
         }
     }
 
-    private async Task<int> RunAsync(RemoteExecJob job, RemoteOutput output)
+    private async Task<int> RunAsync(RemoteExecJob job, RemoteOutput output, CancellationToken stopping)
     {
         try
         {
-            return await commands.RunAsync(job, output.AddAsync, output.Ended);
+            return await commands.RunAsync(job, output.AddAsync, stopping);
         }
         catch (IOException failure)
         {
@@ -162,7 +162,7 @@ internal sealed partial class RemoteExecutor(
     [LoggerMessage(
         EventId = 11906,
         Level = LogLevel.Warning,
-        Message = "Terminated a remote execution, because its results cannot be written. "
+        Message = "The results of a remote execution cannot be written. "
             + "The operator has probably stopped `praetor exec`: session={Session}"
     )]
     private static partial void LogNotReported(ILogger logger, string session);

@@ -40,8 +40,13 @@ internal sealed class RemoteOutput : IAsyncDisposable
         _flushing = FlushRegularlyAsync();
     }
 
-    /// <summary>Cancelled when output cannot be written any more: the command must end too.</summary>
-    public CancellationToken Ended => _ended.Token;
+    /// <summary>
+    /// Whether a write has failed, after which all output is discarded. The command keeps running, because a lost leader
+    /// must not interrupt a package upgrade on every node.
+    /// </summary>
+    public bool IsLost { get; private set; }
+
+    private CancellationToken Ended => _ended.Token;
 
     /// <summary>Adds output. It waits while a full chunk is written, so that a command cannot exhaust memory.</summary>
     public async ValueTask AddAsync(ReadOnlyMemory<byte> output, CancellationToken cancellationToken)
@@ -115,7 +120,7 @@ internal sealed class RemoteOutput : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // The command has ended, or nothing can be written any more.
+            // The command has ended, or the agent is stopping.
         }
     }
 
@@ -126,10 +131,6 @@ internal sealed class RemoteOutput : IAsyncDisposable
         var piece = _gathered.ToArray();
         _gathered.SetLength(0);
         _writtenAt = _time.GetTimestamp();
-        if (!await _reports.WriteAsync(_request, report, piece, Ended))
-        {
-            _ended.Cancel();
-            Ended.ThrowIfCancellationRequested();
-        }
+        IsLost = IsLost || !await _reports.WriteAsync(_request, report, piece, Ended);
     }
 }

@@ -146,7 +146,12 @@ internal sealed class ExecCommand : ApiCommand
         context.Output.WriteLine(results.Summary);
         var seconds = context.Clock.GetElapsedTime(began).TotalSeconds;
         Explain(context, string.Create(CultureInfo.InvariantCulture, $"Completed in {seconds:0.00} seconds"));
-        return results.HasFailure ? ExitCodes.FailedRemotely : ExitCodes.Success;
+        if (results.IsRunning)
+        {
+            context.Error.WriteFailure("Missing exit codes from some nodes. The command may still be running there.");
+        }
+
+        return results.HasFailure || results.IsRunning ? ExitCodes.FailedRemotely : ExitCodes.Success;
     }
 
     private void Explain(CommandContext context, string step)

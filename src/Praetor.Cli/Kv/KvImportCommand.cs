@@ -153,8 +153,17 @@ internal sealed class KvImportCommand : ApiCommand
         && !path.Contains("//", StringComparison.Ordinal)
         && !path.Split('/').Any(static segment => segment is "." or "..");
 
-    private ByteString GetKey(ExportedEntry entry) =>
-        ByteString.Adopt([.. Encoding.UTF8.GetBytes(_prefix.Value), .. entry.Key.Span]);
+    /// <summary>As in Consul, the prefix is a directory, and repeated slashes collapse.</summary>
+    private ByteString GetKey(ExportedEntry entry)
+    {
+        if (_prefix.Value.Length == 0)
+        {
+            return entry.Key;
+        }
+
+        byte[] joined = [.. Encoding.UTF8.GetBytes(_prefix.Value), (byte)'/', .. entry.Key.Span];
+        return ByteString.Adopt([.. joined.Where((it, at) => it != '/' || at == 0 || joined[at - 1] != '/')]);
+    }
 
     private DirEntry Decode(ExportedEntry entry)
     {

@@ -147,5 +147,7 @@ internal sealed class HttpFlags
         return null;
     }
 
-    private static string Over(string setting, GoFlag<string>? flag) => flag is { IsSet: true } ? flag.Value : setting;
+    // Scripts pass unset variables, as in -token="$TOKEN". Consul then uses the environment.
+    private static string Over(string setting, GoFlag<string>? flag) =>
+        flag is { Value.Length: > 0 } ? flag.Value : setting;
 }

@@ -99,7 +99,7 @@ internal sealed class TlsCertCreateCommand : Command
         }
 
         var addresses = new List<IPAddress>();
-        foreach (var text in _addresses.Value)
+        foreach (var text in Trim(_addresses.Value))
         {
             if (!IPText.TryParse(text, out var address))
             {
@@ -165,7 +165,7 @@ internal sealed class TlsCertCreateCommand : Command
         {
             Days = (int)_days.Value,
             CommonName = name,
-            DnsNames = [.. _names.Value, .. ofNode, name, "localhost"],
+            DnsNames = [.. Trim(_names.Value), .. ofNode, name, "localhost"],
             Addresses = _forUser.Value ? addresses : [.. addresses, IPAddress.Loopback],
             Purposes =
                 _forServer.Value ? [CertificatePurpose.Server, CertificatePurpose.Client]
@@ -173,6 +173,9 @@ internal sealed class TlsCertCreateCommand : Command
                 : [],
         };
     }
+
+    private static IEnumerable<string> Trim(IEnumerable<string> values) =>
+        values.Select(static it => it.Trim()).Where(static it => it.Length > 0);
 
     /// <summary>The files with the lowest number that is free; null if there is none.</summary>
     private CertificateFiles? FreeFiles() =>

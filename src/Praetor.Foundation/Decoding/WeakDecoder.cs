@@ -8,7 +8,8 @@ namespace Praetor.Foundation.Decoding;
 /// <summary>
 /// Reads records from HCL and JSON that people write, as Consul reads config entries: types are converted where
 /// that is possible (<c>5</c> is the text <c>"5"</c>, <c>"true"</c> a boolean), keys may have underscores, a single
-/// value is read as a list of one, and a list of one for its element. All errors are collected.
+/// value is read as a list of one, and a list of one for its element. Repeated blocks of a map are merged. A second
+/// spelling of a key is an unknown key, unless it has the same value. All errors are collected.
 /// </summary>
 /// <remarks>Rules and words: https://pkg.go.dev/github.com/mitchellh/mapstructure, with weakly typed input.</remarks>
 public sealed class WeakDecoder
@@ -46,6 +47,11 @@ public sealed class WeakDecoder
             (ListNode { Items: [var only] }, _) => Value(only, shape, path),
             (ObjectNode map, RecordShape record) => Record(map, record, path),
             (ObjectNode map, MapShape values) => Map(map, values, path),
+            (ListNode blocks, MapShape values) when blocks.Items.All(static it => it is ObjectNode) => Map(
+                new(blocks.Position, [.. blocks.Items.Cast<ObjectNode>().SelectMany(static it => it.Entries)]),
+                values,
+                path
+            ),
             (_, RecordShape or MapShape) => Wrong($"'{path}' expected a map, got '{node.GoKind}'"),
             _ => WeakScalar.Encode(node, shape, path, out var error) ?? Wrong(error),
         };
@@ -53,6 +59,7 @@ public sealed class WeakDecoder
     private byte[] Record(ObjectNode node, RecordShape shape, string path)
     {
         var fields = new SortedDictionary<string, byte[]>(StringComparer.Ordinal);
+        var spellings = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var entry in node.Entries)
         {
             if (shape.Find(entry.Key) is not { } field)
@@ -64,6 +71,15 @@ public sealed class WeakDecoder
             }
             else if (Value(entry.Value, field.Value, Join(path, field.Name)) is { } value)
             {
+                // A tree without positions comes from a stored map, which must keep working after an upgrade.
+                var isRespelled =
+                    entry.Position != default && spellings.GetValueOrDefault(field.Name, entry.Key) != entry.Key;
+                if (isRespelled && !value.AsSpan().SequenceEqual(fields[field.Name]))
+                {
+                    _errors.Unknown(Join(path, entry.Key));
+                }
+
+                spellings[field.Name] = entry.Key;
                 fields[field.Name] = value;
             }
         }
@@ -86,7 +102,12 @@ public sealed class WeakDecoder
 
     private byte[] List(ValueNode node, ListShape shape, string path)
     {
-        var items = node is ListNode list ? list.Items : [node];
+        var items = node switch
+        {
+            ListNode list => list.Items,
+            ObjectNode { Entries: [] } => [],
+            _ => [node],
+        };
         var output = new ArrayBufferWriter<byte>();
         new MsgPackWriter(output).WriteArrayHeader(items.Count);
         for (var at = 0; at < items.Count; at++)

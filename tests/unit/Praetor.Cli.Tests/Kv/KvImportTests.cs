@@ -26,7 +26,6 @@ public sealed class KvImportTests
 
     [Theory]
     [InlineData("/")]
-    [InlineData("a//")]
     [InlineData("a/../")]
     [InlineData("\t")]
     public async Task Key_that_the_KV_endpoint_would_reject_is_not_imported_by_a_transaction(string prefix)

@@ -1,0 +1,42 @@
+"""Flags and files whose meaning was compared with Consul 1.16.4."""
+
+from pathlib import Path
+
+from harness.agents import Agent
+from harness.files import write_file
+from harness.waiting import run_in_background, wait_until
+
+
+def test_empty_flags_and_prefixes(acl_agent):
+    acl_agent.run_root_cli("kv", "import", "-token=", "-prefix=staging", '[{"key": "app/"}, {"key": "/app//port"}]')
+    assert acl_agent.manage("GET", "/v1/kv/?keys") == ["staging/app/", "staging/app/port"], "the prefix is a directory"
+    acl_agent.run_cli("tls", "ca", "create")
+    result = acl_agent.run_cli("tls", "cert", "create", "-client", "-additional-dnsname=", "-additional-ipaddress= ")
+    assert result.returncode == 0, "empty names and addresses are skipped"
+
+
+def test_merged_inputs_lose_nothing():
+    agent = Agent("-node-meta=env:canary", config={"node_meta": {"env": "production", "os": "linux"}})
+    meta = agent.get("/v1/agent/self").json["Meta"]
+    assert (meta["env"], meta["os"]) == ("canary", "linux"), "the flag overrides one pair of the file"
+
+    text = 'Kind = "service-resolver", Name = "web", Subsets "v1" {}, Subsets "v2" {}'
+    assert agent.run_cli("config", "write", "-", input=text).returncode == 0, "repeated blocks are accepted"
+    assert list(agent.get("/v1/config/service-resolver/web").json["Subsets"]) == ["v1", "v2"], "both blocks are stored"
+
+    text = """Kind = "service-intentions", Name = "web"
+        Sources { Name = "guest", Action = "deny" }
+        sources { Name = "*", Action = "allow" }"""
+    assert 'invalid config key "sources"' in agent.run_cli("config", "write", "-", input=text).err
+
+
+def test_remote_command_outlives_its_session():
+    agent = Agent(config={"disable_remote_exec": False})
+    job = "until [ -e go ]; do echo waiting; sleep 0.1; done; touch ended"
+    running = run_in_background(lambda: agent.run_cli("exec", "-wait=4s", job))
+    # The third report shows that the command has had time to read the acknowledgement.
+    wait_until(lambda: "/out/00002" in agent.get("/v1/kv/_rexec?keys").text, "the agent reports the job's output")
+    agent.manage("PUT", "/v1/session/destroy/" + agent.get("/v1/session/list").json[0]["ID"])
+    assert running.result().returncode != 0, "exec reports no success for an unfinished job"
+    write_file("go", "")
+    wait_until(Path("ended").exists, "the job runs to its end")
