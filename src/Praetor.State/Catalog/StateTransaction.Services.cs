@@ -50,6 +50,7 @@ public sealed partial class StateTransaction
         var record = new ServiceRecord(owner.Name, written);
         var isNewInMesh = record.ProxiedName is { } proxied && !IsInMesh(proxied, written.PeerName);
         var isRenamed = present is not null && !NameCase.Same(present.Service.Service, written.Service);
+        var isFirstPlain = !isNewName && IsPlain(written) && !View.IsOutsideMesh(written.Service);
         Schema.Services.Put(_store, record);
         KindNames.Replace(_store, present?.Service, written);
         // Later steps of this log entry read the instance's service. Its checks are joined at the end of the entry.
@@ -74,6 +75,16 @@ public sealed partial class StateTransaction
         if (present is not null && isRenamed)
         {
             LeaveName(present);
+        }
+
+        if (isFirstPlain)
+        {
+            WildcardGatewaysChanged();
+        }
+
+        if (present is not null)
+        {
+            LeaveRoles(present, record);
         }
 
         return WriteOutcome.Done;
@@ -113,6 +124,7 @@ public sealed partial class StateTransaction
         Schema.Instances.Remove(_store, InstanceKey(record));
         ServicesChanged(node, peer);
         LeaveName(record);
+        LeaveRoles(record, successor: null);
         if (!IsUnderWildcardGateway(record.Service))
         {
             ReleaseVirtualIP(record.Service.Service, peer);
@@ -157,11 +169,6 @@ public sealed partial class StateTransaction
             KindNamesChanged(record.Service);
         }
 
-        if (record.ProxiedName is { } proxied && !IsInMesh(proxied, peer))
-        {
-            MoveKindNames(IndexTable.KindConnectEnabled, peer);
-        }
-
         if (HasUpstreams(record.Service))
         {
             IndexTable.Set(_store, IndexTable.MeshTopology, Index);
@@ -175,6 +182,32 @@ public sealed partial class StateTransaction
 
         IndexTable.Remove(_store, IndexTable.OfService(name, peer));
         IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
+    }
+
+    /// <summary>Advances the indexes of the mesh queries that no longer find a deleted or replaced instance.</summary>
+    private void LeaveRoles(ServiceRecord record, ServiceRecord? successor)
+    {
+        var peer = record.Service.PeerName;
+        if (IsPlain(record.Service) && !View.IsOutsideMesh(record.Service.Service))
+        {
+            WildcardGatewaysChanged();
+        }
+
+        if (record.ProxiedName is not { } proxied || NameCase.Same(proxied, successor?.ProxiedName ?? ""))
+        {
+            return;
+        }
+
+        // A query for the proxies of a service has the index of those that remain, whose names may be different.
+        var remaining = Schema.ServicesByProxied.Prefix(_store, Keys.Create(peer, proxied));
+        if (remaining.MoveNext())
+        {
+            IndexTable.Set(_store, IndexTable.OfService(remaining.Current.Service.Service, peer), Index);
+            return;
+        }
+
+        IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
+        MoveKindNames(IndexTable.KindConnectEnabled, peer);
     }
 
     /// <summary>Called when a name gains its first instance of a kind, or loses its last.</summary>

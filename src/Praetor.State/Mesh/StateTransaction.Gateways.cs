@@ -74,9 +74,11 @@ public sealed partial class StateTransaction
     /// Whether the wildcard of a terminating gateway links the instance's service. The link still counts when its last
     /// instance is deleted.
     /// </summary>
-    private bool IsUnderWildcardGateway(NodeService service) =>
-        service is { Kind: ServiceKinds.Typical, PeerName: "", Connect.Native: false, Service: not ConsulService }
-        && GatewaysListing(Wildcard).Any();
+    private bool IsUnderWildcardGateway(NodeService service) => IsPlain(service) && GatewaysListing(Wildcard).Any();
+
+    /// <summary>Whether the instance makes the wildcard of a terminating gateway cover its service.</summary>
+    private static bool IsPlain(NodeService service) =>
+        service is { Kind: ServiceKinds.Typical, PeerName: "", Connect.Native: false, Service: not ConsulService };
 
     /// <summary>
     /// Called when the name of a typical service appears or disappears, which changes the services of wildcard
