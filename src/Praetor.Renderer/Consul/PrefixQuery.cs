@@ -19,9 +19,13 @@ internal sealed class PrefixQuery(string name, string prefix, Func<JsonElement, 
     // A Consul agent gets one additional request in this time.
     private static readonly TimeSpan FallbackTime = TimeSpan.FromMinutes(1);
 
+    // A working stream usually sends its first copy within this time, and then needs no query beside it.
+    private static readonly TimeSpan FirstCopyTime = TimeSpan.FromSeconds(1);
+
     private (ChannelReader<PrefixCopy> Copies, Task<string> Failure)? _stream;
     private long? _failedAt;
     private bool _hasStreamed;
+    private bool _hasCopy;
 
     /// <remarks>The stream stays open between calls, until the token is cancelled.</remarks>
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
@@ -34,6 +38,7 @@ internal sealed class PrefixQuery(string name, string prefix, Func<JsonElement, 
             );
             _stream = (newest.Reader, FollowAsync(servers, index, newest.Writer, cancellationToken));
             _hasStreamed = false;
+            _hasCopy = false;
         }
 
         if (_stream is not var (copies, failure))
@@ -41,10 +46,17 @@ internal sealed class PrefixQuery(string name, string prefix, Func<JsonElement, 
             return await base.ReadAsync(servers, index, cancellationToken);
         }
 
+        if (!_hasCopy && await QueryUntilFirstCopyAsync(servers, index, copies, cancellationToken) is { } reading)
+        {
+            return reading;
+        }
+
         // The stream's task completes the channel when it is cancelled.
         if (await copies.WaitToReadAsync(CancellationToken.None) && copies.TryRead(out var copy))
         {
-            return new Reading(copy.ToBody(), copy.Index);
+            // A query may have overtaken the first copies.
+            _hasCopy |= copy.Index >= index;
+            return _hasCopy ? new Reading(copy.ToBody(), copy.Index) : new Reading(null, index);
         }
 
         _stream = null;
@@ -52,6 +64,31 @@ internal sealed class PrefixQuery(string name, string prefix, Func<JsonElement, 
 
         // After a stream, the next read must not block, because the agent may be stale or belong to a new cluster.
         return new Reading(null, _hasStreamed ? 0 : index) { StreamFailure = await failure };
+    }
+
+    /// <summary>
+    /// Runs a blocking query beside the stream, which a proxy may buffer. Returns null if the stream responds first.
+    /// </summary>
+    private async Task<Reading?> QueryUntilFirstCopyAsync(
+        Servers servers,
+        ulong index,
+        ChannelReader<PrefixCopy> copies,
+        CancellationToken cancellationToken
+    )
+    {
+        using var decided = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var streamed = copies.WaitToReadAsync(decided.Token).AsTask();
+        var queried = QueryAsync();
+        var first = await Task.WhenAny(streamed, queried);
+        decided.Cancel();
+        await Task.WhenAll(streamed, queried).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return first == queried && !cancellationToken.IsCancellationRequested ? await queried : null;
+
+        async Task<Reading> QueryAsync()
+        {
+            await Task.Delay(FirstCopyTime, servers.Time, decided.Token);
+            return await base.ReadAsync(servers, index, decided.Token);
+        }
     }
 
     /// <summary>The stream is always a stale read. It also takes the prefix literally, unlike a URL's path.</summary>
