@@ -187,8 +187,12 @@ public sealed class LocalAgent
     /// <summary>Registers the services and checks of configuration files, then those persisted on disk.</summary>
     /// <returns>Why a definition was rejected; null if all are registered.</returns>
     /// <exception cref="Foundation.Storage.StorageException">The disk fails.</exception>
-    public ValueTask<RegistrationFault?> StartAsync() =>
-        Registrar.LoadAsync(new FileDefinitions(_config.Services, _config.CheckDefinitions));
+    public async ValueTask<RegistrationFault?> StartAsync()
+    {
+        var fault = await Registrar.LoadAsync(new FileDefinitions(_config.Services, _config.CheckDefinitions));
+        _proxies.Saved?.Restore(Local);
+        return fault;
+    }
 
     /// <summary>Starts the agent's loops, which run until the agent stops.</summary>
     public void Run(Background background, CancellationToken stopping)
@@ -289,7 +293,7 @@ public sealed class LocalAgent
             Local,
             _runner,
             config.Node.Name,
-            entry => Tokens.Get(entry) is { Length: > 0 } token ? token : Tokens.OwnToken,
+            entry => Tokens.Get(entry),
             seams.Tokens,
             seams.Time,
             new RemoteNodes(seams.Server, config.Node.Datacenter, Logger<RemoteNodes>()).Watch(
@@ -344,13 +348,18 @@ public sealed class LocalAgent
             seams.Time,
             jitter,
             Logger<ProxyConfigLoop>()
-        );
+        )
+        {
+            Saved = CreateFiles() is { } files ? new(files, Logger<ProxyConfigLoop>()) : null,
+        };
+
+    private DefinitionFiles? CreateFiles() => _seams.Disk is { } disk ? new(disk, Logger<DefinitionFiles>()) : null;
 
     private Registrar CreateRegistrar(AgentConfig config, AgentSeams seams) =>
         new(
             Local,
             _runner,
-            seams.Disk is { } disk ? new DefinitionFiles(disk, Logger<DefinitionFiles>()) : null,
+            CreateFiles(),
             new RegistrationSettings
             {
                 NodeName = config.Node.Name,

@@ -127,7 +127,8 @@ public sealed partial class Enrollment
             var expires = _seams.Certificates.GetDetails(leaf.CertPEM).Terms.NotAfter;
             // With auto_config, this is an ordinary configuration key, which the agent's files may override.
             var verifiesName = !_config.AutoConfig.Enabled && response.Config?.TLS?.VerifyServerHostname == true;
-            _seams.Use(leaf.CertPEM, leaf.PrivateKeyPEM, verifiesName);
+            var roots = string.Join('\n', response.CARoots?.Roots.Select(static it => it.RootCert) ?? []);
+            _seams.Use(leaf.CertPEM, leaf.PrivateKeyPEM, verifiesName, roots);
             LogCertificate(_logger, leaf.SerialNumber, expires);
         }
 

@@ -10,10 +10,11 @@ namespace Praetor.Agent.AutoConfig;
 /// <param name="certificatePem">The leaf certificate and its intermediates.</param>
 /// <param name="keyPem">Its private key.</param>
 /// <param name="verifiesServerName">Whether the servers ask the agent to verify their names.</param>
+/// <param name="rootsPem">The root certificates of the mesh.</param>
 /// <exception cref="System.Security.Cryptography.CryptographicException">
 /// The certificate or key is unusable.
 /// </exception>
-public delegate void UseCertificate(string certificatePem, string keyPem, bool verifiesServerName);
+public delegate void UseCertificate(string certificatePem, string keyPem, bool verifiesServerName, string rootsPem);
 
 /// <summary>The dependencies that a client agent needs to get its certificate from the servers.</summary>
 public sealed record EnrollmentSeams

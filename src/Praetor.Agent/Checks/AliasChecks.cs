@@ -4,6 +4,7 @@ using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Checks;
@@ -135,6 +136,12 @@ internal sealed class AliasChecks(
     /// <summary>The result; null while nothing is known about the other node.</summary>
     private ProbeResult? RemoteResultOf(CheckEntry entry)
     {
+        // As in Consul, a single error changes nothing, because it is normal when a server restarts.
+        if (nodes.FindRepeatedError(NodeOf(entry)) is { } error)
+        {
+            return new(HealthStatus.Critical, $"Failure checking aliased node or service: {error.Text}");
+        }
+
         if (nodes.Find(NodeOf(entry)) is not { } health)
         {
             return null;

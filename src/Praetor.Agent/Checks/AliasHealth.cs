@@ -59,6 +59,14 @@ internal static class AliasHealth
             return Missing(type, prefix: "");
         }
 
+        if (node.IsMissing)
+        {
+            return new(
+                HealthStatus.Critical,
+                $"Node {type.AliasNode} does not exist, or the ACL token of this check may not read it"
+            );
+        }
+
         var checks = node
             .Checks.Where(check => check.ServiceID.Length == 0 || check.ServiceID == type.AliasService)
             .ToList();

@@ -57,7 +57,8 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
 
         var health = new NodeHealth(
             found.HealthChecks ?? [],
-            (list.NodeServices?.Services ?? []).Select(static it => it.ID).ToHashSet(StringComparer.Ordinal)
+            (list.NodeServices?.Services ?? []).Select(static it => it.ID).ToHashSet(StringComparer.Ordinal),
+            IsMissing: list.NodeServices?.Node is null
         );
         return new WatchResult<NodeHealth>(found.Index, health);
     }
@@ -82,4 +83,9 @@ internal readonly record struct RemoteNode(string Name, string Token)
 /// <summary>The checks and services of a node in the catalog.</summary>
 /// <param name="Checks">Its checks, and those of its services.</param>
 /// <param name="ServiceIds">The IDs of its services.</param>
-internal sealed record NodeHealth(IReadOnlyList<HealthCheck> Checks, IReadOnlySet<string> ServiceIds);
+/// <param name="IsMissing">Whether the node does not exist, or the token may not read it.</param>
+internal sealed record NodeHealth(
+    IReadOnlyList<HealthCheck> Checks,
+    IReadOnlySet<string> ServiceIds,
+    bool IsMissing = false
+);

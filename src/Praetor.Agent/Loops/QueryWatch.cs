@@ -20,12 +20,16 @@ internal sealed class QueryWatch<TKey, TResponse>(
     private readonly CancellationTokenSource _ended = new();
     private volatile TResponse? _response;
     private volatile RpcError? _error;
+    private volatile RpcError? _repeatedError;
 
     /// <summary>The latest response; null before the first one.</summary>
     public TResponse? Response => _response;
 
     /// <summary>Why the last query failed; null if it did not.</summary>
     public RpcError? Error => _error;
+
+    /// <summary>Why the last query failed, if the query before it has failed too.</summary>
+    public RpcError? RepeatedError => _repeatedError;
 
     /// <summary>Cancels the watch without waiting for it to finish.</summary>
     public void End() => _ended.Cancel();
@@ -51,6 +55,7 @@ internal sealed class QueryWatch<TKey, TResponse>(
     {
         if (!(await query(thing, index, cancellationToken)).TryGet(out var response, out var error))
         {
+            _repeatedError = _error is null ? null : error;
             _error = error;
             changed();
             failed(thing, error);
@@ -59,6 +64,7 @@ internal sealed class QueryWatch<TKey, TResponse>(
 
         _error = null;
         _response = response.Value;
+        _repeatedError = null;
         changed();
         return response.Index;
     }

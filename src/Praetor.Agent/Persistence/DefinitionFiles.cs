@@ -11,7 +11,7 @@ namespace Praetor.Agent.Persistence;
 
 /// <summary>
 /// Persists the services and checks that clients registered, in the same files as Consul, so that they survive a
-/// restart. Not thread-safe: only the registrar calls it.
+/// restart. Only the registrar calls it, except for the central configurations, which belong to the proxies' loop.
 /// </summary>
 /// <remarks>
 /// A <see cref="FileBatch"/> replaces each file atomically. The last report of a TTL check is written without fsync. A
@@ -22,6 +22,8 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     private const string ServiceDirectory = "services";
     private const string CheckDirectory = "checks";
     private const string StateDirectory = "checks/state";
+    private const string ConfigDirectory = "services/configs";
+    private const int Md5NameLength = 32;
 
     // A definition is limited by the API's maximum body size.
     private const int FileLengthMax = 4 * 1024 * 1024 + 64 * 1024;
@@ -35,6 +37,43 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         disk.CreateDirectory(StateDirectory);
         disk.SyncDirectory(CheckDirectory);
         disk.SyncDirectory("");
+        RenameOldFiles<PersistedService>(ServiceDirectory, static it => it.Service?.ID);
+        RenameOldFiles<PersistedCheck>(CheckDirectory, static it => it.Check?.CheckID);
+        RenameOldFiles<PersistedCheckState>(StateDirectory, static it => it.CheckID);
+    }
+
+    /// <summary>Consul before 1.10.4 named each file by an MD5 hash, under which it would never be deleted.</summary>
+    private void RenameOldFiles<T>(string directory, Func<T, string?> getId)
+        where T : class, IJsonRecord<T>
+    {
+        foreach (var name in disk.List(directory).Where(static name => name.Length == Md5NameLength))
+        {
+            var old = $"{directory}/{name}";
+            if (TryRead<T>(old) is not { } record || getId(record) is not { } id)
+            {
+                continue;
+            }
+
+            if (disk.FileExists(GetPath(directory, id)))
+            {
+                disk.Delete(old);
+            }
+            else
+            {
+                disk.Rename(old, GetPath(directory, id));
+            }
+
+            disk.SyncDirectory(directory);
+        }
+    }
+
+    /// <summary>Reads the saved central configurations. Call it before saving one.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public IEnumerable<PersistedCentralConfig> ReadCentralConfigs()
+    {
+        disk.CreateDirectory(ConfigDirectory);
+        RenameOldFiles<PersistedCentralConfig>(ConfigDirectory, static it => it.ServiceID);
+        return ReadAll<PersistedCentralConfig>(ConfigDirectory);
     }
 
     /// <summary>The persisted services, ordered by file name.</summary>
@@ -65,12 +104,22 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
 
     /// <summary>Persists the last report of a check; a crash may lose it.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public void Save(PersistedCheckState state)
+    public void Save(PersistedCheckState state) =>
+        SaveWithoutSync(GetPath(StateDirectory, state.CheckID), GoJson.Encode(state, GoJson.Compact));
+
+    /// <summary>Persists the central configuration of a proxy; a crash may lose it.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public void Save(PersistedCentralConfig config) =>
+        SaveWithoutSync(GetPath(ConfigDirectory, config.ServiceID), GoJson.Encode(config, GoJson.Compact));
+
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public void DeleteCentralConfig(string id) => disk.Delete(GetPath(ConfigDirectory, id));
+
+    private void SaveWithoutSync(string path, byte[] content)
     {
-        var path = GetPath(StateDirectory, state.CheckID);
         using (var file = ReplacedFile.CreateTemporary(disk, path))
         {
-            file.Append(GoJson.Encode(state, GoJson.Compact));
+            file.Append(content);
         }
 
         disk.Rename(ReplacedFile.GetTemporaryPath(path), path);
@@ -150,7 +199,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     private T? TryRead<T>(string path)
         where T : class, IJsonRecord<T>
     {
-        // The path may be a subdirectory from a later version. For example, Consul has services/configs.
+        // The path may be a subdirectory, such as services/configs.
         if (!disk.FileExists(path))
         {
             return null;

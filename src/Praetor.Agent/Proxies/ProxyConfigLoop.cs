@@ -41,6 +41,9 @@ internal sealed partial class ProxyConfigLoop(
     // change of one proxy makes the loop visit all proxies.
     private readonly ConditionalWeakTable<ConnectProxyConfig, MergeSources> _merged = [];
 
+    /// <summary>Null if the agent has no data directory.</summary>
+    public SavedCentralConfigs? Saved { get; init; }
+
     /// <summary>Updates the proxies until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -72,9 +75,16 @@ internal sealed partial class ProxyConfigLoop(
                     StringComparer.Ordinal
                 );
                 responses.Follow(queries.Values.ToHashSet(), stopping);
+                Saved?.DeleteUnused(view);
                 foreach (var (id, query) in queries)
                 {
-                    if ((responses.Find(query) ?? WithoutResponse(responses.ErrorOf(query))) is { } central)
+                    var response = responses.Find(query);
+                    if (response is not null)
+                    {
+                        Saved?.Save(id, response);
+                    }
+
+                    if ((response ?? WithoutResponse(responses.ErrorOf(query))) is { } central)
                     {
                         local.Change(now => Merge(now, id, query, central));
                     }

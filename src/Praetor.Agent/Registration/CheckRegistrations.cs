@@ -56,7 +56,7 @@ internal sealed class CheckRegistrations(
     /// <param name="token">The token it is registered with.</param>
     /// <param name="source">Where it comes from.</param>
     /// <param name="previous">
-    /// The check that it replaces, whose status and output it keeps; null if there is none.
+    /// The check that it replaces, whose status and output it keeps. Without it, a TTL check gets its saved result.
     /// </param>
     public CheckEntry CreateEntry(
         HealthCheck check,
@@ -67,7 +67,7 @@ internal sealed class CheckRegistrations(
     )
     {
         var current = previous is null
-            ? check
+            ? WithPersistedState(check, type)
             : check with
             {
                 Status = previous.Check.Status,
@@ -160,7 +160,7 @@ internal sealed class CheckRegistrations(
             Node = settings.NodeName,
             Status = HealthStatus.Critical,
         };
-        Start(CreateEntry(WithPersistedState(check, type), type, token, EntrySource.Api, previous: null));
+        Start(CreateEntry(check, type, token, EntrySource.Api, previous: null));
     }
 
     private void Start(CheckEntry entry)
@@ -173,6 +173,12 @@ internal sealed class CheckRegistrations(
     public void Remove(string id)
     {
         files?.DeleteCheck(id);
+        Unload(id);
+    }
+
+    /// <summary>Removes a check from the schedule and the local state, and keeps its saved result.</summary>
+    public void Unload(string id)
+    {
         runner.Stop(id);
         local.Change(view => view.WithoutCheck(id));
     }
@@ -208,7 +214,7 @@ internal sealed class CheckRegistrations(
     }
 
     /// <summary>A TTL check with its persisted result, unless that has expired.</summary>
-    public HealthCheck WithPersistedState(HealthCheck check, CheckType? type)
+    private HealthCheck WithPersistedState(HealthCheck check, CheckType? type)
     {
         if (files is null || type is null || CheckKinds.Get(type) != CheckKind.Ttl)
         {

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
 using Praetor.Model.Services;
@@ -7,11 +8,12 @@ namespace Praetor.Agent.Registration;
 /// <summary>
 /// Registers the definitions from configuration files and from the data directory. Only the registrar calls it.
 /// </summary>
-internal sealed class DefinitionLoading(
+internal sealed partial class DefinitionLoading(
     LocalState local,
     ServiceRegistrations services,
     CheckRegistrations checks,
-    DefinitionFiles? files
+    DefinitionFiles? files,
+    ILogger logger
 )
 {
     /// <summary>
@@ -69,7 +71,7 @@ internal sealed class DefinitionLoading(
         // 3. Apply the changes. The registrar runs one request at a time, so no other request interferes.
         foreach (var id in goneChecks)
         {
-            checks.Remove(id);
+            checks.Unload(id);
         }
 
         foreach (var id in goneServices)
@@ -77,7 +79,13 @@ internal sealed class DefinitionLoading(
             services.Remove(id);
         }
 
-        return await AddDefinedAsync(defined, before);
+        var rejection = await AddDefinedAsync(defined, before);
+        foreach (var id in goneChecks.Where(id => local.View.Check(id) is null))
+        {
+            files?.DeleteCheck(id);
+        }
+
+        return rejection;
     }
 
     /// <summary>The ID of a service, and that of its sidecar if it has one.</summary>
@@ -193,7 +201,22 @@ internal sealed class DefinitionLoading(
                 continue;
             }
 
+            // The operator may have disabled scripts since the registration.
+            if (file.ChkType is { } type && checks.Validate(type, EntrySource.Api) is { } fault)
+            {
+                LogDropped(logger, check.CheckID, fault.Text);
+                persisted.DeleteCheck(check.CheckID);
+                continue;
+            }
+
             checks.Restore(check, file.ChkType, file.Token);
         }
     }
+
+    [LoggerMessage(
+        EventId = 11418,
+        Level = LogLevel.Warning,
+        Message = "The agent has deleted a saved check that it may no longer run: check={Check} error={Fault}"
+    )]
+    private static partial void LogDropped(ILogger logger, string check, string fault);
 }

@@ -45,7 +45,7 @@ public sealed class Registrar
         _flush = flush;
         _checks = new CheckRegistrations(local, runner, files, settings, time);
         _services = new ServiceRegistrations(local, runner, _checks, files, settings, logger);
-        _loading = new DefinitionLoading(local, _services, _checks, files);
+        _loading = new DefinitionLoading(local, _services, _checks, files, logger);
     }
 
     /// <summary>Registers a service and its checks for an API client.</summary>

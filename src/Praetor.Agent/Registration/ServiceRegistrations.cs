@@ -281,15 +281,7 @@ internal sealed class ServiceRegistrations(
         for (var i = 0; i < types.Count; i++)
         {
             var check = CheckDefinitions.ToCheck(types[i], settings.NodeName, service, types.Count == 1 ? 0 : i + 1);
-            entries.Add(
-                checks.CreateEntry(
-                    checks.WithPersistedState(check, types[i]),
-                    types[i],
-                    definition.Token,
-                    source,
-                    before.Check(check.CheckID)
-                )
-            );
+            entries.Add(checks.CreateEntry(check, types[i], definition.Token, source, before.Check(check.CheckID)));
         }
 
         return entries;

@@ -45,7 +45,7 @@ internal static class Sidecars
     public static ServiceDefinition DefinitionOf(ServiceDefinition owner, ServiceDefinition sidecar, int port)
     {
         var ownerId = owner.ID.Length > 0 ? owner.ID : owner.Name;
-        var proxy = sidecar.Proxy ?? ConnectProxyConfig.Empty;
+        var proxy = AddLocalService(sidecar.Proxy ?? ConnectProxyConfig.Empty, owner);
         var ownPort = ServiceDefinitions.GetPort(sidecar);
         var definition = sidecar with
         {
@@ -53,24 +53,16 @@ internal static class Sidecars
             ID = GetId(ownerId),
             Name = sidecar.Name.Length > 0 ? sidecar.Name : owner.Name + IdSuffix,
             Port = ownPort > 0 || sidecar.SocketPath.Length > 0 ? ownPort : port,
-            Tags = sidecar.Tags ?? owner.Tags,
-            Meta = sidecar.Meta ?? owner.Meta,
+            Address = sidecar.Address.Length > 0 || sidecar.SocketPath.Length > 0 ? sidecar.Address : owner.Address,
+            Tags = sidecar.Tags is { Count: > 0 } ? sidecar.Tags : owner.Tags ?? sidecar.Tags,
+            Meta = sidecar.Meta is { Count: > 0 } ? sidecar.Meta : owner.Meta ?? sidecar.Meta,
             Token = sidecar.Token.Length > 0 ? sidecar.Token : owner.Token,
-            EnableTagOverride = sidecar.EnableTagOverride || (sidecar.Tags is null && owner.EnableTagOverride),
             Locality = sidecar.Locality ?? owner.Locality,
             Proxy = proxy with
             {
                 DestinationServiceName =
                     proxy.DestinationServiceName.Length > 0 ? proxy.DestinationServiceName : owner.Name,
                 DestinationServiceID = proxy.DestinationServiceID.Length > 0 ? proxy.DestinationServiceID : ownerId,
-                LocalServiceAddress =
-                    proxy.LocalServiceAddress.Length > 0 || proxy.LocalServiceSocketPath.Length > 0
-                        ? proxy.LocalServiceAddress
-                        : LoopbackAddress,
-                LocalServicePort =
-                    proxy.LocalServicePort > 0 || proxy.LocalServiceSocketPath.Length > 0
-                        ? proxy.LocalServicePort
-                        : ServiceDefinitions.GetPort(owner),
             },
         };
         return ServiceDefinitions.GetChecks(sidecar).Count > 0
@@ -80,6 +72,24 @@ internal static class Sidecars
                 Checks = DefaultChecks(definition, ownerId),
             };
     }
+
+    /// <summary>Completes the socket, or the address and port, to which the proxy forwards inbound calls.</summary>
+    private static ConnectProxyConfig AddLocalService(ConnectProxyConfig proxy, ServiceDefinition owner) =>
+        proxy switch
+        {
+            { LocalServiceSocketPath.Length: > 0 } => proxy,
+            { LocalServiceAddress: "", LocalServicePort: <= 0 } when owner.SocketPath.Length > 0 => proxy with
+            {
+                LocalServiceSocketPath = owner.SocketPath,
+            },
+            _ => proxy with
+            {
+                LocalServiceAddress =
+                    proxy.LocalServiceAddress.Length > 0 ? proxy.LocalServiceAddress : LoopbackAddress,
+                LocalServicePort =
+                    proxy.LocalServicePort > 0 ? proxy.LocalServicePort : ServiceDefinitions.GetPort(owner),
+            },
+        };
 
     /// <summary>Checks whether the proxy listens, and the health of its service.</summary>
     private static CheckType[] DefaultChecks(ServiceDefinition sidecar, string ownerId)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
@@ -25,8 +26,20 @@ public sealed class MeshTls
     /// <exception cref="CryptographicException">
     /// The certificate is malformed or does not match the key. Nothing has changed.
     /// </exception>
-    public void Use(string certificatePem, string keyPem, bool verifiesServerName) =>
-        _own = new OwnLeaf(OwnCertificate.FromPem(certificatePem, keyPem), verifiesServerName);
+    public void Use(string certificatePem, string keyPem, bool verifiesServerName, string rootsPem) =>
+        _own = new OwnLeaf(OwnCertificate.FromPem(certificatePem, keyPem), verifiesServerName, rootsPem);
+
+    /// <summary>
+    /// Adds the root certificates that came with this agent's certificate. Only health checks may use the result,
+    /// because every service in the mesh has a certificate from these roots.
+    /// </summary>
+    public CertificateTrust? ExtendForChecks(CertificateTrust? configured) =>
+        configured is not null && _own is { } own
+            ? own.Extended.GetValue(
+                configured,
+                it => CertificateTrust.FromPem(string.Concat([.. it.Pems, own.RootsPem])) ?? it
+            )
+            : configured;
 
     /// <summary>
     /// Trusts the given root certificates for clients of the server port. The function returns PEM, and is called
@@ -43,7 +56,10 @@ public sealed class MeshTls
         return (_parsed = pem == parsed.Pem ? parsed : new ParsedRoots(pem, CertificateTrust.FromPem(pem))).Trust;
     }
 
-    private sealed record OwnLeaf(OwnCertificate Certificate, bool VerifiesServerName);
+    private sealed record OwnLeaf(OwnCertificate Certificate, bool VerifiesServerName, string RootsPem)
+    {
+        public ConditionalWeakTable<CertificateTrust, CertificateTrust> Extended { get; } = [];
+    }
 
     private sealed record ParsedRoots(string Pem, CertificateTrust? Trust);
 }

@@ -51,16 +51,10 @@ public sealed class DockerProbe(TimeProvider time, string host) : ICheckProbe
         var output = new TailBuffer(request.OutputMax);
         var exitCode = await engine.RunAsync(
             request.Type.DockerContainerID,
-            CommandOf(request.Type),
+            request.Type.ScriptArgs ?? [],
             output,
             cancellationToken
         );
         return CommandResult.Ended(exitCode, output);
     }
-
-    /// <summary>
-    /// The program with its arguments. A single argument is a command line if the check names a shell that reads it.
-    /// </summary>
-    private static IReadOnlyList<string> CommandOf(CheckType type) =>
-        type is { Shell.Length: > 0, ScriptArgs: [var line] } ? [type.Shell, "-c", line] : type.ScriptArgs ?? [];
 }

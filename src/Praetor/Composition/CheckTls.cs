@@ -19,6 +19,10 @@ internal static class CheckTls
 
         var profile = certificates.Current.Rpc;
         var name = config.Node.ServerName.Length > 0 ? config.Node.ServerName : config.Node.Name;
-        return new AgentTls(profile.Certificate, profile.CACertificates, name);
+        return new AgentTls(
+            profile.Certificate,
+            certificates.Current.Mesh.ExtendForChecks(profile.CACertificates),
+            name
+        );
     }
 }

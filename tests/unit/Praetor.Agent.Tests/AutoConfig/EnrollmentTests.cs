@@ -246,7 +246,7 @@ public sealed class EnrollmentTests : IServerLink
             {
                 Servers = _ => Task.FromResult<IReadOnlyList<IServerLink>>([this]),
                 IntroToken = static () => "jwt",
-                Use = (pem, _, _) => _shown = pem,
+                Use = (pem, _, _, _) => _shown = pem,
                 Disk = _disk,
                 Certificates = _issuer,
                 Time = _world,

@@ -24,6 +24,7 @@ public sealed class RemoteAliasTests : IServerLink
     private readonly List<HealthCheck> _checks = [];
     private ulong _index = 7;
     private bool _fails;
+    private Node? _node = new() { Name = "other" };
 
     public RemoteAliasTests()
     {
@@ -110,22 +111,36 @@ public sealed class RemoteAliasTests : IServerLink
         });
 
     [Fact]
-    public void An_alias_keeps_its_state_while_no_server_responds_and_follows_again_afterwards() =>
+    public void An_alias_is_critical_while_no_server_responds_and_follows_again_afterwards() =>
         Run(async () =>
         {
             Set("node", "", HealthStatus.Passing);
             Add("a", "");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
             _fails = true;
-            Set("node", "", HealthStatus.Critical);
+            Set("node", "", HealthStatus.Warning);
+            await Task.Delay(TimeSpan.FromMilliseconds(100), _world);
+            Assert.Equal(HealthStatus.Passing, StateOf("a").Status);
             await Task.Delay(TimeSpan.FromMinutes(10), _world);
-            Assert.Equal((HealthStatus.Passing, "All checks passing."), StateOf("a"));
+            Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
 
             // The servers were restored from an older snapshot meanwhile.
             _fails = false;
             _index = 2;
             await Task.Delay(TimeSpan.FromMinutes(3), _world);
+            Assert.Equal(HealthStatus.Warning, StateOf("a").Status);
+        });
+
+    /// <summary>Bug: the removal of a dead node made the services that depend on it healthy.</summary>
+    [Fact]
+    public void An_alias_of_a_missing_node_is_critical() =>
+        Run(async () =>
+        {
+            _node = null;
+            Add("a", "");
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
             Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
+            Assert.StartsWith("Node other does not exist", StateOf("a").Output, StringComparison.Ordinal);
         });
 
     /// <summary>Bug: the service of the other node was looked for on this one.</summary>
@@ -187,6 +202,7 @@ public sealed class RemoteAliasTests : IServerLink
                     {
                         NodeServices = new NodeServiceList
                         {
+                            Node = _node,
                             Services =
                             [
                                 .. _checks

@@ -55,16 +55,12 @@ public sealed class DockerProbeTests
     }
 
     [Fact]
-    public async Task A_command_line_is_run_by_the_shell_that_the_check_names()
+    public async Task Shell_of_the_check_is_ignored_as_in_Consul()
     {
         await using var engine = new FakeEngine(Output, 0);
-        var type = InWeb with { ScriptArgs = ["test -f /tmp/x || exit 2"], Shell = "/bin/bash" };
+        var type = InWeb with { ScriptArgs = ["/healthcheck"], Shell = "/bin/bash" };
         await Probing.RunAsync(new DockerProbe(TimeProvider.System, engine.Host), type);
-        Assert.EndsWith(
-            """ "Cmd":["/bin/bash","-c","test -f /tmp/x || exit 2"]}""".Trim(),
-            engine.Requests[0].Replace("\\u007C", "|", StringComparison.Ordinal),
-            StringComparison.Ordinal
-        );
+        Assert.EndsWith(""" "Cmd":["/healthcheck"]}""".Trim(), engine.Requests[0], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,52 @@
+using Praetor.Agent.Registration;
+using Praetor.Model.Services;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Registration;
+
+/// <summary>The expected defaults were observed with Consul 1.16.4.</summary>
+public sealed class SidecarDefaultsTests
+{
+    private static readonly ServiceDefinition Web = new()
+    {
+        Name = "web",
+        Port = 80,
+        Address = "10.9.0.2",
+    };
+
+    [Theory]
+    [InlineData("", "10.9.0.2")]
+    [InlineData("10.9.0.3", "10.9.0.3")]
+    public void Sidecar_and_its_check_inherit_the_address(string own, string expected)
+    {
+        var sidecar = Sidecars.DefinitionOf(Web, new() { Address = own }, 21000);
+
+        Assert.Equal(expected, sidecar.Address);
+        Assert.Equal($"{expected}:21000", sidecar.Checks?[0].Tcp);
+        Assert.Equal("127.0.0.1", sidecar.Proxy?.LocalServiceAddress);
+    }
+
+    [Fact]
+    public void Sidecar_forwards_to_the_socket_of_its_service()
+    {
+        var proxy = Sidecars.DefinitionOf(new() { Name = "web", SocketPath = "/run/web" }, new(), 21000).Proxy;
+
+        Assert.Equal(("/run/web", ""), (proxy?.LocalServiceSocketPath, proxy?.LocalServiceAddress));
+    }
+
+    [Fact]
+    public void Empty_tags_and_metadata_are_inherited_but_the_tag_override_is_not()
+    {
+        var owner = Web with
+        {
+            Tags = ["v1"],
+            Meta = new SortedList<string, string> { ["v"] = "1" },
+            EnableTagOverride = true,
+        };
+
+        var sidecar = Sidecars.DefinitionOf(owner, new() { Tags = [], Meta = new SortedList<string, string>() }, 21000);
+
+        Assert.Equal((owner.Tags, owner.Meta), (sidecar.Tags, sidecar.Meta));
+        Assert.False(Sidecars.DefinitionOf(owner, new(), 21000).EnableTagOverride);
+    }
+}
