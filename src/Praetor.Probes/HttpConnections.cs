@@ -27,8 +27,23 @@ internal static class HttpConnections
     {
         // A proxy could respond instead of the service.
         handler.UseProxy = false;
+        HttpRequestMessage? last = null;
         handler.ConnectCallback = (context, cancellationToken) =>
-            ConnectAsync(type, agent, protocols, filter, context, cancellationToken);
+        {
+            // .NET connects a second time for one request if the server has demanded HTTP/1.1, as IIS may.
+            var request = context.InitialRequestMessage;
+            var needsHttp1 =
+                protocols.Contains(SslApplicationProtocol.Http11) && (request.Version.Major < 2 || request == last);
+            last = request;
+            return ConnectAsync(
+                type,
+                agent,
+                needsHttp1 ? [SslApplicationProtocol.Http11] : protocols,
+                filter,
+                context,
+                cancellationToken
+            );
+        };
     }
 
     private static async ValueTask<Stream> ConnectAsync(

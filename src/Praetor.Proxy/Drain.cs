@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.NetworkInformation;
 using Praetor.Proxy.Listeners;
 
 namespace Praetor.Proxy;
@@ -54,24 +53,12 @@ internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<L
         }
     }
 
-    private static HashSet<EndPoint> SharedAddresses()
-    {
-        try
-        {
-            return
-            [
-                .. IPGlobalProperties
-                    .GetIPGlobalProperties()
-                    .GetActiveTcpListeners()
-                    .CountBy(static it => it)
-                    .Where(static it => it.Value > 1)
-                    .Select(static it => it.Key),
-            ];
-        }
-        catch (NetworkInformationException)
-        {
-            // Without /proc the ports stay open until the earlier connections have ended.
-            return [];
-        }
-    }
+    private static HashSet<EndPoint> SharedAddresses() =>
+        [
+            .. ListeningPort
+                .ListAll()
+                .CountBy(static it => it)
+                .Where(static it => it.Value > 1)
+                .Select(static it => it.Key),
+        ];
 }

@@ -68,7 +68,7 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
     /// <summary>An entry with another port stays unchanged, and then matches no host.</summary>
     private static string RemovePort(string entry, string port)
     {
-        var isBareIPv6 = entry.AsSpan().Count(':') > 1;
+        var isBareIPv6 = !entry.StartsWith('[') && entry.AsSpan().Count(':') > 1;
         return !isBareIPv6 && entry.EndsWith(port, StringComparison.Ordinal)
             ? entry[..^port.Length].Trim('[', ']')
             : entry;

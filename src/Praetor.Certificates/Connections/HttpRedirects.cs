@@ -8,7 +8,7 @@ public enum RedirectPolicy
     /// <summary>For requests whose body or custom headers must reach only the configured server.</summary>
     None,
 
-    /// <summary>All redirects except those from HTTPS to HTTP, for responses that Praetor trusts.</summary>
+    /// <summary>All redirects except those from HTTPS to HTTP, for secret requests and trusted responses.</summary>
     KeepTls,
 
     /// <summary>All redirects, as in Go.</summary>

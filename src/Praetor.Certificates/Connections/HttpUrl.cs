@@ -65,6 +65,8 @@ public static partial class HttpUrl
 
         var user = parts["user"].Success ? parts["user"].Value.Replace("@", "%40", StringComparison.Ordinal) + "@" : "";
         var host = parts["host"].Value is [':', ..] port ? $"localhost{port}" : parts["host"].Value;
+        // The zone of an IPv6 address follows an escaped percent sign (RFC 6874).
+        host = host.StartsWith('[') ? host.Replace("%25", "%", StringComparison.Ordinal) : host;
         var path = parts["path"].Length > 0 ? Escape(InvalidInPath, parts["path"].Value) : "/";
         var query = Escape(InvalidInQuery, parts["query"].Value);
         try

@@ -152,10 +152,17 @@ public sealed class OutgoingHttp : DelegatingHandler
     /// <summary>What this method adds for one server must not reach the target of a redirect.</summary>
     private HttpRequestMessage CopyForSending(HttpRequestMessage request, Uri url)
     {
+        // HTTP/2 forbids these headers (RFC 9113, section 8.2.2).
+        var headers = request.Headers.NonValidated;
+        var isHttp2Possible =
+            OffersHttp2
+            && url.Scheme == Uri.UriSchemeHttps
+            && !headers.Contains("Upgrade")
+            && !headers.Contains("Keep-Alive");
         var copy = new HttpRequestMessage(request.Method, url)
         {
             Content = request.Content,
-            Version = OffersHttp2 && url.Scheme == Uri.UriSchemeHttps ? HttpVersion.Version20 : request.Version,
+            Version = isHttp2Possible ? HttpVersion.Version20 : request.Version,
             VersionPolicy = request.VersionPolicy,
         };
         foreach (var (name, values) in request.Headers.NonValidated)

@@ -218,14 +218,15 @@ internal sealed class LockCommand : ApiCommand
         }
     }
 
-    private static async Task StopAsync(CommandContext context, ChildProcess child)
-    {
-        if (!await child.TryStopAsync(ChildProcess.Terminate, withDescendants: true, ExitTimeMax))
-        {
-            // Releasing the lock now would let a second job run beside this one.
-            context.Error.Log("The child belongs to another user, and cannot be terminated. Waiting for it to exit.");
-        }
-    }
+    // Releasing the lock before the job has exited would let a second job run beside it.
+    private static Task StopAsync(CommandContext context, ChildProcess child) =>
+        child.StopAsync(
+            ChildProcess.Terminate,
+            withDescendants: true,
+            ExitTimeMax,
+            () =>
+                context.Error.Log("The job belongs to another user, and cannot be terminated. Waiting for it to exit.")
+        );
 
     private static async Task EndedAsync(Task watching)
     {

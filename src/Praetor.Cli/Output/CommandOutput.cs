@@ -10,6 +10,8 @@ namespace Praetor.Cli.Output;
 /// <param name="stream">Receives the bytes. It should be buffered; it is flushed when the command has ended.</param>
 public sealed class CommandOutput(Stream stream)
 {
+    private bool _hasLostLog;
+
     /// <summary>The same output, flushed after every write, for streaming.</summary>
     public Stream Unbuffered { get; } = new UnbufferedStream(stream);
 
@@ -62,8 +64,19 @@ public sealed class CommandOutput(Stream stream)
         catch (OutputException)
         {
             // A full disk must not stop the command, and there is nowhere else to report it.
+            _hasLostLog = true;
         }
     }
 
-    public void Flush() => stream.Flush();
+    public void Flush()
+    {
+        try
+        {
+            stream.Flush();
+        }
+        catch (OutputException) when (_hasLostLog)
+        {
+            // The buffer still has a log line, whose loss must not change the command's exit code.
+        }
+    }
 }

@@ -42,6 +42,8 @@ internal static class AddressBlocks
     /// </summary>
     public static bool IsPrivate(IPAddress address) => Private.Any(block => block.Contains(address));
 
+    public static bool IsInRfc1918(IPAddress address) => PrivateV4.Any(block => block.Contains(address));
+
     public static bool IsForwardable(IPAddress address) => !Unforwardable.Any(block => block.Contains(address));
 
     public static bool IsSpecial(IPAddress address) => Special.Any(block => block.Contains(address));

@@ -30,7 +30,7 @@ public interface IConfigFiles
     /// <returns>Null if the directory cannot be read.</returns>
     IReadOnlyList<string>? List(string directory, out string reason);
 
-    /// <summary>Follows symbolic links. Returns the path itself if it cannot be resolved.</summary>
+    /// <summary>Follows symbolic links. For a link that cannot be resolved, returns the target that it names.</summary>
     string ResolveLinks(string path) => path;
 
     /// <summary>The whole text of a file.</summary>

@@ -80,7 +80,14 @@ public sealed class ConfigFiles : IConfigFiles
     }
 
     /// <inheritdoc/>
-    public string ResolveLinks(string path) => HostPath.ResolveIfPossible(path);
+    public string ResolveLinks(string path)
+    {
+        // If the target cannot be examined, its name must still count. The read then fails instead of being skipped.
+        var resolved = HostPath.ResolveIfPossible(path);
+        return new FileInfo(resolved).LinkTarget is { } target
+            ? Path.Combine(Path.GetDirectoryName(path) ?? "", target)
+            : resolved;
+    }
 
     /// <summary>The system's error text, as C programs and Go print it.</summary>
     private static string Words(Exception failure) =>

@@ -12,8 +12,9 @@ public static class MetricsBackend
 
     private static readonly Lazy<HttpClient> Client = new(static () =>
     {
-        // A redirect would send the configured headers to a place that the operator did not name.
-        var handler = new OutgoingHttp(TlsClient.Default) { Redirects = RedirectPolicy.None };
+        // A redirect would send the configured headers to a place that the operator did not name. With HTTP/2, the
+        // limit of connections would not limit the requests.
+        var handler = new OutgoingHttp(TlsClient.Default) { Redirects = RedirectPolicy.None, OffersHttp2 = false };
         handler.Transport.MaxConnectionsPerServer = ConnectionsMax;
         return new HttpClient(handler) { MaxResponseContentBufferSize = ResponseBytesMax, Timeout = ResponseTimeMax };
     });

@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
 using Praetor.Model.Checks;
-using Praetor.Model.Services;
 using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes.Docker;

@@ -152,24 +152,23 @@ public sealed class ChildProcess : IDisposable
 
     /// <summary>Sends a signal, and waits for the child to exit. Kills it and its descendants after the timeout.</summary>
     /// <param name="withDescendants">Whether the descendants also get the signal and are waited for.</param>
-    /// <returns>False if the child keeps running; see <see cref="TryKill"/>.</returns>
-    public async Task<bool> TryStopAsync(int signal, bool withDescendants, TimeSpan timeout)
+    /// <param name="denied">
+    /// Called if a process belongs to another user, as it does under sudo. Unless the action throws, this method then
+    /// waits until that process exits by itself.
+    /// </param>
+    public async Task StopAsync(int signal, bool withDescendants, TimeSpan timeout, Action denied)
     {
-        if (!HasExited)
+        var survivors = HasExited ? [] : await ProcessTree.StopAsync(_process, signal, withDescendants, timeout);
+        if ((!HasExited && !TryKill()) || survivors.Count > 0)
         {
-            await ProcessTree.StopAsync(_process, signal, withDescendants, timeout);
+            denied();
         }
 
-        if (!HasExited && !TryKill())
-        {
-            return false;
-        }
-
+        await ProcessTree.WaitAsync(survivors);
         await _process.WaitForExitAsync(CancellationToken.None);
-        return true;
     }
 
-    /// <summary>Kills the child, its descendants, and its process group if it has its own. Does not wait.</summary>
+    /// <summary>Kills the child and its descendants, and with its own group also its orphans. Does not wait.</summary>
     /// <returns>False if the child or a descendant belongs to another user, as it does under sudo.</returns>
     public bool TryKill()
     {
@@ -187,6 +186,7 @@ public sealed class ChildProcess : IDisposable
             if (_hasOwnGroup)
             {
                 ProcessTree.KillGroup(_process);
+                ProcessTree.KillWriters(Output);
             }
         }
     }

@@ -43,7 +43,7 @@ public static partial class Launcher
         {
             var error = Launch(program, Environment.GetEnvironmentVariables());
             using var output = StandardStreams.OpenDiagnostics();
-            output.Write(Encoding.UTF8.GetBytes(new ChildStartException(program, error).Message));
+            output.Write(Encoding.UTF8.GetBytes(new ChildStartException(program, error).Message + "\n"));
             Environment.Exit(NotExecuted);
         }
     }
@@ -106,8 +106,8 @@ public static partial class Launcher
         {
             return Process.Start(start);
         }
-        // ENOENT, ENOEXEC and EACCES. For example, the executable was deleted, or it runs in an emulator.
-        catch (Win32Exception failure) when (failure.NativeErrorCode is 2 or 8 or 13)
+        // ENOENT, E2BIG, ENOEXEC and EACCES. For example, the executable was deleted, or it runs in an emulator.
+        catch (Win32Exception failure) when (failure.NativeErrorCode is 2 or 7 or 8 or 13)
         {
             return null;
         }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.IO.Pipes;
 using System.Runtime.InteropServices;
 
 namespace Praetor.Processes.Children;
@@ -22,7 +23,8 @@ internal static partial class ProcessTree
     /// Sends a signal, and waits for its receivers to exit. A shell exits immediately, but its command may take longer
     /// or ignore the signal. On Linux, receivers that remain after the timeout are killed with their descendants.
     /// </summary>
-    public static async Task StopAsync(Process process, int signal, bool withDescendants, TimeSpan timeout)
+    /// <returns>The processes that cannot be killed, because they belong to another user.</returns>
+    public static async Task<List<int>> StopAsync(Process process, int signal, bool withDescendants, TimeSpan timeout)
     {
         var running = withDescendants ? SignalSuspended(process.Id, signal) : Signal([process.Id], signal);
         using var slow = new CancellationTokenSource(timeout);
@@ -32,7 +34,51 @@ internal static partial class ProcessTree
             running.RemoveAll(HasEnded);
         }
 
-        Signal([.. running.SelectMany(TreeOf)], ForcedEnd);
+        var remaining = running.SelectMany(TreeOf).ToList();
+        return OperatingSystem.IsLinux()
+            ? remaining.FindAll(static id => Kill(id, ForcedEnd) != 0 && !HasEnded(id))
+            : [];
+    }
+
+    /// <summary>Waits until these processes have exited.</summary>
+    public static async Task WaitAsync(List<int> ids)
+    {
+        while (!ids.TrueForAll(HasEnded))
+        {
+            await Task.Delay(PollInterval, CancellationToken.None);
+        }
+    }
+
+    /// <summary>
+    /// On Linux, kills each process whose standard output or standard error is this pipe. That finds the orphans that
+    /// have also left their process group, as <c>timeout</c> and <c>setsid</c> do.
+    /// </summary>
+    public static void KillWriters(Stream output)
+    {
+        if (
+            !OperatingSystem.IsLinux()
+            || output is not PipeStream pipe
+            || ReadTarget("/proc/self", pipe.SafePipeHandle.DangerousGetHandle()) is not { } name
+        )
+        {
+            return;
+        }
+
+        foreach (var directory in KernelFile.Entries("/proc"))
+        {
+            if (
+                int.TryParse(Path.GetFileName(directory), CultureInfo.InvariantCulture, out var id)
+                && id != Environment.ProcessId
+                && (ReadTarget(directory, 1) == name || ReadTarget(directory, 2) == name)
+            )
+            {
+                _ = Kill(id, ForcedEnd);
+            }
+        }
+
+        // Both ends of a pipe are "pipe:[INODE]". The target is null if the process is gone or another user's.
+        static string? ReadTarget(string process, nint descriptor) =>
+            new FileInfo($"{process}/fd/{descriptor}").LinkTarget;
     }
 
     /// <summary>Kills the group that a process has founded, which also has the processes that it has orphaned.</summary>

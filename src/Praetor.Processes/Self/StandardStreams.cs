@@ -13,6 +13,8 @@ public static partial class StandardStreams
     private const int GetFlags = 1;
     private const int ReadAndWrite = 2;
 
+    public static bool IsInputTerminal => !Console.IsInputRedirected;
+
     public static bool IsOutputTerminal => !Console.IsOutputRedirected;
 
     public static bool IsErrorTerminal => !Console.IsErrorRedirected;

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Praetor.Files;
 using Praetor.Foundation.Loops;
@@ -31,12 +32,13 @@ internal sealed class ListeningPort(
 
     private readonly TaskCompletionSource _closing = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isOpen;
+    private volatile EndPoint? _boundAddress;
     private volatile string _bindError = "";
 
     public EndPoint Address => address;
 
     /// <summary>The address under which the kernel lists the socket.</summary>
-    public EndPoint BoundAddress => IsDualStack && address is IPEndPoint ip ? ListenSockets.Widen(ip) : address;
+    public EndPoint BoundAddress => _boundAddress ?? address;
 
     /// <summary>Whether a wildcard address accepts both IPv4 and IPv6.</summary>
     public bool IsDualStack { get; init; } = true;
@@ -174,7 +176,16 @@ internal sealed class ListeningPort(
     private void BindPort(out Socket listener)
     {
         var hasPredecessor = PortClaim.Exists(proxy, address);
-        listener = ListenSockets.Bind(address, SocketType.Stream, hasPredecessor ? AllowSharing : null, IsDualStack);
+        // A predecessor of 1.0.0-rc.2 listens only on IPv4, and would keep all IPv4 connections from a dual-stack socket.
+        var followsIPv4 =
+            hasPredecessor && address.AddressFamily == AddressFamily.InterNetwork && ListAll().Contains(address);
+        listener = ListenSockets.Bind(
+            address,
+            SocketType.Stream,
+            hasPredecessor ? AllowSharing : null,
+            IsDualStack && !followsIPv4
+        );
+        _boundAddress = listener.LocalEndPoint;
         listener.Listen();
         AllowSharing(listener);
         if (hasPredecessor)
@@ -242,6 +253,20 @@ internal sealed class ListeningPort(
         catch (SocketException failure)
         {
             return failure.SocketErrorCode is not (SocketError.ConnectionRefused or SocketError.NotSocket);
+        }
+    }
+
+    /// <summary>Returns the address of each TCP listener in this network namespace.</summary>
+    public static IReadOnlyList<EndPoint> ListAll()
+    {
+        try
+        {
+            return IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners();
+        }
+        catch (NetworkInformationException)
+        {
+            // Without /proc, the ports of a draining proxy stay open until its earlier connections have closed.
+            return [];
         }
     }
 }

@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Processes.Children;
+using Praetor.Processes.Self;
 
 namespace Praetor.Renderer.Commands;
 
@@ -19,7 +20,8 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
                 ChildCommand.Create(command.Words, command.UsesShell, ChildCommand.PosixShell) with
                 {
                     SharesInput = true,
-                    HasOwnGroup = command.UsesShell,
+                    // In its own group, a command would be suspended at a password prompt, and would miss Ctrl-C.
+                    HasOwnGroup = command.UsesShell && !StandardStreams.IsInputTerminal,
                     EditEnvironment = variables => command.Apply(variables, exported),
                 }
             );

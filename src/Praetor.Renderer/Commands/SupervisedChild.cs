@@ -86,10 +86,12 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
             var signal = Settings.Get<int>("exec.kill_signal");
             var timeout =
                 signal == 0 || OperatingSystem.IsWindows() ? TimeSpan.Zero : Settings.Duration("exec.kill_timeout");
-            if (!await _process.TryStopAsync(signal, command.UsesShell, timeout))
-            {
-                throw new RendererException($"child: {command} belongs to another user, and cannot be terminated");
-            }
+            await _process.StopAsync(
+                signal,
+                command.UsesShell,
+                timeout,
+                () => throw new RendererException($"child: {command} belongs to another user, and cannot be terminated")
+            );
         }
 
         await (Ended ?? Task.CompletedTask);

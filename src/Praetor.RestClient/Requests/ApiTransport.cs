@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Text;
 using Praetor.Certificates.Connections;
 using Praetor.Files;
+using Praetor.Foundation.Text;
 using Praetor.RestClient.Connecting;
 using Praetor.Sockets;
 
@@ -138,7 +139,7 @@ public sealed class ApiTransport : IDisposable
     private static Uri UriOf(string url) =>
         Uri.TryCreate(url, new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true }, out var uri)
             ? uri
-            : throw new ApiException($"parse \"{url}\": invalid address");
+            : throw new ApiException($"parse \"{UrlSecrets.Remove(url)}\": invalid address");
 
     private async Task<ApiResponse> ResponseOfAsync(
         HttpResponseMessage response,

@@ -28,7 +28,7 @@ public static class ConfiguredRequest
         {
             // The body determines these headers.
             "CONTENT-LENGTH" or "TRANSFER-ENCODING" or "TRAILER" => [],
-            "HOST" or "USER-AGENT" => values.Take(1),
+            "HOST" or "USER-AGENT" => values.Take(1).Where(static it => it.Length > 0),
             _ => values,
         };
         foreach (var value in sent.Select(static it => it.Trim(' ', '\t')))

@@ -22,7 +22,7 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker? netwo
         {
             using var request = Request(change);
             var tls = settings.SkipsCertificateCheck ? new TlsClient { Trust = null } : TlsClient.Default;
-            using var client = new HttpMessageInvoker(OutgoingHttp.CreateForOneRequest(tls, RedirectPolicy.All));
+            using var client = new HttpMessageInvoker(OutgoingHttp.CreateForOneRequest(tls, RedirectPolicy.KeepTls));
             using var response = await (network ?? client).SendAsync(request, slow.Token);
             await using var body = await response.Content.ReadAsStreamAsync(slow.Token);
             var output = await HandlerOutput.ReadAsync(body, slow.Token);

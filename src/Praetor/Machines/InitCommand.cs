@@ -13,6 +13,7 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Tls;
+using Praetor.Processes.Self;
 using Praetor.RestClient;
 
 namespace Praetor.Machines;
@@ -148,6 +149,7 @@ internal sealed class InitCommand : SetUpCommand
                         or ApiException
                         or OperationCanceledException
                         or IOException
+                        or OutputException
                         or StorageException
             )
         {

@@ -237,7 +237,7 @@ public sealed class AddressTests
     [InlineData("0.0.0.0", "100.64.0.1 8.8.8.8", "100.64.0.1")]
     [InlineData("0.0.0.0", "169.254.1.1 8.8.8.8", "169.254.1.1")]
     [InlineData("0.0.0.0", "192.0.2.1 8.8.8.8", "192.0.2.1")]
-    [InlineData("0.0.0.0", "100.64.0.1 10.0.0.1", null)]
+    [InlineData("0.0.0.0", "100.64.0.1 10.0.0.1", "10.0.0.1")] // Only in this row, Consul differs and does not start.
     [InlineData("0.0.0.0", "198.18.0.1 8.8.8.8", null)]
     [InlineData("[::]", "2600::1 fd00::1", "2600::1")]
     [InlineData("[::]", "a00::1", "a00::1")]

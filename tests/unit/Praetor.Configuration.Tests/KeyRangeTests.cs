@@ -22,7 +22,7 @@ public sealed class KeyRangeTests
             var config = new ScriptedMachine().Load("-data-dir=/d", $"-hcl={text}").Config;
             Assert.NotNull(config);
             var dns = (config.Dns.RecursorTimeout, config.Dns.RecursorStrategy, config.Dns.Recursors.Count);
-            return (config.Limits, config.Raft, config.Node.Protocol, config.Connect.CAProvider, dns);
+            return (config.Limits, config.Raft, config.Node.Protocol, config.Connect.CA.Provider, dns);
         }
     }
 }

@@ -144,6 +144,6 @@ public sealed class SourceOrderTests
         Assert.True(
             new ScriptedMachine()
                 .Load("-data-dir=/d", "-hcl=acl_datacenter = \"dc1\", acl { enabled = false }")
-                .Config?.Acl.Settings.IsEnabled
+                .Config?.Acl.Settings.Enabled
         );
 }

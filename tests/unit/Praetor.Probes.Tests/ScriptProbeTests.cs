@@ -47,6 +47,7 @@ public sealed class ScriptProbeTests
     [Theory]
     [InlineData("sleep 1000 & echo $! > $f; wait")]
     [InlineData("(sleep 1000 & echo $! > $f.new); mv $f.new $f")]
+    [InlineData("(setsid sh -c 'echo $$ > $0; exec sleep 1000' $f &)")]
     public async Task Cancelled_script_is_killed_with_all_its_child_processes(string script)
     {
         var file = Path.GetTempFileName();

@@ -144,6 +144,7 @@ def test_handler_that_runs_during_a_reload_keeps_its_pipes():
     assert Path(directory, "input").read_text().endswith("}\n"), "the handler gets its whole input"
 
 
+@pytest.mark.full(reason="lock waits five seconds before it kills its child")
 def test_child_of_another_user_is_reported(agent):
     if subprocess.run(["setpriv", "--reuid=65534", "true"]).returncode != 0:
         pytest.skip("A user namespace has only one user.")
@@ -151,7 +152,9 @@ def test_child_of_another_user_is_reported(agent):
     parent = ["setpriv", "--bounding-set=-kill", "--inh-caps=-kill"]
     child = ["setpriv", "--reuid=65534", "sh", "-c", "echo running; read -r _"]
     options = {"env": {}, "parent": parent, "stdin": subprocess.PIPE}
-    lock = start_command(agent, "lock", "-shell=false", "-pass-stdin", "job", *child, **options)
+    lock = start_command(
+        agent, "lock", "-shell=false", "-pass-stdin", "job", "sh", "-c", '"$@"; true', "sh", *child, **options
+    )
     template = start_command(agent, *render(exec={"command": child, "kill_timeout": "1s"}), **options)
     wait_until(lambda: all("running" in it.read_log() for it in (lock, template)), "both children run")
 
@@ -161,3 +164,11 @@ def test_child_of_another_user_is_reported(agent):
     assert agent.get("/v1/kv/job/.lock").json[0].get("Session"), "the lock is held while the job runs"
     lock.popen.stdin.close()
     assert lock.popen.wait() == 1, "lock exits after its job"
+
+
+def test_template_command_can_read_a_terminal():
+    terminal, device = os.openpty()
+    os.write(terminal, b"typed\n")
+    command = render(template={"command": "head -n 1 > input"})
+    start_command(Agent(start=False), *command, env={}, parent=["setsid", "--ctty"], stdin=device)
+    assert read_when_written("input") == "typed\n", "the command is not suspended"

@@ -7,6 +7,7 @@ import ssl
 
 import h2.config
 import h2.connection
+import h2.errors
 import h2.events
 import pytest
 
@@ -46,8 +47,8 @@ def record_requests(port, respond, tls=None):
     return requests
 
 
-def record_http2_requests(port, tls):
-    """Starts a server that speaks only HTTP/2, and returns the headers of its requests."""
+def record_http2_requests(port, tls, demands_http1=False):
+    """Starts a server that speaks only HTTP/2, or only demands HTTP/1.1 with it, and returns the headers of its requests."""
     requests = []
 
     class Connection(socketserver.BaseRequestHandler):
@@ -55,11 +56,18 @@ def record_http2_requests(port, tls):
             peer = h2.connection.H2Connection(h2.config.H2Configuration(client_side=False, header_encoding="utf-8"))
             peer.initiate_connection()
             with tls.wrap_socket(self.request, server_side=True) as stream:
+                if demands_http1 and stream.selected_alpn_protocol() != "h2":
+                    stream.recv(65536)
+                    stream.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
+                    return
                 assert stream.selected_alpn_protocol() == "h2", "the client offers HTTP/2"
                 while data := stream.recv(65536):
                     for event in peer.receive_data(data):
                         if isinstance(event, h2.events.RequestReceived):
                             requests.append(dict(event.headers))
+                            if demands_http1:
+                                peer.reset_stream(event.stream_id, h2.errors.ErrorCodes.HTTP_1_1_REQUIRED)
+                                continue
                             peer.send_headers(event.stream_id, [(":status", "200")], end_stream=True)
                     stream.sendall(peer.data_to_send())
 
@@ -108,7 +116,9 @@ def test_url_proxy_and_redirect(name):
 def test_https_version_and_excluded_proxy(name, trust):
     tls = create_tls("h2", "http/1.1")
     requests = (
-        record_requests(443, lambda _: (404, ""), tls) if name in API_CLIENTS else record_http2_requests(443, tls)
+        record_requests(443, lambda _: (404, ""), tls)
+        if name in {*API_CLIENTS, "metrics-proxy"}
+        else record_http2_requests(443, tls)
     )
     env = {**trust, "https_proxy": "http://[bad", "no_proxy": "192.0.2.0/24"}
     CLIENTS[name](f"https://{ADDRESS}", {**env, "DOTNET_SYSTEM_NET_HTTP_SOCKETSHTTPHANDLER_HTTP2SUPPORT": "0"})
@@ -117,24 +127,40 @@ def test_https_version_and_excluded_proxy(name, trust):
 
 @pytest.mark.parametrize("start", [start_check, start_webhook])
 def test_configured_headers_survive_redirects_over_new_connections(start, trust):
-    """The redirects lead from HTTPS to HTTP, to the same server again, and then to HTTP/2."""
+    """The redirects lead to another port, to the same server again, and then to HTTP/2."""
     tls = create_tls("http/1.1")
-    locations = {"/1": f"http://{ADDRESS}/2", "/2": "/3", "/3": f"https://{ADDRESS}:444/"}
+    locations = {"/1": f"https://{ADDRESS}:80/2", "/2": "/3", "/3": f"https://{ADDRESS}:444/"}
 
     def redirect(path):
         return 307, "", ("Location", locations[path]), ("Set-Cookie", "session=1")
 
-    secure, plain = record_requests(443, redirect, tls), record_requests(80, redirect)
+    first, second = record_requests(443, redirect, tls), record_requests(80, redirect, tls)
     last = record_http2_requests(444, create_tls("h2"))
     start(f"https://{ADDRESS}/1", trust, header={"Authorization": ["x"], "Host": ["other"], "X-List": ["one", "zwölf"]})
 
     wait_until(lambda: last, "all redirects are followed")
     assert (last[0]["authorization"], last[0]["x-list"]) == ("x", "one, zwölf")
-    assert secure[0][1]["Host"] == ("other" if start is start_check else ADDRESS)
-    assert plain[0][2] != plain[1][2], "no connection is reused, although the server keeps it open"
-    for _, headers, _ in secure + plain:
+    assert first[0][1]["Host"] == ("other" if start is start_check else ADDRESS)
+    assert second[0][2] != second[1][2], "no connection is reused, although the server keeps it open"
+    for _, headers, _ in first + second:
         assert [it.encode("latin-1").decode() for it in headers.get_all("X-List")] == ["one", "zwölf"]
         assert (headers["Connection"], headers["Cookie"]) == ("close", None)
+
+
+def test_webhook_does_not_leave_tls(trust):
+    plain = record_requests(80, lambda _: (200, ""))
+    record_requests(443, lambda _: (307, "", ("Location", f"http://{ADDRESS}/")), create_tls("http/1.1"))
+    agent = start_webhook(f"https://{ADDRESS}/", trust)
+    wait_until(lambda: "HTTP status 307" in agent.read_log(), "the handler fails")
+    assert not plain, "nothing is sent in clear text"
+
+
+@pytest.mark.parametrize("header", [{}, {"Keep-Alive": ["5"]}])
+def test_check_uses_http1_where_it_must(trust, header):
+    attempts = record_http2_requests(443, create_tls("h2", "http/1.1"), demands_http1=True)
+    agent = start_check(f"https://{ADDRESS}/", trust, header=header)
+    wait_until(lambda: agent.get("/v1/agent/checks").json["http"]["Status"] == "passing", "the check passes")
+    assert bool(attempts) != bool(header), "a header that HTTP/2 forbids selects HTTP/1.1 at once"
 
 
 def test_check_decodes_gzip_and_passes_with_a_damaged_body():

@@ -70,6 +70,8 @@ def test_config_file_may_be_a_link_with_another_extension_or_a_pipe():
         os.symlink("../target.hcl", f"{name}.d/{name}")
         assert "invalid config key unknown_key" in agent.run_cli("validate", f"{name}.d").err
 
+    os.remove("target.hcl")
+    assert "no such file" in agent.run_cli("validate", "link.d").err, "a link to a missing config file is an error"
     result = agent.run_cli("validate", "-config-format=hcl", "/dev/stdin", input="unknown_key = 1")
     assert "invalid config key unknown_key" in result.err
 

@@ -37,7 +37,6 @@ def test_failed_output_terminates_a_command(agent, fault):
         ["monitor"],
         ["watch", "-stream", "-type=keyprefix", "-prefix=app/"],
         ["template", "-dry", f"-template={template}:{template}.out"],
-        ["lock", "-verbose", "job", "true"],
     ]
     processes = [start(agent, it, output) for it in commands]
     numbers = itertools.count()
@@ -52,7 +51,14 @@ def test_failed_output_terminates_a_command(agent, fault):
     for process in processes:
         expected = (-signal.SIGPIPE, "") if fault == "broken pipe" else full
         assert (process.returncode, process.stderr.read()) == expected, f"{process.args} exits as cat does"
-    assert agent.get("/v1/session/list").json == [], "lock has released its lock first"
+    assert start(agent, ["lock", "-verbose", "job", "true"], output).wait() == 0, "a lost log line is no failure"
+
+
+@pytest.mark.full(reason="init starts a server")
+def test_init_is_undone_if_the_token_cannot_be_printed():
+    arguments = ["init", "-start=false", "-bind=127.0.0.1", "-config-dir=config", "-data-dir=data"]
+    assert subprocess.run([get_binary(), *arguments], stdout=open_broken_pipe()).returncode != 0, "init fails"
+    assert subprocess.run([get_binary(), *arguments]).returncode == 0, "the next init succeeds"
 
 
 @pytest.mark.parametrize("redirection", ["<&- >&- 2>&-", ">/dev/full 2>&1", ">&{pipe} 2>&1"])

@@ -15,6 +15,10 @@ public sealed class HttpUrlTests
     public void Only_invalid_characters_of_a_URL_change(string url, string target) =>
         Assert.Equal(target, HttpUrl.KeepAsWritten(HttpUrl.Parse(url)).PathAndQuery);
 
+    [Fact]
+    public void Zone_of_an_IPv6_address_is_unescaped() =>
+        Assert.Equal("fe80::1%lo", HttpUrl.KeepAsWritten(HttpUrl.Parse("http://[fe80::1%25lo]:81/")).IdnHost);
+
     [Theory]
     [InlineData("/a/../%7e%41/./x?%7e", "https://u@h/%7e%41/x?%7e")]
     [InlineData("c", "https://u@h/a/c")]

@@ -20,7 +20,12 @@ public sealed class ProcessTreeTests
         using var output = new StreamReader(shell.Output);
         Assert.Equal("busy", await output.ReadLineAsync(cancellationToken));
 
-        Assert.True(await shell.TryStopAsync(ChildProcess.Terminate, withDescendants: true, TimeSpan.FromMinutes(1)));
+        await shell.StopAsync(
+            ChildProcess.Terminate,
+            withDescendants: true,
+            TimeSpan.FromMinutes(1),
+            static () => Assert.Fail()
+        );
 
         await shell.RunAsync(input: default, cancellationToken);
         Assert.Equal("", await output.ReadToEndAsync(cancellationToken));
