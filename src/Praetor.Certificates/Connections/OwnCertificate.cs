@@ -74,7 +74,7 @@ public sealed class OwnCertificate
         ];
         try
         {
-            return FindFault(pair, further) is null ? new(pair, further) : OmitRejected(pair, further, trust?.Invoke());
+            return Validate(pair, further) is null ? new(pair, further) : OmitRejected(pair, further, trust?.Invoke());
         }
         catch (NotSupportedException unusable)
         {
@@ -82,8 +82,8 @@ public sealed class OwnCertificate
         }
     }
 
-    private static string? FindFault(X509Certificate2 pair, X509Certificate2[] further) =>
-        TrialHandshake.FindFault(NewContext(pair, further.AsReadOnly(), trust: null));
+    private static string? Validate(X509Certificate2 pair, X509Certificate2[] further) =>
+        TrialHandshake.Validate(NewContext(pair, further.AsReadOnly(), trust: null));
 
     private static OwnCertificate OmitRejected(
         X509Certificate2 pair,
@@ -91,9 +91,9 @@ public sealed class OwnCertificate
         CertificateTrust? trust
     )
     {
-        var byAcceptance = further.ToLookup(it => FindFault(pair, [it]) is null);
+        var byAcceptance = further.ToLookup(it => Validate(pair, [it]) is null);
         X509Certificate2[] accepted = [.. byAcceptance[true]];
-        if (FindFault(pair, accepted) is { } fault)
+        if (Validate(pair, accepted) is { } fault)
         {
             return new(pair, further) { Fault = $"OpenSSL rejects the certificate {pair.Subject} ({fault}). {Remedy}" };
         }

@@ -10,7 +10,7 @@ namespace Praetor.Certificates.Connections;
 internal static class TrialHandshake
 {
     /// <summary>Returns OpenSSL's reason for rejecting the chain, or null. Always null on other systems.</summary>
-    public static string? FindFault(SslStreamCertificateContext context)
+    public static string? Validate(SslStreamCertificateContext context)
     {
         if (!OperatingSystem.IsLinux())
         {

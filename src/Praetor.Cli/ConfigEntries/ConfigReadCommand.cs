@@ -55,6 +55,12 @@ internal sealed class ConfigReadCommand : ApiCommand
     private static string Show(byte[] json)
     {
         using var entry = JsonDocument.Parse(json, GoJson.Stored);
+        if (entry.RootElement.ValueKind != JsonValueKind.Object)
+        {
+            // For example, the name "." leads to the list of entries.
+            throw new CommandException("Error reading config entry: -kind and -name do not name one config entry");
+        }
+
         using var text = new MemoryStream();
         using (var writer = new Utf8JsonWriter(text, GoJson.Pretty))
         {

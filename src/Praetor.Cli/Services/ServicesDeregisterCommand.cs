@@ -12,7 +12,7 @@ internal sealed class ServicesDeregisterCommand : ApiCommand
     private readonly GoFlag<string> _id;
 
     public ServicesDeregisterCommand()
-        : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
         _id = Flags.AddString("id", "", "The ID of the instance.");
 
     protected override string Usage => "praetor services deregister [options] [FILE...]";

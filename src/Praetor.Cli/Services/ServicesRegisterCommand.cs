@@ -22,7 +22,7 @@ internal sealed class ServicesRegisterCommand : ApiCommand
     private readonly GoFlag<IReadOnlyDictionary<string, string>> _taggedAddresses;
 
     public ServicesRegisterCommand()
-        : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
         _id = Flags.AddString("id", "", "The ID of the instance. The default is the service name.");
         _name = Flags.AddString("name", "", "The name of the service.");

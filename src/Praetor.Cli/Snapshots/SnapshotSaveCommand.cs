@@ -126,18 +126,11 @@ internal sealed class SnapshotSaveCommand : ApiCommand
         }
 
         var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
-        var details = _appendFilename
-            .Value.Split(',')
-            .Select(detail =>
-                detail switch
-                {
-                    "version" => $"-{agent.Version}",
-                    "dc" => $"-{agent.Datacenter}",
-                    _ => "",
-                }
-            );
+        var wanted = _appendFilename.Value.Split(',');
+        var version = wanted.Contains("version") ? $"-{agent.Version}" : "";
+        var datacenter = wanted.Contains("dc") ? $"-{agent.Datacenter}" : "";
         var extension = Path.GetExtension(path);
-        return path[..^extension.Length] + string.Concat(details) + extension;
+        return path[..^extension.Length] + version + datacenter + extension;
     }
 
     // File.Delete ignores a missing file, but throws for a missing directory.

@@ -24,7 +24,7 @@ internal sealed class TlsCaCreateCommand : Command
         );
         _cluster = Flags.AddString("cluster-id", "", "The ID of the cluster, for the URI in the CA's certificate.");
         _commonName = Flags.AddString("common-name", "", "The common name. The default is generated.");
-        _days = Flags.AddInteger("days", 1825, "How many days the CA is valid.");
+        _days = Flags.AddInteger("days", 1825, "How many days the CA is valid. 0 means 365.");
         _domain = Flags.AddString("domain", "consul", "The DNS domain of the cluster.");
         _isConstrained = Flags.AddBool(
             "name-constraint",
@@ -69,7 +69,7 @@ internal sealed class TlsCaCreateCommand : Command
 
         var options = new CAOptions
         {
-            Days = (int)_days.Value,
+            Days = _days.Value == 0 ? 365 : (int)_days.Value,
             HasConsulSubject = true,
             CommonName = _commonName.Value,
             PermittedNames = _isConstrained.Value ? [.. _names.Value, "localhost", domain] : [],

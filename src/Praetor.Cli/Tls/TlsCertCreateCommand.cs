@@ -136,6 +136,13 @@ internal sealed class TlsCertCreateCommand : Command
             using var certificate = ca.Issue(OptionsOf(addresses), context.Clock.GetUtcNow());
             files.Write(certificate);
         }
+        catch (ArgumentException invalid)
+        {
+            return Fail(
+                context,
+                $"-dc, -domain, -node or -additional-dnsname gives an invalid DNS name: {invalid.Message}"
+            );
+        }
         catch (CryptographicException unusable)
         {
             return Fail(context, $"The CA in {caPath} and {keyPath} cannot be used: {unusable.Message}");

@@ -18,7 +18,7 @@ internal static class ServiceConversion
     public static ServiceDefinition ToDefinition(RawConfig raw) =>
         new()
         {
-            Kind = raw.Get(ServiceDefinitionKeys.Kind),
+            Kind = raw.Get(ServiceDefinitionKeys.Kind) is not "typical" and var kind ? kind : "",
             ID = raw.Get(ServiceDefinitionKeys.Id),
             Name = raw.Get(ServiceDefinitionKeys.Name),
             Tags = raw.Has(ServiceDefinitionKeys.Tags) ? raw.Get(ServiceDefinitionKeys.Tags) : null,

@@ -71,7 +71,6 @@ internal static class EnterpriseInput
             or "/v1/operator/raft/peer"
             or "/v1/operator/raft/transfer-leader"
             or "/v1/peering/establish"
-            or "/v1/peering/token"
             or "/v1/query"
             or "/v1/query/"
             or "/v1/snapshot"
@@ -91,6 +90,7 @@ internal static class EnterpriseInput
                 or "/v1/coordinate/node/"
                 or "/v1/coordinate/nodes"
                 or "/v1/peering/"
+                or "/v1/peering/token"
                 or "/v1/peerings";
 
     private static string? Find(ApiExchange exchange, string parameter, string header, string feature)

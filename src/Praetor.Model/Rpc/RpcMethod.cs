@@ -15,6 +15,7 @@ public abstract class RpcMethod
         IsRead = traits.IsRead;
         IsShared = traits.IsShared;
         Priority = traits.Priority;
+        IsRateLimited = traits.IsRateLimited;
     }
 
     /// <summary>Its name on the wire: <c>KVS.Apply</c>.</summary>
@@ -33,6 +34,9 @@ public abstract class RpcMethod
     public bool IsShared { get; }
 
     public CallPriority Priority { get; }
+
+    /// <summary>Whether <c>limits.request_limits</c> applies to the method.</summary>
+    public bool IsRateLimited { get; }
 
     /// <summary>
     /// Whether the method is called through gRPC, because Consul offers it only there. Its name is then specific to

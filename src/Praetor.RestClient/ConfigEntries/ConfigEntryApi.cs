@@ -67,7 +67,10 @@ public sealed class ConfigEntryApi
         return response
             .Read<IReadOnlyList<string>>(body =>
                 [
-                    .. ((ListNode)JsonTree.ReadFirst(body))
+                    .. (
+                        JsonTree.ReadFirst(body) as ListNode
+                        ?? throw new ApiException($"invalid config entry kind: {kind}")
+                    )
                         .Items.OfType<ObjectNode>()
                         .Select(entry => entry.Find("Name") is TextNode name ? name.Text : kind),
                 ]

@@ -33,12 +33,7 @@ internal sealed partial class RequestLimiter(
     }
 
     /// <summary>Counts a request. Returns an error if the rate limit rejects the request, or null.</summary>
-    public RpcError? Admit(RpcMethod method) =>
-        method.Priority == CallPriority.Probe || IsForOperator(method) ? null : Admit(method.Name, method.IsRead);
-
-    // As in Consul, applications that use up the limit must not keep the operator from repairing the cluster.
-    private static bool IsForOperator(RpcMethod method) =>
-        method.Name.StartsWith("Operator.", StringComparison.Ordinal) && method.Name != "Operator.Usage";
+    public RpcError? Admit(RpcMethod method) => method.IsRateLimited ? Admit(method.Name, method.IsRead) : null;
 
     /// <summary>Applies the limits to a call that has no <see cref="RpcMethod"/>. The name is only reported.</summary>
     public RpcError? Admit(string method, bool isRead) => _rates is { } rates ? Admit(rates, method, isRead) : null;

@@ -107,7 +107,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger)
         }
     }
 
-    private IWatchHandler HandlerOf(WatchDefinition watch) =>
+    private static IWatchHandler HandlerOf(WatchDefinition watch) =>
         watch.Webhook is { } webhook
             ? new HttpHandler(webhook)
             : new CommandHandler(watch.Command, watch.UsesShell, isInAgent: true);

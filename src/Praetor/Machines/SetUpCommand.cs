@@ -7,7 +7,6 @@ using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Processes.Children;
 using Praetor.Processes.Self;
-using Praetor.RestClient;
 
 namespace Praetor.Machines;
 

@@ -1,9 +1,13 @@
 """Flags and files whose meaning was compared with Consul 1.16.4."""
 
+import subprocess
 from pathlib import Path
+
+import pytest
 
 from harness.agents import Agent
 from harness.files import write_file
+from harness.mesh import write_config_entry
 from harness.waiting import run_in_background, wait_until
 
 
@@ -30,6 +34,28 @@ def test_merged_inputs_lose_nothing():
     assert 'invalid config key "sources"' in agent.run_cli("config", "write", "-", input=text).err
 
 
+def test_unusual_inputs():
+    headers = {"X-Extra:": "a", "X-Lines": "a\nb"}
+    config = {"service": {"name": "web", "kind": "typical"}, "http_config": {"response_headers": headers}}
+    agent = Agent(config={**config, "recursors": [":53", " 127.0.0.1 127.0.0.54"]})
+    response = agent.get("/v1/agent/service/web")
+    assert "Kind" not in response.json and response.headers["X-Lines"] == "a b"
+    assert agent.request("POST", "/v1/peering/token?partition=foo", {"PeerName": "p"}).status == 400
+    write_config_entry(agent, "proxy-defaults", "global")
+    for line, code in {
+        "config read -kind proxy-defaults -name .": 1,
+        "config list -kind proxy-defaults/global": 1,
+        "services register -datacenter=dc1 -name=db": 0,
+        "services deregister -datacenter=dc1 -id=db": 0,
+        "snapshot save -append-filename=dc,version backup.snap": 0,
+        "tls ca create -days=0": 0,
+    }.items():
+        assert agent.run_cli(*line.split()).returncode == code, line
+    assert list(Path().glob("backup-1*-dc1.snap")), "the version comes first"
+    subprocess.run(["openssl", "x509", "-in", "consul-agent-ca.pem", "-checkend", str(364 * 86400)], check=True)
+
+
+@pytest.mark.full(reason="exec waits for the silent node")
 def test_remote_command_outlives_its_session():
     agent = Agent(config={"disable_remote_exec": False})
     job = "until [ -e go ]; do echo waiting; sleep 0.1; done; touch ended"

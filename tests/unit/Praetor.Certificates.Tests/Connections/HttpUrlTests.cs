@@ -1,4 +1,5 @@
 using Praetor.Certificates.Connections;
+using Praetor.TestKit.Fuzzing;
 using Xunit;
 
 namespace Praetor.Certificates.Tests.Connections;
@@ -14,6 +15,26 @@ public sealed class HttpUrlTests
     [InlineData("http://ü:ö@h/%41", "/%41")]
     public void Only_invalid_characters_of_a_URL_change(string url, string target) =>
         Assert.Equal(target, HttpUrl.KeepAsWritten(HttpUrl.Parse(url)).PathAndQuery);
+
+    [Fact]
+    [FuzzTarget(typeof(HttpUrl))]
+    public void Broken_location_is_resolved_or_rejected() =>
+        DecoderFuzz.RunTexts(
+            ["https://u:p%40@bücher.test:81/a/../%41?q=1#f", "http://[fe80::1%25lo]:81/", "../b?c", "//other"],
+            static text =>
+            {
+                try
+                {
+                    var url = HttpUrl.KeepAsWritten(HttpUrl.Resolve(new Uri("https://h/a/b"), text));
+                    return url.PathAndQuery.Length > 0;
+                }
+                catch (UnsentRequestException)
+                {
+                    return false;
+                }
+            },
+            bytesAllowed: 1 << 20
+        );
 
     [Fact]
     public void Zone_of_an_IPv6_address_is_unescaped() =>

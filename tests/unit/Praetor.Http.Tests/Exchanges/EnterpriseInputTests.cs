@@ -19,12 +19,12 @@ public sealed class EnterpriseInputTests
         GET event/list, GET internal/ui/catalog-overview, POST internal/acl/authorize, GET operator/raft/configuration,
         DELETE operator/raft/peer, GET operator/keyring, POST operator/keyring, PUT operator/keyring, DELETE operator/keyring,
         GET operator/autopilot/configuration, PUT operator/autopilot/configuration, GET operator/autopilot/health,
-        GET operator/autopilot/state, POST peering/token, POST peering/establish, GET query, POST query, GET query/x, GET status/leader,
+        GET operator/autopilot/state, POST peering/establish, GET query, POST query, GET query/x, GET status/leader,
         GET status/peers, PUT txn
         """;
 
     private const string IgnoringOnlyNamespace =
-        "GET agent/members, GET catalog/nodes, GET coordinate/nodes, GET coordinate/node/x, GET peering/x, DELETE peering/x, GET peerings";
+        "GET agent/members, GET catalog/nodes, GET coordinate/nodes, GET coordinate/node/x, GET peering/x, DELETE peering/x, GET peerings, POST peering/token";
 
     [Fact]
     public async Task Endpoints_ignore_what_they_ignore_in_Consul()
