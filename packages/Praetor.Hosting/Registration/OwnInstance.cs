@@ -58,6 +58,11 @@ internal sealed class OwnInstance
         }
 
         Id = options.Id ?? $"{options.Name}-{_address ?? Environment.MachineName}-{(_port > 0 ? $"{_port}" : _run)}";
+        // A sidecar inherits its service's address, and other nodes must reach the sidecar.
+        if (HasSidecar && options.Address is null && _address is "localhost" or "127.0.0.1" or "::1")
+        {
+            _address = "";
+        }
     }
 
     public PraetorServiceOptions Options { get; }
