@@ -27,14 +27,9 @@ internal static class HttpConnections
     {
         // A proxy could respond instead of the service.
         handler.UseProxy = false;
-        HttpRequestMessage? last = null;
         handler.ConnectCallback = (context, cancellationToken) =>
         {
-            // .NET connects a second time for one request if the server has demanded HTTP/1.1, as IIS may.
-            var request = context.InitialRequestMessage;
-            var needsHttp1 =
-                protocols.Contains(SslApplicationProtocol.Http11) && (request.Version.Major < 2 || request == last);
-            last = request;
+            var needsHttp1 = context.InitialRequestMessage.Version.Major < 2;
             return ConnectAsync(
                 type,
                 agent,

@@ -13,6 +13,9 @@ namespace Praetor.Certificates.Connections;
 /// </summary>
 public sealed class OutgoingHttp : DelegatingHandler
 {
+    // RFC 9113, section 7. For example, IIS sends this code if it needs a client certificate.
+    private const long Http11Required = 0xd;
+
     /// <param name="tls">Verifies each server for the host of the request.</param>
     public OutgoingHttp(TlsClient tls)
     {
@@ -82,7 +85,7 @@ public sealed class OutgoingHttp : DelegatingHandler
                 );
             }
 
-            var response = await base.SendAsync(CopyForSending(request, url), cancellationToken);
+            var response = await SendToServerAsync(request, url, cancellationToken);
             response.RequestMessage = request;
             try
             {
@@ -98,6 +101,25 @@ public sealed class OutgoingHttp : DelegatingHandler
             }
 
             response.Dispose();
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendToServerAsync(
+        HttpRequestMessage request,
+        Uri url,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await base.SendAsync(CopyForSending(request, url), cancellationToken);
+        }
+        catch (HttpRequestException failure)
+            when (failure.InnerException is HttpProtocolException { ErrorCode: Http11Required })
+        {
+            var copy = CopyForSending(request, url);
+            copy.Version = HttpVersion.Version11;
+            return await base.SendAsync(copy, cancellationToken);
         }
     }
 

@@ -127,6 +127,7 @@ class Watch:
         return None
 
 
+@pytest.mark.timeout(900)
 @pytest.mark.parametrize("count", [150, pytest.param(2000, marks=pytest.mark.full(reason="many writes"))])
 def test_random_writes_wake_every_read(acl_agent, count):
     pick = random.Random(count + int(os.environ.get("PRAETOR_SEED") or 0)).choice
