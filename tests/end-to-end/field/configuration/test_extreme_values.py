@@ -21,7 +21,12 @@ VALUES = {
 }
 # These values mean that the agent serves nothing that the test could ask for.
 DISABLING = {(f"ports.{it}", kind) for it in ("http", "https", "dns") for kind in ("zero", "negative")}
-DISABLING |= {("limits.rpc_rate", "zero"), ("bootstrap_expect", "huge"), ("http_config.block_endpoints", "empty")}
+DISABLING |= {
+    ("limits.rpc_rate", "zero"),
+    ("bootstrap_expect", "huge"),
+    ("http_config.block_endpoints", "empty"),
+    ("domain", "empty"),
+}
 # The errors for these keys and blocks describe the key instead of quoting its path. Most of the texts are Consul's.
 DESCRIPTIONS = {
     "acl.default_policy": "default ACL policy",
