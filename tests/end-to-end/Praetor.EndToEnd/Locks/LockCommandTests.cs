@@ -47,12 +47,9 @@ public sealed class LockCommandTests : IAsyncLifetime
     public async Task The_command_is_ended_when_the_lock_is_lost()
     {
         var mark = Path.Combine(_agent.DirectoryPath, "ended");
-        await using var holder = Lock("-verbose", "jobs/two", $"trap 'touch {mark}; exit' TERM; sleep 60 & wait");
-        await Eventually.HoldsAsync(
-            "the command runs",
-            () => Task.FromResult(holder.Output),
-            static output => output.Contains("Starting handler", StringComparison.Ordinal)
-        );
+        var script = $"trap 'touch {mark}; exit' TERM; echo trapped; sleep 60 & wait";
+        await using var holder = Lock("-verbose", "jobs/two", script);
+        await holder.WritesAsync("trapped");
         using var removed = await _agent.Http.DeleteAsync("/v1/kv/jobs/two?recurse");
 
         await holder.ExitedAsync(TimeSpan.FromSeconds(30));
