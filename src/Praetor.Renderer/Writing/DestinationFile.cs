@@ -28,7 +28,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
     private const int IsMountPoint = 16;
     private const int IsReadOnlyFileSystem = 30;
 
-    private string Target => HostPath.ResolveParents(settings.Destination);
+    private string Target => settings.Destination.Length == 0 ? "" : HostPath.ResolveParents(settings.Destination);
 
     private string DirectoryPath => Path.GetDirectoryName(HostPath.MakeAbsolute(Target)) ?? "/"; // Only the root has no parent.
 
