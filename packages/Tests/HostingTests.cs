@@ -131,7 +131,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
             "meshed",
             it => it.Upstreams["billing"] = 9191
         );
-        var query = new QueryOptions { Filter = "Service.Proxy.Upstreams is not empty and Service.Address is empty" };
+        var query = new QueryOptions { Filter = "Service.Proxy.Upstreams is not empty and Service.Address == ``" };
         await Eventually.TrueAsync(async () =>
             (await Agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", new(query))).Value.Count == 1
         );
