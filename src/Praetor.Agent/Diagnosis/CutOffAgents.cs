@@ -21,14 +21,8 @@ internal static class CutOffAgents
             return;
         }
 
-        var tags = self.Tags.Where(static it => it.Key != Tag).ToDictionary(StringComparer.Ordinal);
-        if (isCutOff)
-        {
-            tags[Tag] = "1";
-        }
-
         // If the tags have no room for another one, only this agent's log and its own status show the problem.
-        await agent.Pools.Lan.SetTagsAsync(tags, cancellationToken);
+        await agent.Pools.Lan.ChangeTagAsync(Tag, _ => isCutOff ? "1" : null, cancellationToken);
     }
 
     public static IEnumerable<AgentProblem> ProblemsOf(LocalAgent agent) =>

@@ -199,6 +199,17 @@ public sealed class GossipPool : IAsyncDisposable
         CancellationToken cancellationToken
     ) => RequestAsync(new SerfInput.SetTags(tags), cancellationToken);
 
+    /// <summary>
+    /// Changes one tag, and keeps concurrent changes to other tags. Returns Serf's error text if the tags become too
+    /// large, otherwise null.
+    /// </summary>
+    /// <param name="change">A pure function from the old value to the new one. Null means that there is no such tag.</param>
+    public ValueTask<string?> ChangeTagAsync(
+        string name,
+        Func<string?, string?> change,
+        CancellationToken cancellationToken
+    ) => RequestAsync(new SerfInput.ChangeTag(name, change), cancellationToken);
+
     /// <summary>Sends a query to members and collects their responses until the query times out.</summary>
     public ValueTask<QueryResult> QueryAsync(PoolQuery query, CancellationToken cancellationToken) =>
         SubmitAsync<QueryResult>(

@@ -56,11 +56,7 @@ internal sealed partial class Rejoin(
         }
 
         // If this tag exceeds the size limit of the tags, the member waits as usual to reclaim its name.
-        var tags = new Dictionary<string, string>(member.Tags, StringComparer.Ordinal)
-        {
-            [SerfDelegate.MovedFromTag] = old.ToString(),
-        };
-        await pool.SetTagsAsync(tags, stopping);
+        await pool.ChangeTagAsync(SerfDelegate.MovedFromTag, _ => old.ToString(), stopping);
         LogMoved(logger, options.Pool, old);
         await Task.WhenAll(JoinAsync(stopping), WithdrawMoveAsync(stopping));
     }
@@ -83,7 +79,7 @@ internal sealed partial class Rejoin(
     private async Task WithdrawMoveAsync(CancellationToken stopping)
     {
         await Task.Delay(MoveAnnounced, seams.Time, stopping);
-        await pool.SetTagsAsync(options.Member.Tags, stopping);
+        await pool.ChangeTagAsync(SerfDelegate.MovedFromTag, static _ => null, stopping);
     }
 
     private async Task JoinAsync(CancellationToken stopping)

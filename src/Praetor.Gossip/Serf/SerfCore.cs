@@ -29,6 +29,7 @@ internal sealed class SerfCore
     // The running joins that ignore old events. The limit on open streams bounds their number.
     private readonly HashSet<long> _ignoringJoins = [];
     private SerfEffects? _beforeFirstStep = new();
+    private IReadOnlyDictionary<string, string> _tags;
     private TimeSpan _nextReap;
     private TimeSpan _nextReconnect;
     private long _lastOwnJoin;
@@ -40,6 +41,7 @@ internal sealed class SerfCore
     public SerfCore(SerfOptions options, Random random, TimeSpan now, SnapshotState? remembered = null)
     {
         (Options, Random, Now, Effects) = (options, random, now, _beforeFirstStep);
+        _tags = options.Tags;
         Intents = NewQueue(nodesMin: 0);
         var eventQueue = NewQueue(EventNodesMin);
         var queryQueue = NewQueue(EventNodesMin);
@@ -210,14 +212,9 @@ internal sealed class SerfCore
                 ForceLeave(leave);
                 return null;
             case SerfInput.SetTags tags:
-                var meta = TagsCodec.Encode(tags.Tags);
-                if (meta.Length > GossipLimits.MetaBytesMax)
-                {
-                    return $"Encoded length of tags exceeds limit of {GossipLimits.MetaBytesMax} bytes";
-                }
-
-                StepSwim(new SwimInput.UpdateMeta(meta));
-                return null;
+                return SetTags(tags.Tags);
+            case SerfInput.ChangeTag change:
+                return ChangeTag(change);
             case SerfInput.FireEvent fire:
                 return Events.Fire(fire);
             case SerfInput.StartQuery start:
@@ -230,6 +227,30 @@ internal sealed class SerfCore
             default:
                 throw new InvariantException($"{input.GetType()} is no input");
         }
+    }
+
+    private string? ChangeTag(SerfInput.ChangeTag request)
+    {
+        var tags = _tags.Where(it => it.Key != request.Name).ToDictionary(StringComparer.Ordinal);
+        if (request.Change(_tags.GetValueOrDefault(request.Name)) is { } value)
+        {
+            tags[request.Name] = value;
+        }
+
+        return SetTags(tags);
+    }
+
+    private string? SetTags(IReadOnlyDictionary<string, string> tags)
+    {
+        var meta = TagsCodec.Encode(tags);
+        if (meta.Length > GossipLimits.MetaBytesMax)
+        {
+            return $"Encoded length of tags exceeds limit of {GossipLimits.MetaBytesMax} bytes";
+        }
+
+        _tags = tags;
+        StepSwim(new SwimInput.UpdateMeta(meta));
+        return null;
     }
 
     private void ForceLeave(SerfInput.ForceLeave request)

@@ -34,6 +34,9 @@ internal abstract record SerfInput
 
     internal sealed record SetTags(IReadOnlyDictionary<string, string> Tags) : SerfInput;
 
+    /// <summary>Changes one tag. The function maps the old value to the new one, and null means no tag.</summary>
+    internal sealed record ChangeTag(string Name, Func<string?, string?> Change) : SerfInput;
+
     /// <summary>Broadcast a user event.</summary>
     internal sealed record FireEvent(string Name, byte[]? Payload, bool Coalesces) : SerfInput;
 
