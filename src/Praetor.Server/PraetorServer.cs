@@ -128,6 +128,12 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;
 
+    /// <summary>The ID of this server's Raft cluster, or null while it has none.</summary>
+    public RaftClusterId? RaftClusterId => _raft.Identity.Id;
+
+    /// <inheritdoc cref="ServerDirectory.IsInOwnCluster"/>
+    public bool IsInOwnCluster(ServerMember server) => _core.Directory.IsInOwnCluster(server);
+
     /// <summary>The secret of the servers' own ACL token. Empty if ACLs are disabled.</summary>
     public string ManagementSecret => _core.Store.View().ServerSecret;
 

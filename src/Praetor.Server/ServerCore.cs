@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Server.Acl.Resolution;
@@ -36,6 +37,7 @@ internal sealed class ServerCore
         Directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter, settings.FederatesThroughGateways)
         {
             RaftPeers = RaftPeers,
+            ClusterId = FindClusterId,
         };
 
         // Raft, and the components that its state machine updates in addition to the store.
@@ -151,11 +153,14 @@ internal sealed class ServerCore
 
     private ServerConfiguration RaftPeers() => Raft.View.Configuration;
 
+    private RaftClusterId? FindClusterId() => Raft.Identity.Id;
+
     private RaftNode CreateRaft(RaftOptions options) =>
         new(
             options with
             {
                 MemoryBytes = MemoryShares.RaftLog.ToBytes(Settings.MemoryBytes),
+                ClusterVersionMax = Settings.ClusterVersionMax,
             },
             new RaftSeams
             {

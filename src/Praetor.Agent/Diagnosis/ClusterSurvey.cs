@@ -36,8 +36,15 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         }
 
         var responses = await Task.WhenAll(
-            own.Servers().Select(it => SurveyServerAsync(it.Member, it.Server, token, cancellationToken))
+            own.Servers()
+                .Where(it =>
+                    agent.Pools.IsInOwnCluster(it.Server)
+                    || it is { Member.Status: MemberStatus.Alive, Server.RaftClusterId: null }
+                )
+                .Select(it => SurveyServerAsync(it.Member, it.Server, token, cancellationToken))
         );
+        // A server without peers is still joining, and its report can show why. Other clusters have their own finding.
+        responses = Array.FindAll(responses, it => agent.Pools.IsInOwnCluster(it.Server) || it.Peers.Count == 0);
         var servers = await ServersOfAsync(responses, token, cancellationToken);
         var clients = pool
             .View.Members.Where(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server)

@@ -110,28 +110,28 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     /// <summary>This agent's network coordinate in its datacenter; null if coordinates are disabled.</summary>
     public NetworkCoordinate? Coordinate => Lan.View.Place is { } place ? CoordinateConversion.Of(place) : null;
 
-    /// <summary>Whether another server of the datacenter is alive.</summary>
-    public bool HasOtherServers =>
-        Lan.View.Members.Any(member =>
-            member.Status == MemberStatus.Alive
-            && member.Name != Lan.Name
-            && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
-        );
+    /// <summary>
+    /// Whether a server belongs to this agent's Raft cluster, and the leader admits it. The agent sets the function
+    /// once, when its role has started.
+    /// </summary>
+    public Func<ServerMember, bool> IsInOwnCluster { get; set; } = static _ => true;
 
-    /// <summary>How many servers of the datacenter are alive, this agent included if it is one.</summary>
-    public int AliveServers =>
-        Lan.View.Members.Count(static member =>
-            member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
-        );
+    /// <summary>Whether another server of the cluster is alive.</summary>
+    public bool HasOtherServers => ListOwnServers().Any(it => it.Status == MemberStatus.Alive && it.Name != Lan.Name);
+
+    /// <summary>How many servers of the cluster are alive, this agent included if it is one.</summary>
+    public int AliveServers => ListOwnServers().Count(static it => it.Status == MemberStatus.Alive);
 
     /// <summary>
     /// Whether a live server runs Consul, which logs an error for each call of a method that only Praetor has.
     /// </summary>
     public bool HasConsulServer =>
-        Lan.View.Members.Any(static member =>
-            member.Status == MemberStatus.Alive
-            && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
-            && !MemberVersion.IsPraetor(member.Tags)
+        ListOwnServers().Any(static it => it.Status == MemberStatus.Alive && !MemberVersion.IsPraetor(it.Tags));
+
+    /// <summary>Lists the servers of this agent's cluster, including those that have failed or left.</summary>
+    public IEnumerable<SerfMember> ListOwnServers() =>
+        Lan.View.Members.Where(it =>
+            ServerMember.From(it.Name, it.Address, it.Tags) is { } server && IsInOwnCluster(server)
         );
 
     /// <summary>This agent's datacenter and those with servers in the WAN pool, ordered by name.</summary>

@@ -29,17 +29,15 @@ public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<
     /// <exception cref="StorageException">The disk fails.</exception>
     public AgentConfig AddTo(AgentConfig config)
     {
-        if (!config.Machines.RemembersServers || !disk.FileExists(FileName))
+        if (
+            !config.Machines.RemembersServers
+            || ReplacedFile.ReadText(disk, FileName, CountMax * LineLengthMax) is not { } text
+        )
         {
             return config;
         }
 
-        using var file = disk.OpenRead(FileName);
-        var bytes = new byte[CountMax * LineLengthMax];
-        var known = Encoding
-            .UTF8.GetString(bytes, 0, file.ReadAt(0, bytes))
-            .Split('\n')
-            .Where(static line => IPText.TryParseEndPoint(line, out _));
+        var known = text.Split('\n').Where(static line => IPText.TryParseEndPoint(line, out _));
         return config with
         {
             Join = config.Join with { RetryJoin = [.. config.Join.RetryJoin.Union(known, StringComparer.Ordinal)] },

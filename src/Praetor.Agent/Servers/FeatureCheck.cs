@@ -11,7 +11,7 @@ namespace Praetor.Agent.Servers;
 /// A link that rejects a write if a server of the datacenter is too old for the write's features. The leader's check is
 /// not enough, because an older server drops unknown fields when it handles or forwards a request.
 /// </summary>
-/// <param name="members">Returns the members of the LAN pool.</param>
+/// <param name="members">Returns the servers that can receive the request. A server that the leader rejects cannot.</param>
 public sealed class FeatureCheck(IServerLink inner, Func<IEnumerable<SerfMember>> members) : IServerLink
 {
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

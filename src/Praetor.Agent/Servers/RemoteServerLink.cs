@@ -46,6 +46,9 @@ public sealed partial class RemoteServerLink(
     private readonly ServerChoice _choice = new(random);
     private readonly RateLimitedLog _failures = new(time, FailureLogInterval);
 
+    /// <summary>Selects the servers that may be called. See <see cref="ClusterChoice"/>. It must not block.</summary>
+    public Func<ServerMember, bool> Uses { get; init; } = static _ => true;
+
     /// <summary>The servers that are alive, in the order in which they are called.</summary>
     public IReadOnlyList<ServerAddress> Servers
     {
@@ -82,18 +85,18 @@ public sealed partial class RemoteServerLink(
     /// <summary>Updates the list of live servers from the LAN pool. Thread-safe and non-blocking.</summary>
     public void MembersChanged()
     {
-        // Keep a leaving server, because it responds until it has left. If it stays after all, no event would add it
-        // back.
-        var alive = (
-            from member in lan.View.Members
-            where member.Status is MemberStatus.Alive or MemberStatus.Leaving
-            let server = ServerMember.From(member.Name, member.Address, member.Tags)
-            where server is not null
-            select server.Address
-        ).ToHashSet();
+        // Two loops call this method. The list is built under the lock, so that an older list cannot replace a newer one.
         lock (_gate)
         {
-            _choice.Update(alive);
+            // Keep a leaving server, because it responds until it has left. If it stays after all, no event would add
+            // it back.
+            var alive =
+                from member in lan.View.Members
+                where member.Status is MemberStatus.Alive or MemberStatus.Leaving
+                let server = ServerMember.From(member.Name, member.Address, member.Tags)
+                where server is not null && Uses(server)
+                select server.Address;
+            _choice.Update([.. alive]);
         }
     }
 

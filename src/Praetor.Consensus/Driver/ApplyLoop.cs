@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Core;
+using Praetor.Consensus.Identity;
 using Praetor.Consensus.Log;
 using Praetor.Consensus.Snapshots;
 using Praetor.Foundation;
@@ -24,6 +25,7 @@ internal sealed partial class ApplyLoop
     private readonly IStateMachine _machine;
     private readonly SegmentedLog _log;
     private readonly SnapshotStore _snapshots;
+    private readonly RaftIdentity _identity;
     private readonly TimeProvider _time;
     private readonly RaftMetrics _metrics;
     private readonly ILogger _logger;
@@ -49,6 +51,7 @@ internal sealed partial class ApplyLoop
         SegmentedLog log,
         SnapshotStore snapshots,
         SnapshotMark at,
+        RaftIdentity identity,
         TimeProvider time,
         RaftMetrics metrics,
         ILogger logger
@@ -57,6 +60,8 @@ internal sealed partial class ApplyLoop
         (_machine, _log, _snapshots, _at) = (machine, log, snapshots, at);
         (_time, _metrics, _logger) = (time, metrics, logger);
         _applied = at.Index.Value;
+        _identity = identity;
+        _identity.Observe(at.Configuration);
     }
 
     /// <summary>The last applied entry of any type. Thread-safe.</summary>
@@ -187,9 +192,11 @@ internal sealed partial class ApplyLoop
                 break;
             case LogEntryType.Configuration:
                 (configuration, configurationIndex) = (ConfigurationCodec.Decode(entry.Data.Span), entry.Index);
+                _identity.Observe(configuration);
                 break;
         }
 
+        _identity.Observe(entry);
         _appliedBytes += entry.Data.Length;
         _at = new SnapshotMark(entry.Index, entry.Term, configuration, configurationIndex);
         if (at < awaited.Length && awaited[at].Index == entry.Index)
@@ -214,6 +221,7 @@ internal sealed partial class ApplyLoop
         _machine.Restore(state, mark.Index);
         _machine.BatchApplied(mark.Index);
         _at = mark;
+        _identity.Observe(mark.Configuration);
         Volatile.Write(ref _applied, mark.Index.Value);
         CompleteReads();
     }

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Core;
+using Praetor.Consensus.Identity;
 using Praetor.Consensus.Log;
 using Praetor.Consensus.Snapshots;
 using Praetor.Consensus.Transport;
@@ -114,6 +115,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         PeersFile.WriteInfo(seams.Disk, options.DirectoryPath);
         var recovered = _disk.Recovered;
         CheckOwnId(logger, recovered.Configurations.Latest);
+        Identity.Load(hasLog: recovered.Tail.Last != default);
         RestoreNewestSnapshot(_disk);
         _log = new LogLoop(_disk.Log, _inbox, seams.Time, _metrics, logger);
         _mark = new DurableIndexLoop(_disk.Mark, seams.Time, logger);
@@ -122,6 +124,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             _disk.Log,
             _disk.Snapshots,
             recovered.Snapshot,
+            Identity,
             seams.Time,
             _metrics,
             logger
@@ -137,7 +140,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             logger
         );
         var core = new RaftCore(CoreOptions(options), recovered, seams.Random, seams.Time.GetElapsedTime(_started));
-        _codec = new MessageCodec(options.LocalId, options.LocalAddress);
+        _senders = new SenderCheck(options, Identity, () => Started(_core).View, seams.Peers, seams.Time, logger);
+        _codec = new MessageCodec(options.LocalId, options.LocalAddress, _senders);
         _transport = NewTransport(_codec, _disk.Snapshots, logger);
         _oldEntries = new OldEntriesLoop(_disk.Log, _inbox, core.Options.BatchBytesMax);
         _core = new CoreLoop(

@@ -14,6 +14,9 @@ public sealed record RaftOptions
     /// </summary>
     public ServerConfiguration? BootstrapConfiguration { get; init; }
 
+    /// <summary>The highest cluster version that this server supports. Its Raft messages announce the version.</summary>
+    public int ClusterVersionMax { get; init; } = 1;
+
     /// <summary>The Raft directory, relative to the disk's root.</summary>
     public string DirectoryPath { get; init; } = "raft";
 

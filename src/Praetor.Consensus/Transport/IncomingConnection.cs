@@ -91,7 +91,8 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
             var (group, term) = target.Now;
             if (rpc == RaftRpc.InstallSnapshot)
             {
-                var head = MessageCodec.ReadSnapshotHead(frame.Span, group);
+                _leader = null; // A running leader closes this connection after the snapshot.
+                var head = codec.ReadSnapshotHead(frame.Span, group);
                 await target.ReceiveSnapshotAsync(head, reader, reply, stopping);
                 continue;
             }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Praetor.Consensus.Core;
+using Praetor.Consensus.Identity;
 using Praetor.Consensus.Log;
 using Praetor.Consensus.Transport.Messages;
 using Praetor.Foundation.Wire;
@@ -11,13 +12,16 @@ namespace Praetor.Consensus.Transport;
 /// Converts the core's messages to and from HashiCorp Raft's protocol version 3. Its replies lack some fields, such as
 /// the heartbeat round and the match index. These are taken from the corresponding request.
 /// </summary>
-internal sealed class MessageCodec(ServerId self, string address)
+/// <param name="senders">Checks each message that is read. If null, the codec only converts HashiCorp Raft's fields.</param>
+internal sealed class MessageCodec(ServerId self, string address, SenderCheck? senders = null)
 {
     // No real log reaches this index, and it leaves ample room before an overflow.
     private const ulong IndexMax = 1UL << 62;
 
     private readonly byte[] _id = Encoding.UTF8.GetBytes(self.Value);
     private readonly byte[] _address = Encoding.UTF8.GetBytes(address);
+
+    public ServerId Self => self;
 
     /// <summary>Appends a request with its type byte.</summary>
     public void WriteRequest(RaftMessage request, IBufferWriter<byte> output)
@@ -29,7 +33,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                 break;
             case RaftMessage.Heartbeat heartbeat:
                 var empty = new AppendEntriesRequest { Term = heartbeat.Term.Value, Leader = _address };
-                Write(RaftRpc.AppendEntries, Signed(empty), output);
+                Write(RaftRpc.AppendEntries, Signed(empty, request.To), output);
                 break;
             case RaftMessage.RequestVote { IsPreVote: true } voteRequest:
                 Write(RaftRpc.RequestPreVote, ToPreVote(voteRequest), output);
@@ -38,7 +42,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                 Write(RaftRpc.RequestVote, ToWire(voteRequest), output);
                 break;
             case RaftMessage.TimeoutNow:
-                Write(RaftRpc.TimeoutNow, Signed(new TimeoutNowRequest()), output);
+                Write(RaftRpc.TimeoutNow, Signed(new TimeoutNowRequest(), request.To), output);
                 break;
             default:
                 throw new Foundation.InvariantException($"{request} is not a request.");
@@ -46,14 +50,14 @@ internal sealed class MessageCodec(ServerId self, string address)
     }
 
     /// <summary>Appends the request that precedes a snapshot's bytes.</summary>
-    public void WriteSnapshotHead(SnapshotMark mark, Term term, long size, IBufferWriter<byte> output) =>
+    public void WriteSnapshotHead(SnapshotMark mark, SnapshotSend send, long size, IBufferWriter<byte> output) =>
         Write(
             RaftRpc.InstallSnapshot,
             Signed(
                 new InstallSnapshotRequest
                 {
                     SnapshotVersion = 1,
-                    Term = term.Value,
+                    Term = send.Term.Value,
                     Leader = _address,
                     LastLogIndex = mark.Index.Value,
                     LastLogTerm = mark.Term.Value,
@@ -61,7 +65,8 @@ internal sealed class MessageCodec(ServerId self, string address)
                     Configuration = ConfigurationCodec.Encode(mark.Configuration).ToArray(),
                     ConfigurationIndex = mark.ConfigurationIndex.Value,
                     Size = size,
-                }
+                },
+                send.Peer
             ),
             output
         );
@@ -83,7 +88,11 @@ internal sealed class MessageCodec(ServerId self, string address)
                 return FromWire(WireRecords.Decode<AppendEntriesRequest>(frame), group);
             case RaftRpc.RequestVote:
                 var vote = WireRecords.Decode<RequestVoteRequest>(frame);
-                return new RaftMessage.RequestVote(Sender(vote, vote.Candidate, group), self, new Term(vote.Term))
+                return new RaftMessage.RequestVote(
+                    IdentifySender(vote, vote.Candidate, group),
+                    self,
+                    new Term(vote.Term)
+                )
                 {
                     LastLog = new LogIndex(vote.LastLogIndex),
                     LastLogTerm = new Term(vote.LastLogTerm),
@@ -92,7 +101,11 @@ internal sealed class MessageCodec(ServerId self, string address)
                 };
             case RaftRpc.RequestPreVote:
                 var voteRequest = WireRecords.Decode<RequestPreVoteRequest>(frame);
-                return new RaftMessage.RequestVote(Sender(voteRequest, null, group), self, new Term(voteRequest.Term))
+                return new RaftMessage.RequestVote(
+                    IdentifySender(voteRequest, null, group),
+                    self,
+                    new Term(voteRequest.Term)
+                )
                 {
                     LastLog = new LogIndex(voteRequest.LastLogIndex),
                     LastLogTerm = new Term(voteRequest.LastLogTerm),
@@ -101,7 +114,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                 };
             case RaftRpc.TimeoutNow:
                 return new RaftMessage.TimeoutNow(
-                    Sender(WireRecords.Decode<TimeoutNowRequest>(frame), null, group),
+                    IdentifySender(WireRecords.Decode<TimeoutNowRequest>(frame), null, group),
                     self,
                     term
                 );
@@ -112,7 +125,7 @@ internal sealed class MessageCodec(ServerId self, string address)
 
     /// <summary>Reads the request that precedes a snapshot's bytes.</summary>
     /// <exception cref="WireFormatException">The bytes are not such a request.</exception>
-    public static SnapshotHead ReadSnapshotHead(ReadOnlySpan<byte> frame, ServerConfiguration group)
+    public SnapshotHead ReadSnapshotHead(ReadOnlySpan<byte> frame, ServerConfiguration group)
     {
         var head = WireRecords.Decode<InstallSnapshotRequest>(frame);
         if (head.Size < 0 || head.Configuration is null)
@@ -135,7 +148,7 @@ internal sealed class MessageCodec(ServerId self, string address)
             ConfigurationCodec.Decode(head.Configuration),
             new LogIndex(head.ConfigurationIndex)
         );
-        return new SnapshotHead(Sender(head, head.Leader, group), new Term(head.Term), mark, head.Size);
+        return new SnapshotHead(IdentifySender(head, head.Leader, group), new Term(head.Term), mark, head.Size);
     }
 
     /// <summary>Appends the reply to a request: an empty error, then the response.</summary>
@@ -205,7 +218,7 @@ internal sealed class MessageCodec(ServerId self, string address)
     /// <returns>The reply for the core. Null after an error, and for a TimeoutNow request.</returns>
     /// <exception cref="WireFormatException">The bytes are not a valid reply to that request.</exception>
     /// <exception cref="WrongServerException">The reply comes from another server.</exception>
-    public static RaftMessage? ReadReply(
+    public RaftMessage? ReadReply(
         RaftMessage request,
         ReadOnlySpan<byte> frame,
         ServerConfiguration group,
@@ -223,7 +236,7 @@ internal sealed class MessageCodec(ServerId self, string address)
         {
             case RaftMessage.AppendEntries append:
                 var appended = AppendEntriesResponse.ReadMsgPack(ref reader);
-                appended.CheckSender(request.To, group);
+                senders?.CheckReply(appended, request.To, group);
                 return new RaftMessage.AppendReply(request.To, request.From, new Term(appended.Term))
                 {
                     IsSuccess = appended.Success,
@@ -233,7 +246,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                 };
             case RaftMessage.Heartbeat heartbeat:
                 var beat = AppendEntriesResponse.ReadMsgPack(ref reader);
-                beat.CheckSender(request.To, group);
+                senders?.CheckReply(beat, request.To, group);
                 return new RaftMessage.HeartbeatReply(request.To, request.From, new Term(beat.Term))
                 {
                     IsSuccess = beat.Success,
@@ -241,7 +254,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                 };
             case RaftMessage.RequestVote { IsPreVote: true }:
                 var response = RequestPreVoteResponse.ReadMsgPack(ref reader);
-                response.CheckSender(request.To, group);
+                senders?.CheckReply(response, request.To, group);
                 return Vote(
                     request,
                     response.Granted ? request.Term : new Term(response.Term),
@@ -254,11 +267,23 @@ internal sealed class MessageCodec(ServerId self, string address)
                 };
             case RaftMessage.RequestVote:
                 var vote = RequestVoteResponse.ReadMsgPack(ref reader);
-                vote.CheckSender(request.To, group);
+                senders?.CheckReply(vote, request.To, group);
                 return Vote(request, new Term(vote.Term), vote.Granted, false) with { HasNoLog = vote.HasNoLog };
             default:
                 return null;
         }
+    }
+
+    /// <summary>Reads the reply to a snapshot, and returns whether the server has installed the snapshot.</summary>
+    /// <exception cref="IOException">The reply is an error, or comes from another server.</exception>
+    public bool ReadSnapshotReply(ReadOnlySpan<byte> frame, ServerId peer, ServerConfiguration group)
+    {
+        var reader = new MsgPackReader(frame);
+        var response = reader.ReadString() is { Length: > 0 } error
+            ? throw new IOException($"the server replied: {error}")
+            : InstallSnapshotResponse.ReadMsgPack(ref reader);
+        senders?.CheckReply(response, peer, group);
+        return response.Success;
     }
 
     private static RaftMessage.VoteReply Vote(RaftMessage request, Term term, bool isGranted, bool isPreVote) =>
@@ -283,7 +308,8 @@ internal sealed class MessageCodec(ServerId self, string address)
                 // A HashiCorp Raft follower commits up to this index without checking. It could commit a deposed
                 // leader's entries that follow the entries of this message.
                 LeaderCommitIndex = LogIndex.Min(append.LeaderCommit, append.Last).Value,
-            }
+            },
+            append.To
         );
 
     private RequestVoteRequest ToWire(RaftMessage.RequestVote voteRequest) =>
@@ -295,7 +321,8 @@ internal sealed class MessageCodec(ServerId self, string address)
                 LastLogIndex = voteRequest.LastLog.Value,
                 LastLogTerm = voteRequest.LastLogTerm.Value,
                 LeadershipTransfer = voteRequest.IsTransfer,
-            }
+            },
+            voteRequest.To
         );
 
     private RequestPreVoteRequest ToPreVote(RaftMessage.RequestVote voteRequest) =>
@@ -305,15 +332,25 @@ internal sealed class MessageCodec(ServerId self, string address)
                 Term = voteRequest.Term.Value,
                 LastLogIndex = voteRequest.LastLog.Value,
                 LastLogTerm = voteRequest.LastLogTerm.Value,
-            }
+            },
+            voteRequest.To
         );
 
-    private T Signed<T>(T message)
-        where T : RpcHeader => message with { ProtocolVersion = RpcHeader.Version, Id = _id, Address = _address };
+    private T Signed<T>(T message, ServerId? receiver = null)
+        where T : RpcHeader =>
+        message with
+        {
+            ProtocolVersion = RpcHeader.Version,
+            Id = _id,
+            Address = _address,
+            RaftClusterId = senders?.ClusterId ?? "",
+            ClusterVersion = senders?.ClusterVersion ?? 0,
+            Receiver = senders is null ? "" : receiver?.Value ?? "",
+        };
 
     private RaftMessage FromWire(AppendEntriesRequest append, ServerConfiguration group)
     {
-        var sender = Sender(append, append.Leader, group);
+        var sender = IdentifySender(append, append.Leader, group);
         if (append is { PrevLogEntry: 0, PrevLogTerm: 0, LeaderCommitIndex: 0, Entries: null or { Count: 0 } })
         {
             // The leader remembers which round its request belonged to.
@@ -347,17 +384,19 @@ internal sealed class MessageCodec(ServerId self, string address)
     }
 
     /// <summary>
-    /// Returns the sender's ID. Old versions send only an address, which is looked up in the configuration. An unknown
-    /// address is itself used as the ID.
+    /// Checks the sender, and returns its ID. Old versions send only an address, which is looked up in the
+    /// configuration. An unknown address is itself used as the ID.
     /// </summary>
-    private static ServerId Sender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration group)
+    private ServerId IdentifySender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration group)
     {
-        if (header.Id is { Length: > 0 } id)
-        {
-            return new ServerId(TextPool.Get(id));
-        }
-
         var address = TextPool.Get(header.Address is { Length: > 0 } own ? own : leaderOrCandidate);
+        var sender = header.Id is { Length: > 0 } id ? new ServerId(TextPool.Get(id)) : FindByAddress(address, group);
+        senders?.CheckRequest(header, sender, address);
+        return sender;
+    }
+
+    private static ServerId FindByAddress(string address, ServerConfiguration group)
+    {
         foreach (var server in group.Servers)
         {
             if (server.Address == address)

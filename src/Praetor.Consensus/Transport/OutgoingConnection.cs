@@ -51,6 +51,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             try
             {
                 await using var stream = await DialAsync(stopping);
+                await IdentifyFollowerAsync(stream, stopping);
                 await ExchangeAsync(stream, stopping);
             }
             catch (Exception broken) when (broken is IOException or WireFormatException or TimeoutException)
@@ -108,6 +109,31 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
             throw new TimeoutException("the connection could not be opened in time");
+        }
+    }
+
+    /// <summary>Entries have a connection of their own, so its first request shows whether it will carry any.</summary>
+    private async ValueTask IdentifyFollowerAsync(Stream stream, CancellationToken stopping)
+    {
+        if (!_waiting.Reader.TryPeek(out var first) || first is not RaftMessage.AppendEntries)
+        {
+            return;
+        }
+
+        using var timeout = new ResettableTimeout(StallWatch.StallMax, options.Time, stopping);
+        try
+        {
+            await OpeningHeartbeat.ExchangeAsync(
+                stream,
+                options.Codec,
+                (first.To, first.Term),
+                options.Group(),
+                timeout.Token
+            );
+        }
+        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
+        {
+            throw new TimeoutException($"no reply for {StallWatch.StallMax.TotalSeconds} s");
         }
     }
 
@@ -190,7 +216,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             }
 
             watch.Progressed();
-            var reply = MessageCodec.ReadReply(request, frame.Span, options.Group(), out var error);
+            var reply = options.Codec.ReadReply(request, frame.Span, options.Group(), out var error);
             (_failures, _hasWarned) = (0, false);
             if (reply is not null)
             {

@@ -3,7 +3,6 @@ using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Snapshots;
-using Praetor.Consensus.Transport.Messages;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
@@ -71,9 +70,11 @@ internal sealed partial class SnapshotSender(
         using var timeout = new ResettableTimeout(StallWatch.StallMax, time, stopping);
         using var state = snapshots.Open(meta);
         await using var stream = await dialer.DialAsync(address, timeout.Token);
+        await OpeningHeartbeat.ExchangeAsync(stream, codec, (send.Peer, send.Term), group, timeout.Token);
+        timeout.Restart(StallWatch.StallMax);
         LogSnapshotBegins(logger, meta.Id, meta.Size, send.Peer, address);
         var head = new ArrayBufferWriter<byte>();
-        codec.WriteSnapshotHead(meta.ToMark(), send.Term, meta.Size, head);
+        codec.WriteSnapshotHead(meta.ToMark(), send, meta.Size, head);
         await stream.WriteAsync(head.WrittenMemory, timeout.Token);
         var piece = new byte[PieceBytes];
         for (int read; (read = state.Read(piece)) > 0; )
@@ -84,19 +85,9 @@ internal sealed partial class SnapshotSender(
 
         timeout.Restart(ReplyMax);
         var frame = await new RaftStreamReader(stream).ReadFrameAsync(2, timeout.Token);
-        var isInstalled = IsInstalled(frame.Span, send.Peer, group);
+        var isInstalled = codec.ReadSnapshotReply(frame.Span, send.Peer, group);
         LogSnapshotSent(logger, meta.Id, send.Peer, isInstalled, time.GetElapsedTime(began).TotalSeconds);
         return isInstalled;
-    }
-
-    private static bool IsInstalled(ReadOnlySpan<byte> frame, ServerId peer, ServerConfiguration group)
-    {
-        var reader = new MsgPackReader(frame);
-        var response = reader.ReadString() is { Length: > 0 } error
-            ? throw new IOException($"the server replied: {error}")
-            : InstallSnapshotResponse.ReadMsgPack(ref reader);
-        response.CheckSender(peer, group);
-        return response.Success;
     }
 
     [LoggerMessage(

@@ -1,8 +1,7 @@
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// A reply came from the wrong server, and must be ignored. Any agent can claim an address in gossip, and one server
-/// that is reached under several IDs would create a false majority.
+/// A message came from the wrong server or cluster, so its connection is closed. Any agent can claim an address in
+/// gossip, and one server that is reached under several IDs would create a false majority.
 /// </summary>
-internal sealed class WrongServerException(string responder)
-    : IOException($"the server at that address has the ID {responder}");
+internal sealed class WrongServerException(string reason) : IOException(reason);

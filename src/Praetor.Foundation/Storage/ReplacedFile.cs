@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Praetor.Foundation.Storage;
 
 /// <summary>
@@ -6,6 +8,20 @@ namespace Praetor.Foundation.Storage;
 public static class ReplacedFile
 {
     public const string TemporarySuffix = ".tmp";
+
+    /// <summary>Reads the start of a file as UTF-8. Returns null if the file does not exist.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public static string? ReadText(IDisk disk, string path, int bytesMax)
+    {
+        if (!disk.FileExists(path))
+        {
+            return null;
+        }
+
+        using var file = disk.OpenRead(path);
+        var bytes = new byte[Math.Min(file.Length, bytesMax)];
+        return Encoding.UTF8.GetString(bytes, 0, file.ReadAt(0, bytes));
+    }
 
     /// <summary>Creates or replaces the file. It is durable when this completes.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>

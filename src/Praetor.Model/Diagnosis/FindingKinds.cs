@@ -8,6 +8,7 @@ namespace Praetor.Model.Diagnosis;
 /// </summary>
 public static class FindingKinds
 {
+    public const string TwoClusters = "two-clusters";
     public const string CASigning = "ca-signing";
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
@@ -38,6 +39,7 @@ public static class FindingKinds
     private static readonly string[] Order =
     [
         "split-brain",
+        TwoClusters,
         "no-server",
         "no-leader",
         "clock",

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Globalization;
+using Praetor.Foundation.Ids;
 using Praetor.Model.Versions;
 
 namespace Praetor.Model.Membership;
@@ -45,6 +46,17 @@ public static class MemberVersion
             ? version
             : ClusterVersions.V1;
     }
+
+    /// <summary>Returns the Raft cluster ID that a server announces in its tag <c>build</c>, or null.</summary>
+    public static RaftClusterId? FindRaftClusterId(IReadOnlyDictionary<string, string> tags) =>
+        tags.GetValueOrDefault("build", "").Split(':') is [_, _, var id, _, ..] ? RaftClusterId.Parse(id) : null;
+
+    /// <summary>
+    /// Inserts a Raft cluster ID into a <see cref="Release.BuildTag"/>. Earlier releases read only the first two parts
+    /// and the last part of the tag.
+    /// </summary>
+    public static string? AddRaftClusterId(string? build, RaftClusterId id) =>
+        build?.Split(':') is [var consul, var cluster, var revision] ? $"{consul}:{cluster}:{id}:{revision}" : build;
 
     public static bool IsPraetor(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Contains(Release.RevisionPrefix, StringComparison.Ordinal);

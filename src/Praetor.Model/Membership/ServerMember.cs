@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Net;
+using Praetor.Foundation.Ids;
+using Praetor.Model.Versions;
 
 namespace Praetor.Model.Membership;
 
@@ -33,6 +35,12 @@ public sealed record ServerMember
     /// <summary>The highest cluster version that it supports.</summary>
     public int ClusterVersion { get; init; }
 
+    /// <summary>
+    /// The ID of its Raft cluster. It is null in the WAN pool, for servers of Consul and of 1.0.0-rc.2, and for a server
+    /// that is starting or has not joined a cluster yet.
+    /// </summary>
+    public RaftClusterId? RaftClusterId { get; init; }
+
     /// <summary>The version of Consul that it announces; null if that cannot be read.</summary>
     public Version? Version { get; init; }
 
@@ -45,6 +53,13 @@ public sealed record ServerMember
     /// Whether it responds to pre-votes. Praetor's servers do, whereas Consul 1.16 closes the connection.
     /// </summary>
     public bool SupportsPreVote => IsPraetor;
+
+    /// <summary>
+    /// Whether the tags alone show that the leader of a cluster admits this server. Otherwise, only the list of Raft
+    /// peers can show that.
+    /// </summary>
+    public bool IsAdmittedByTags(RaftClusterId cluster) =>
+        RaftClusterId == cluster && ClusterVersion >= ClusterVersions.Latest;
 
     /// <summary>
     /// Parses a gossip member's tags. Returns null if the member is not a server or has no valid port.
@@ -80,6 +95,7 @@ public sealed record ServerMember
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = MemberVersion.IsPraetor(tags),
             ClusterVersion = MemberVersion.ClusterVersionOf(tags),
+            RaftClusterId = MemberVersion.FindRaftClusterId(tags),
             Version = MemberVersion.Parse(tags),
             KnowsFederationStates = Tag("ft_fs") == True,
         };

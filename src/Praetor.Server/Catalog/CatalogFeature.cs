@@ -21,6 +21,7 @@ internal static class CatalogFeature
         new UsageHandlers(core.Queries, core.Directory, core.Forwarding, core.Settings).AddTo(core.Methods);
         new MemberReconciler(
             core.Seams.Lan,
+            core.Directory,
             core.Store,
             core.Proposals,
             core.Settings,

@@ -5,10 +5,12 @@ using Praetor.Foundation.Wire;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Catalog;
+using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.Catalog;
@@ -20,6 +22,7 @@ namespace Praetor.Server.Catalog;
 /// </summary>
 internal sealed partial class MemberReconciler(
     GossipPool lan,
+    ServerDirectory servers,
     StateStore store,
     Proposals proposals,
     ServerSettings settings,
@@ -132,6 +135,12 @@ internal sealed partial class MemberReconciler(
         if (member is null)
         {
             return await DeregisterAsync(name, "reaped", cancellationToken);
+        }
+
+        // Applications and dataplanes find servers through the catalog, and must not reach another cluster.
+        if (ServerMember.From(name, member.Address, member.Tags) is { } server && servers.IsInOtherCluster(server))
+        {
+            return await DeregisterAsync(name, "another cluster", cancellationToken);
         }
 
         if (MemberRegistration.IsAgentOf(member, settings.Datacenter))

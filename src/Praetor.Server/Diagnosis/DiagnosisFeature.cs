@@ -16,6 +16,7 @@ internal static class DiagnosisFeature
             proxies,
             problems,
             core.Raft,
+            core.Directory,
             core.Proposals,
             core.Settings,
             core.Time

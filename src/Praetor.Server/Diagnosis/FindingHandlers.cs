@@ -29,6 +29,7 @@ internal sealed class FindingHandlers(
     ProxyReportHandlers proxies,
     ProblemReportHandlers problems,
     RaftNode raft,
+    ServerDirectory servers,
     Proposals proposals,
     ServerSettings settings,
     TimeProvider time
@@ -61,14 +62,16 @@ internal sealed class FindingHandlers(
             .ToList();
         var traffic = proxies.TrafficFor(permissions);
         var now = time.GetUtcNow();
+        var isOperator = permissions.Allows(AclResource.Operator, AclAccess.Read, "");
         var isOfCA = problems.For(permissions).ToLookup(static it => it.Kind == AgentProblem.NotSigned);
 
         // The CA's errors can contain parts of its configuration, such as the address of Vault.
-        var notSigned = permissions.Allows(AclResource.Operator, AclAccess.Read, "") ? isOfCA[true].ToList() : [];
+        var notSigned = isOperator ? isOfCA[true].ToList() : [];
         return new FindingsReply
         {
             Findings =
             [
+                .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
                 .. CatalogFindings.Of(catalog, service => starting.Value.Contains(service)),
                 .. Worst(MeshFindings.OfProxies(registered, now)),
                 .. Worst(MeshFindings.OfCalls(traffic)),

@@ -22,7 +22,7 @@ internal sealed class FederationLog(Proposals proposals, ServerDirectory servers
     /// <summary>Returns an error if a server in the local or the primary datacenter is older than Consul 1.8.</summary>
     public RpcError? ValidateServers() =>
         servers
-            .Own()
+            .ListPeersAndCandidates()
             .Concat(servers.GetServers(settings.PrimaryDatacenter))
             .All(static it => it.Server.KnowsFederationStates)
             ? null

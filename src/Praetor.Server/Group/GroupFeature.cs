@@ -30,16 +30,19 @@ internal static class GroupFeature
             core.Logger<GroupBootstrap>()
         );
         core.Loops.Add(("bootstrap", bootstrap.RunAsync));
+        var identity = new ClusterIdLoop(core.Raft, core.Directory, core.Seams, core.Logger<ClusterIdLoop>());
+        core.Loops.Add(("raft cluster ID", identity.RunAsync));
 
         var reconciler = new GroupReconciler(
             core.Raft,
             core.LocalId,
-            core.Seams.Remote,
+            new NewcomerCheck(core.Raft, core.Seams.Remote, core.Settings),
+            core.Directory,
             versions,
-            core.Settings,
+            core.NewRandom(),
             core.Logger<GroupReconciler>()
         );
-        var loop = new GroupLoop(core.Seams.Lan, reconciler, autopilot, core.Settings, core.Time);
+        var loop = new GroupLoop(core.Seams.Lan, core.Raft.Identity, reconciler, autopilot, core.Settings, core.Time);
         loop.AddTo(core.LeaderTasks);
         return loop;
     }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
+using Praetor.Consensus.Identity;
+using Praetor.Foundation.Ids;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Server.Autopilot;
@@ -13,6 +15,7 @@ namespace Praetor.Server.Group;
 /// </summary>
 internal sealed class GroupLoop(
     GossipPool lan,
+    RaftIdentity identity,
     GroupReconciler reconciler,
     AutopilotDuty autopilot,
     ServerSettings settings,
@@ -83,6 +86,17 @@ internal sealed class GroupLoop(
             (_members, _servers) = (members, GroupMember.From(members, settings.Datacenter));
         }
 
-        return _servers;
+        // A server of another cluster counts as having left. It is never added, and it is removed if it is a peer.
+        return
+        [
+            .. _servers.Select(it =>
+                RaftClusterId.AreDifferent(it.Server.RaftClusterId, identity.Id)
+                    ? it with
+                    {
+                        Status = MemberStatus.Left,
+                    }
+                    : it
+            ),
+        ];
     }
 }

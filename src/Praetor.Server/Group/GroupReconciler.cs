@@ -1,11 +1,9 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
-using Praetor.Model.Membership;
-using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
+using Praetor.Server.Requests;
 using Praetor.Server.Versions;
 
 namespace Praetor.Server.Group;
@@ -17,9 +15,10 @@ namespace Praetor.Server.Group;
 internal sealed partial class GroupReconciler(
     RaftNode raft,
     ServerId local,
-    IRemoteServers remote,
+    NewcomerCheck newcomers,
+    ServerDirectory directory,
     VersionChanges versions,
-    ServerSettings settings,
+    Random random,
     ILogger<GroupReconciler> logger
 )
 {
@@ -41,7 +40,11 @@ internal sealed partial class GroupReconciler(
     /// <summary>
     /// Called when the leadership ends, so that the first round of the next term compares all servers.
     /// </summary>
-    public void Reset() => (_compared, _next, _retryAt, _failures) = ([], TimeSpan.Zero, null, 0);
+    public void Reset()
+    {
+        (_compared, _next, _retryAt, _failures) = ([], TimeSpan.Zero, null, 0);
+        directory.ForgetRejections();
+    }
 
     /// <summary>Makes the changes that are due.</summary>
     /// <param name="members">The servers of the datacenter.</param>
@@ -53,6 +56,7 @@ internal sealed partial class GroupReconciler(
         CancellationToken cancellationToken
     )
     {
+        await raft.TryCreateClusterIdAsync(random, cancellationToken);
         foreach (
             var peer in members.Where(it => it.IsAlive && raft.View.Configuration.Find(it.Id)?.Address == it.Address)
         )
@@ -75,6 +79,14 @@ internal sealed partial class GroupReconciler(
         if (now < _retryAt)
         {
             return;
+        }
+
+        foreach (var other in directory.Own().Where(it => it.IsAlive && due.Any(member => member.Server == it.Server)))
+        {
+            if (RaftClusterId.AreDifferent(other.Server.RaftClusterId, raft.Identity.Id))
+            {
+                LogOtherGroup(logger, other.Server.Name, $"the ID {other.Server.RaftClusterId}");
+            }
         }
 
         var plan = GroupPlan.Of(raft.View.Configuration, members, due, local);
@@ -105,22 +117,13 @@ internal sealed partial class GroupReconciler(
         var isComplete = true;
         foreach (var change in changes)
         {
-            switch (await IsOfOtherGroupAsync(change, members, cancellationToken))
+            if (NewcomerOf(change, members) is { } newcomer)
             {
-                case true:
-                    break;
-                case null:
-                    isComplete = false;
-                    break;
-                case false when NewcomerOf(change, members) is { } newcomer:
-                    isComplete &= await versions.TryAdmitAsync(
-                        newcomer.Server,
-                        () => TryChangeAsync(change, cancellationToken),
-                        cancellationToken
-                    );
-                    break;
-                case false when !await TryChangeAsync(change, cancellationToken):
-                    return false; // This server has most likely lost its leadership.
+                isComplete &= await TryAdmitAsync(newcomer, change, cancellationToken);
+            }
+            else if (!await TryChangeAsync(change, cancellationToken))
+            {
+                return false; // This server has most likely lost its leadership.
             }
         }
 
@@ -133,64 +136,31 @@ internal sealed partial class GroupReconciler(
             ? null
             : members.First(it => it.IsAlive && it.Id == change.Server.Id);
 
-    /// <summary>
-    /// Whether a new server already belongs to a Raft cluster that shares no server with this one. Adding that server
-    /// would overwrite the other cluster's data. Returns null if the server does not respond.
-    /// </summary>
-    private async ValueTask<bool?> IsOfOtherGroupAsync(
+    /// <returns>False if the admission must be retried.</returns>
+    private async ValueTask<bool> TryAdmitAsync(
+        GroupMember newcomer,
         GroupChange change,
-        IReadOnlyList<GroupMember> members,
         CancellationToken cancellationToken
     )
     {
-        var group = raft.View.Configuration;
-        if (NewcomerOf(change, members) is not { } member)
+        var server = newcomer.Server;
+        if (!(await newcomers.FindOtherClusterAsync(server, cancellationToken)).TryGet(out var others, out var error))
         {
+            LogNoResponse(logger, newcomer.Name, newcomer.Address, error.Text);
             return false;
         }
 
-        var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };
-        var result = await remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, cancellationToken);
-        if (!result.TryGet(out var peers, out var error))
+        if (others.Length > 0)
         {
-            LogNoResponse(logger, member.Name, member.Server.Address.Address, error.Text);
-            return null;
+            directory.Record(server, PeerAdmission.OtherCluster);
+            LogOtherGroup(logger, newcomer.Name, $"the servers {string.Join(", ", others)}");
+            return true;
         }
 
-        if (
-            peers is not { Count: > 0 }
-            || peers.Any(peer => group.Servers.Any(server => server.Address == peer))
-            || await HasServersOfAsync(group, member.Server.Address, cancellationToken)
-        )
-        {
-            return false;
-        }
-
-        LogOtherGroup(logger, member.Name, string.Join(", ", peers));
-        return true;
-    }
-
-    /// <summary>
-    /// Whether a server's Raft configuration shares a server ID with ours. Comparing addresses is not enough, because
-    /// all servers may have moved.
-    /// </summary>
-    private async ValueTask<bool> HasServersOfAsync(
-        ServerConfiguration group,
-        ServerAddress server,
-        CancellationToken cancellationToken
-    )
-    {
-        var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };
-        var result = await remote.CallAsync(server, OperatorMethods.RaftGetConfiguration, request, cancellationToken);
-        if (result.TryGet(out var remembered, out _))
-        {
-            return remembered.Servers?.Any(it => group.Find(new ServerId(it.ID)) is not null) == true;
-        }
-
-        // With ACLs, use a method that needs no token. The server may be untrusted, and it cannot validate tokens
-        // without a leader.
-        var open = await remote.CallAsync(server, StatusMethods.RaftServerIds, request, cancellationToken);
-        return open.TryGet(out var ids, out _) && ids?.Any(id => group.Find(new ServerId(id)) is not null) == true;
+        var fits = versions.CanAdmit(server);
+        directory.Record(server, fits ? PeerAdmission.Allowed : PeerAdmission.TooOld);
+        return fits
+            && await versions.TryAdmitAsync(server, () => TryChangeAsync(change, cancellationToken), cancellationToken);
     }
 
     private async ValueTask<bool> TryChangeAsync(GroupChange change, CancellationToken cancellationToken)
@@ -219,9 +189,9 @@ internal sealed partial class GroupReconciler(
     [LoggerMessage(
         EventId = 5410,
         Level = LogLevel.Error,
-        Message = "Server {Name} belongs to another Raft cluster, with the servers {Peers}. It is not added as a Raft peer, "
-            + "because its data would be lost. Remove it from this cluster, or stop it, "
-            + "delete its data directory and start it again"
+        Message = "Server {Name} belongs to another Raft cluster, with {Peers}. It is not added as a Raft peer, "
+            + "because its data would be lost. See \"Two clusters run in one datacenter\" "
+            + "in docs/howto/recover-a-cluster.md"
     )]
     private static partial void LogOtherGroup(ILogger logger, string name, string peers);
 

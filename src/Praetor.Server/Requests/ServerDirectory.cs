@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using Praetor.Consensus;
 using Praetor.Consensus.Transport;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Network;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
@@ -24,14 +25,23 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     // Cached for each member list that the pool publishes, because Raft looks up a server for every message.
     private volatile OwnServers _own = new(default, []);
 
+    // The leader's reasons for not adding servers, by node ID.
+    private volatile ImmutableSortedDictionary<string, PeerAdmission> _rejected = ImmutableSortedDictionary.Create<
+        string,
+        PeerAdmission
+    >(StringComparer.Ordinal);
+
     /// <summary>
     /// Returns the latest Raft configuration. It is a function because Raft is created after this directory.
     /// </summary>
     public Func<ServerConfiguration> RaftPeers { get; init; } = static () => ServerConfiguration.Empty;
 
+    /// <summary>Returns the ID of this server's Raft cluster, or null while it has none.</summary>
+    public Func<RaftClusterId?> ClusterId { get; init; } = static () => null;
+
     /// <summary>
     /// Returns the servers of this datacenter, with alive servers first. It includes failed servers until they are
-    /// reaped.
+    /// reaped, and the servers of other Raft clusters.
     /// </summary>
     public IReadOnlyList<KnownServer> Own()
     {
@@ -46,6 +56,35 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
 
         return own.Servers;
     }
+
+    /// <summary>Lists the Raft peers, and the live servers that the leader has not rejected and may therefore add.</summary>
+    public IEnumerable<KnownServer> ListPeersAndCandidates() =>
+        Own()
+            .Where(it =>
+                !IsInOtherCluster(it.Server)
+                && (IsPeer(it.Server) || (it.IsAlive && !_rejected.ContainsKey(it.Server.Id)))
+            );
+
+    /// <summary>Whether a server announces another Raft cluster ID, or the leader has found that it has another log.</summary>
+    public bool IsInOtherCluster(ServerMember server) =>
+        RaftClusterId.AreDifferent(server.RaftClusterId, ClusterId())
+        || _rejected.GetValueOrDefault(server.Id) == PeerAdmission.OtherCluster;
+
+    /// <summary>
+    /// Whether a server is known to belong to this cluster. Until the cluster has an ID, every server counts.
+    /// </summary>
+    public bool IsInOwnCluster(ServerMember server) =>
+        !IsInOtherCluster(server) && (ClusterId() is not { } own || server.IsAdmittedByTags(own) || IsPeer(server));
+
+    /// <summary>Records the leader's decision about a server that is not a peer. Only one loop may call it.</summary>
+    public void Record(ServerMember server, PeerAdmission admission)
+    {
+        var kept = _rejected.RemoveRange(_rejected.Keys.Except(Own().Select(static it => it.Server.Id)));
+        _rejected = admission == PeerAdmission.Allowed ? kept.Remove(server.Id) : kept.SetItem(server.Id, admission);
+    }
+
+    /// <summary>Called when the leadership ends, because the next leader may add a rejected server.</summary>
+    public void ForgetRejections() => _rejected = _rejected.Clear();
 
     /// <summary>
     /// Whether a server of this datacenter is too old for the <see cref="FeatureFlags"/>. Such a server would ignore
@@ -122,7 +161,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         KnownServer? first = null;
         foreach (var known in Own())
         {
-            if (known.Server.Id != id.Value)
+            if (known.Server.Id != id.Value || IsInOtherCluster(known.Server))
             {
                 continue;
             }
@@ -142,12 +181,10 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     /// The servers that can receive a log entry which is proposed now. A server that has left the gossip pool still
     /// runs for a while, and the leader replicates to it until the leader has removed it from the Raft configuration.
     /// </summary>
-    private IEnumerable<KnownServer> LogReaders()
-    {
-        var peers = RaftPeers();
-        return Own()
-            .Concat(Of(lan, hasLeft: true).Where(known => peers.Find(new ServerId(known.Server.Id)) is not null));
-    }
+    private IEnumerable<KnownServer> LogReaders() =>
+        ListPeersAndCandidates().Concat(Of(lan, hasLeft: true).Where(known => IsPeer(known.Server)));
+
+    private bool IsPeer(ServerMember server) => RaftPeers().Find(new ServerId(server.Id)) is not null;
 
     private IEnumerable<KnownServer> Others() => wan is null ? [] : Of(wan);
 
@@ -159,6 +196,18 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         select new KnownServer(server, member.Status == MemberStatus.Alive);
 
     private sealed record OwnServers(ImmutableArray<SerfMember> Members, IReadOnlyList<KnownServer> Servers);
+}
+
+/// <summary>The leader's decision about a server that wants to become a Raft peer.</summary>
+internal enum PeerAdmission
+{
+    Allowed,
+
+    /// <summary>The server has the log of another Raft cluster.</summary>
+    OtherCluster,
+
+    /// <summary>The server cannot store some of the cluster's records.</summary>
+    TooOld,
 }
 
 /// <summary>A server that gossip knows.</summary>

@@ -39,6 +39,21 @@ internal sealed partial class VersionChanges(
             : $"The server {GoQuote.Quote(server.Name)} is too old to be a Raft peer, because {cause}";
     }
 
+    /// <summary>
+    /// Whether a server can store all records. If not, the reason is logged. Call it before <see cref="TryAdmitAsync"/>,
+    /// so that a server that cannot join does not close the gate at every attempt.
+    /// </summary>
+    public bool CanAdmit(ServerMember server)
+    {
+        var conflict = server.ClusterVersion < ClusterVersions.Latest ? ValidatePeer(server, namesRecords: true) : null;
+        if (conflict is not null && _conflictLogs.TryTake())
+        {
+            LogConflict(logger, conflict);
+        }
+
+        return conflict is null;
+    }
+
     /// <summary>Lowers the version for a server if necessary, and then adds the server.</summary>
     /// <param name="add">Changes the Raft configuration. The version cannot rise until it returns.</param>
     /// <returns>Whether the server was added.</returns>
@@ -51,17 +66,6 @@ internal sealed partial class VersionChanges(
         if (server.ClusterVersion >= ClusterVersions.Latest)
         {
             return await add();
-        }
-
-        // Validate before closing the gate, so that a server that cannot join does not block writes at every attempt.
-        if (ValidatePeer(server, namesRecords: true) is { } conflict)
-        {
-            if (_conflictLogs.TryTake())
-            {
-                LogConflict(logger, conflict);
-            }
-
-            return false;
         }
 
         var error = await CloseAsync(
@@ -79,7 +83,7 @@ internal sealed partial class VersionChanges(
     /// </summary>
     public async ValueTask AdaptToAsync(ServerMember peer, CancellationToken cancellationToken)
     {
-        if (peer.ClusterVersion < limits.Stored.Version)
+        if (peer.ClusterVersion < limits.Stored.Version && CanAdmit(peer))
         {
             await TryAdmitAsync(peer, static () => ValueTask.FromResult(true), cancellationToken);
         }

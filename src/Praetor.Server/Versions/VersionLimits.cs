@@ -55,7 +55,14 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     /// Returns the limits for raising the version. They include servers that are not Raft peers yet, so that the
     /// version stays low while such a server joins.
     /// </summary>
-    public IEnumerable<VersionLimit> OfRaising() => OfCluster().Concat(AliveServers().Select(VersionLimit.From));
+    public IEnumerable<VersionLimit> OfRaising() =>
+        OfCluster()
+            .Concat(
+                directory
+                    .ListPeersAndCandidates()
+                    .Where(static it => it.IsAlive)
+                    .Select(static it => VersionLimit.From(it.Server))
+            );
 
     public IEnumerable<VersionLimit> OfOtherDatacenters() =>
         directory
@@ -65,5 +72,8 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
             .Select(static it => VersionLimit.From(it.Server));
 
     public IEnumerable<ServerMember> AliveServers() =>
-        directory.Own().Where(static it => it.IsAlive).Select(static it => it.Server);
+        directory
+            .Own()
+            .Where(it => it.IsAlive && !directory.IsInOtherCluster(it.Server))
+            .Select(static it => it.Server);
 }

@@ -276,9 +276,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var tls = new ServerPortTls(certificates, _config.Node);
         _role = _config.Node.Server
             ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
-            : new ClientRole(_config, pools, tls, _loggers, _telemetry.Metrics);
+            : new ClientRole(_config, disk, pools, tls, _loggers, _telemetry.Metrics);
         _parts.Add(_role, static it => it.EndWaits());
         await _role.StartAsync(_signals.Stop);
+        pools.IsInOwnCluster = _role.IsInOwnCluster;
         await NodeIdentity.KeepAsync(NodeId, disk);
         _role.Run(_background, _parts.Stopping);
         return _role;
@@ -476,7 +477,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     ) =>
         new()
         {
-            Server = new FeatureCheck(links.AgentLink, () => pools.Lan.View.Members),
+            Server = new FeatureCheck(links.AgentLink, pools.ListOwnServers),
             Tokens = role.Tokens,
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,

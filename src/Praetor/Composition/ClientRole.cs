@@ -8,10 +8,12 @@ using Praetor.Agent.Servers;
 using Praetor.Configuration;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
 using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Pool;
 
@@ -21,9 +23,11 @@ namespace Praetor.Composition;
 internal sealed class ClientRole : IAgentRole
 {
     private readonly OutgoingCalls _outgoing;
+    private readonly ClusterChoice _cluster;
 
     public ClientRole(
         AgentConfig config,
+        IDisk disk,
         AgentPools pools,
         ServerPortTls tls,
         ILoggerFactory loggers,
@@ -31,6 +35,13 @@ internal sealed class ClientRole : IAgentRole
     )
     {
         _outgoing = new OutgoingCalls(config, tls, loggers, meters);
+        _cluster = new(
+            pools.Lan,
+            _outgoing.Connections,
+            disk,
+            TimeProvider.System,
+            loggers.CreateLogger<ClusterChoice>()
+        );
         RemoteLink = new RemoteServerLink(
             pools.Lan,
             _outgoing.Connections,
@@ -39,7 +50,10 @@ internal sealed class ClientRole : IAgentRole
             TimeProvider.System,
             meters,
             loggers.CreateLogger<RemoteServerLink>()
-        );
+        )
+        {
+            Uses = _cluster.Uses,
+        };
         RemoteLink.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
         Tokens = new TokenResolver(
             config.Acl.Settings,
@@ -86,11 +100,16 @@ internal sealed class ClientRole : IAgentRole
 
     public ISnapshotLink Snapshots { get; }
 
-    public ValueTask StartAsync(CancellationToken cancellationToken) => ValueTask.CompletedTask;
+    public ValueTask StartAsync(CancellationToken cancellationToken)
+    {
+        _cluster.Load();
+        return ValueTask.CompletedTask;
+    }
 
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
+        background.Run("cluster-choice", ending => _cluster.RunAsync(RemoteLink.MembersChanged, ending), stopping);
         background.Run("server-choice", RemoteLink.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
     }
@@ -101,7 +120,13 @@ internal sealed class ClientRole : IAgentRole
         RemoteLink.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
     }
 
-    public void MemberChanged(SerfEvent.Member change) => RemoteLink.MembersChanged();
+    public void MemberChanged(SerfEvent.Member change)
+    {
+        RemoteLink.MembersChanged();
+        _cluster.MemberChanged(change.Who);
+    }
+
+    public bool IsInOwnCluster(ServerMember server) => _cluster.Uses(server);
 
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent) =>
         new SortedList<string, IReadOnlyDictionary<string, string>>(StringComparer.Ordinal)

@@ -7,6 +7,7 @@ using Praetor.Gossip.Serf;
 using Praetor.Links;
 using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Membership;
 
 namespace Praetor.Composition;
 
@@ -51,6 +52,9 @@ internal interface IAgentRole : IAsyncDisposable
 
     /// <summary>Reports that a LAN member has joined, failed, left or changed. Thread-safe and non-blocking.</summary>
     void MemberChanged(SerfEvent.Member change);
+
+    /// <summary>Whether a server belongs to this agent's Raft cluster, and the leader admits it. Thread-safe.</summary>
+    bool IsInOwnCluster(ServerMember server);
 
     /// <summary>The role's part of <c>consul info</c>, by group and name.</summary>
     IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent);

@@ -26,6 +26,7 @@ using Praetor.Links;
 using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Diagnosis;
+using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Platform.Files;
@@ -210,6 +211,8 @@ internal sealed class ServerRole : IAgentRole
     }
 
     public void MemberChanged(SerfEvent.Member change) => _server.MemberChanged(change);
+
+    public bool IsInOwnCluster(ServerMember server) => _server.IsInOwnCluster(server);
 
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent) =>
         ServerStats.Of(agent, _server.Raft, _id);

@@ -5,7 +5,7 @@ clients="c1 c2 c3"
 
 start_cluster() {
   prepare_memory_groups
-  create_cluster "$1" c4=10.0.0.24
+  create_cluster "$1" c4=10.0.0.24 s2-old=10.0.0.32 s3-old=10.0.0.33
   add_client c3
   add_service c3 api
   add_api_gateway

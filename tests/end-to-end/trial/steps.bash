@@ -42,7 +42,28 @@ step_deploy-and-remove-service() {
 }
 
 step_restore() { rewind restore_backup; }
-step_recover() { rewind recover_servers; }
+step_recover() { rewind recover_beside_old_servers; }
+
+# The new servers have the old addresses, so the disks of two old servers return on spare hosts.
+recover_beside_old_servers() {
+  local host
+  for host in s2 s3; do install_package "$host-old"; done
+  for host in s2 s3; do
+    kill -STOP "$(agent_pid "$host")"
+    tar -C "$TMPDIR/$host" --numeric-owner -c etc/consul.d opt/consul | tar -C "$TMPDIR/$host-old" -x
+    sed -i "s/\"10.0.0.1${host#s}\"/\"10.0.0.3${host#s}\"/" "$TMPDIR/$host-old/etc/consul.d/praetor.hcl"
+  done
+  recover_servers
+  admin praetor kv put recovered yes
+  for host in s2 s3; do at "$host-old" systemctl start --no-block consul; done
+  eventually "s1 rejects the old servers" output 'rejected, because it belongs to the Raft cluster' at s1 journalctl -u consul
+  sleep 30
+  for host in $servers; do
+    output '^yes$' at "$host" env "CONSUL_HTTP_TOKEN=$management_token" praetor kv get -stale recovered
+  done
+  admin praetor kv delete recovered
+  wipe s2-old s3-old
+}
 
 # rewind OPERATION: a restore loses writes on purpose, so the applications use new keys after it.
 rewind() {

@@ -43,4 +43,5 @@ follow s2 'restore backup.snap'
 eventually "the key is restored" kept s3
 not_run 'init -restore'  # The field case init-restore-rebuilds-a-cluster runs this command.
 not_run accept-data-loss # It takes a damaged log, as the tests of Praetor.Consensus make one.
+not_run raft-cluster     # The field case two-clusters-in-one-datacenter moves a client agent.
 followed

@@ -36,6 +36,7 @@ internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, i
             "peering" => PeeringScenario.Run,
             "catch-up" => CatchUpScenario.Run,
             "versions" => VersionScenario.Run,
+            "recovery" => RecoveryScenario.Run,
             "members" => MemberScenario.Run,
             _ => null,
         };

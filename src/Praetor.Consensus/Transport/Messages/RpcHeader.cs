@@ -20,23 +20,16 @@ internal abstract record RpcHeader
     public byte[]? Address { get; init; }
 
     /// <summary>
-    /// Checks that a response counts for the expected server. The response must have that server's ID, no ID, or the ID
-    /// of a replacement, which is the server after it has lost its data. A replacement is not in the configuration yet,
-    /// and announces an address that belongs only to the expected server. No process can therefore count twice.
+    /// The ID of the sender's cluster, or empty. Consul and 1.0.0-rc.2 ignore this field and the next two.
     /// </summary>
-    /// <exception cref="WrongServerException">It comes from another server.</exception>
-    public void CheckSender(ServerId expected, ServerConfiguration group)
-    {
-        if (Id is not { Length: > 0 } || TextPool.Get(Id) is var sender && sender == expected.Value)
-        {
-            return;
-        }
+    [WireField(OmitEmpty = true)]
+    public string RaftClusterId { get; init; } = "";
 
-        var address = TextPool.Get(Address);
-        var there = group.Servers.Where(server => server.Address == address).Select(static server => server.Id);
-        if (group.Find(new ServerId(sender)) is not null || !there.SequenceEqual([expected]))
-        {
-            throw new WrongServerException(sender);
-        }
-    }
+    /// <summary>The highest cluster version that the sender supports.</summary>
+    [WireField(OmitEmpty = true)]
+    public int ClusterVersion { get; init; }
+
+    /// <summary>The ID of the server that a request is meant for.</summary>
+    [WireField(OmitEmpty = true)]
+    public string Receiver { get; init; } = "";
 }

@@ -22,11 +22,11 @@ internal sealed class ServerSlot(ServerWorld world, int number) : ICallTarget
 
     public string Name { get; } = $"node-{number}";
 
-    public string Datacenter { get; } = $"dc{(number - 1) / ServerWorld.Count + 1}";
+    public string Datacenter { get; init; } = $"dc{(number - 1) / ServerWorld.Count + 1}";
 
     public AgentTokens Tokens { get; } = new();
 
-    public ServerId Id { get; } = new($"00000000-0000-4000-8000-{number:D12}");
+    public ServerId Id { get; init; } = new($"00000000-0000-4000-8000-{number:D12}");
 
     public IPEndPoint Address { get; } = new(new IPAddress([10, 0, 0, (byte)number]), ServerPort);
 

@@ -21,12 +21,13 @@ internal sealed class ServerWorld
     private static readonly TimeSpan HappensWithin = TimeSpan.FromMinutes(5);
 
     private readonly int _seed;
+    private readonly List<ServerSlot> _slots;
 
     public ServerWorld(int seed, int datacenters = 1)
     {
         _seed = seed;
         Pools = new PoolWorld(seed);
-        Slots = [.. Enumerable.Range(1, Count * datacenters).Select(number => new ServerSlot(this, number))];
+        _slots = [.. Enumerable.Range(1, Count * datacenters).Select(number => new ServerSlot(this, number))];
     }
 
     /// <summary>Changes the settings of each server that starts.</summary>
@@ -60,7 +61,7 @@ internal sealed class ServerWorld
 
     public SimWorld Time => Pools.World;
 
-    public IReadOnlyList<ServerSlot> Slots { get; }
+    public IReadOnlyList<ServerSlot> Slots => _slots;
 
     /// <summary>The servers that run.</summary>
     public IEnumerable<SimulatedServer> Running => Slots.Select(static slot => slot.Running).OfType<SimulatedServer>();
@@ -71,6 +72,9 @@ internal sealed class ServerWorld
     /// <inheritdoc cref="Leader"/>
     public ServerSlot? LeaderOf(string datacenter) =>
         Slots.FirstOrDefault(slot => slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true);
+
+    /// <summary>Adds a server, which may have the address of a server that is down.</summary>
+    public void Add(ServerSlot slot) => _slots.Add(slot);
 
     public SimulatedServer? Find(string address) => Running.FirstOrDefault(server => $"{server.Address}" == address);
 

@@ -4,6 +4,7 @@ using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Agent.Streaming;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;
@@ -32,6 +33,13 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         var waits = new WaitSettings(TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(10));
         (_world, Member) = (world, world.Pools.Start(number));
         _calls = new SimulatedCalls(world, Member.Address, static () => false);
+        var cluster = new ClusterChoice(
+            Member.Pool,
+            this,
+            new MemoryDisk(),
+            time,
+            Member.Logs.CreateLogger<ClusterChoice>()
+        );
         _remote = new RemoteServerLink(
             Member.Pool,
             this,
@@ -40,7 +48,10 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
             time,
             meters: null,
             Member.Logs.CreateLogger<RemoteServerLink>()
-        );
+        )
+        {
+            Uses = cluster.Uses,
+        };
         var shared = new SharedCalls(_remote, _remote.Current, waits, new Jitter(random), _metrics, time);
         _views = new ServiceViews(
             shared,
@@ -54,8 +65,18 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         Link = new StaleReads(shared, _views, "dc1", _metrics, time);
         Member.Run(
             "events",
-            new PoolEventLoop(Member.Pool, _ => _remote.MembersChanged(), static () => { }, static _ => { }).RunAsync
+            new PoolEventLoop(
+                Member.Pool,
+                change =>
+                {
+                    _remote.MembersChanged();
+                    cluster.MemberChanged(change.Who);
+                },
+                static () => { },
+                static _ => { }
+            ).RunAsync
         );
+        Member.Run("cluster-choice", stopping => cluster.RunAsync(_remote.MembersChanged, stopping));
         Member.Run("server-choice", _remote.RunAsync);
         Member.Run("service-views", _views.RunAsync);
         Member.Run("stale-reads", Link.RunAsync);

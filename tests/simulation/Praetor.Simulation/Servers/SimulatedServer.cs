@@ -46,7 +46,7 @@ internal sealed class SimulatedServer
         _port = world.Pools.Network.Bind(slot.Address);
         _member = world.Pools.Start(slot.Number, Tagged);
         _wan =
-            world.Slots.Count > ServerWorld.Count && world.IsFederated
+            world.Slots.Any(other => other.Datacenter != slot.Datacenter) && world.IsFederated
                 ? world.Pools.Start(slot.Number, Tagged, port: ServerSlot.WanPort)
                 : null;
         _server = new PraetorServer(
@@ -110,7 +110,7 @@ internal sealed class SimulatedServer
         await _server.StartAsync(CancellationToken.None);
         _server.Run(_background, _stopping.Token);
         _background.Run("raft port", AcceptAsync, _stopping.Token);
-        var others = _world.Slots.Where(other => other != _slot).ToList();
+        var others = _world.Slots.Where(other => other.Number != _slot.Number).ToList();
         var lan = others
             .Where(other => other.Datacenter == _slot.Datacenter)
             .Select(static other => other.GossipAddress);

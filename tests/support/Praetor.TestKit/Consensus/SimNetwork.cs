@@ -60,7 +60,7 @@ internal sealed class SimNetwork(SimCluster cluster)
                     request.From,
                     from =>
                     {
-                        if (MessageCodec.ReadReply(request, response, ServerConfiguration.Empty, out _) is { } arrived)
+                        if (SimWire.DecodeReply(request, response) is { } arrived)
                         {
                             from.Step(new RaftInput.Received(arrived));
                         }

@@ -26,6 +26,9 @@ internal static class SimWire
         return output.WrittenSpan.ToArray();
     }
 
+    public static RaftMessage? DecodeReply(RaftMessage request, byte[] bytes) =>
+        CodecOf(request.From).ReadReply(request, bytes, ServerConfiguration.Empty, out _);
+
     private static MessageCodec CodecOf(ServerId server) => new(server, $"{server}:8300");
 }
 

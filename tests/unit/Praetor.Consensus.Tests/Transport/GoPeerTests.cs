@@ -135,7 +135,12 @@ public sealed class GoPeerTests
         var group = new ServerConfiguration([leader.Server, new RaftServer(id, peer.Address, Suffrage.NonVoter)]);
         var snapshot = new ArrayBufferWriter<byte>();
         var mark = new SnapshotMark(new LogIndex(100), new Term(1), group, new LogIndex(1));
-        OldLeader.WriteSnapshotHead(mark, mark.Term, EmptyState.Length, snapshot);
+        OldLeader.WriteSnapshotHead(
+            mark,
+            new SnapshotSend(new ServerId("follower"), mark.Term),
+            EmptyState.Length,
+            snapshot
+        );
         snapshot.Write(EmptyState);
         await SendAsync(peer.Address, snapshot.WrittenMemory);
         await AppendAsync(

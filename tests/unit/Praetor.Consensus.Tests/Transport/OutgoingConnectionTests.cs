@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus.Core;
+using Praetor.Consensus.Tests.Identity;
 using Praetor.Consensus.Transport;
 using Praetor.Consensus.Transport.Messages;
 using Praetor.TestKit.Clocks;
@@ -20,7 +21,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
         Round = 1,
     };
 
-    private readonly MessageCodec _codec = new(Heartbeat.From, "a:8300");
+    private readonly MessageCodec _codec = new CheckedServer("a", "a:8300").Codec;
     private readonly (DuplexStream Leader, DuplexStream Follower) _ends = DuplexStream.Connect();
 
     /// <summary>
@@ -31,19 +32,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
     public async Task Requests_that_waited_during_a_pause_of_the_other_server_are_all_written()
     {
         var replies = Channel.CreateBounded<RaftMessage>(4 * Window);
-        var connection = new OutgoingConnection(
-            new OutgoingOptions
-            {
-                Peer = Heartbeat.To,
-                Address = "b:8300",
-                Group = static () => ServerConfiguration.Empty,
-                Dialer = this,
-                Codec = _codec,
-                ReceiveAsync = replies.Writer.WriteAsync,
-                Time = new TimerClock(),
-                Logger = NullLogger.Instance,
-            }
-        );
+        var connection = CreateConnection(replies.Writer);
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         Send(connection, Window);
         var running = connection.RunAsync(timeout.Token);
@@ -53,7 +42,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
         // One reply makes room for one request. It must be written, although the next one has no room yet.
         for (var responded = 0; responded < Window; responded++)
         {
-            await ReplyAsync(timeout.Token);
+            await ReplyAsync(Heartbeat.To, timeout.Token);
             await replies.Reader.ReadAsync(timeout.Token);
             await ReadRequestsAsync(1, timeout.Token);
         }
@@ -62,8 +51,48 @@ public sealed class OutgoingConnectionTests : IRaftDialer
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
+    /// <summary>Bug: Consul at the address of a Praetor server received entries at which it crashed.</summary>
+    [Fact]
+    public async Task Another_server_at_the_address_receives_a_heartbeat_and_no_entries()
+    {
+        var connection = CreateConnection(Channel.CreateBounded<RaftMessage>(1).Writer);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        connection.Send(
+            new RaftMessage.AppendEntries(Heartbeat.From, Heartbeat.To, Heartbeat.Term)
+            {
+                Previous = default,
+                PreviousTerm = default,
+                Entries = [ConfigurationCodec.FirstEntry(CheckedServer.Group)],
+                LeaderCommit = default,
+            }
+        );
+        var running = connection.RunAsync(timeout.Token);
+
+        await ReadRequestsAsync(1, timeout.Token);
+        await ReplyAsync(new ServerId("consul"), timeout.Token);
+
+        Assert.Equal(0, await _ends.Follower.ReadAsync(new byte[1], timeout.Token));
+        await timeout.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+
     ValueTask<Stream> IRaftDialer.DialAsync(string address, CancellationToken cancellationToken) =>
         ValueTask.FromResult<Stream>(_ends.Leader);
+
+    private OutgoingConnection CreateConnection(ChannelWriter<RaftMessage> replies) =>
+        new(
+            new OutgoingOptions
+            {
+                Peer = Heartbeat.To,
+                Address = "b:8300",
+                Group = static () => CheckedServer.Group,
+                Dialer = this,
+                Codec = _codec,
+                ReceiveAsync = replies.WriteAsync,
+                Time = new TimerClock(),
+                Logger = NullLogger.Instance,
+            }
+        );
 
     private static void Send(OutgoingConnection connection, int count)
     {
@@ -80,10 +109,10 @@ public sealed class OutgoingConnectionTests : IRaftDialer
         return _ends.Follower.ReadExactlyAsync(new byte[count * request.WrittenCount], cancellationToken);
     }
 
-    private ValueTask ReplyAsync(CancellationToken cancellationToken)
+    private ValueTask ReplyAsync(ServerId responder, CancellationToken cancellationToken)
     {
         var reply = new ArrayBufferWriter<byte>();
-        new MessageCodec(Heartbeat.To, "b:8300").WriteReply(
+        new MessageCodec(responder, "b:8300").WriteReply(
             RaftRpc.AppendEntries,
             new RaftMessage.HeartbeatReply(Heartbeat.To, Heartbeat.From, Heartbeat.Term)
             {

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Praetor.Consensus.Core;
+using Praetor.Consensus.Tests.Identity;
 using Praetor.Consensus.Transport;
 using Praetor.Consensus.Transport.Messages;
 using Xunit;
@@ -40,8 +41,8 @@ public sealed class ReplySenderTests
         ]);
         var (rpc, request, reply) = ExchangeOf(kind);
         var bytes = new ArrayBufferWriter<byte>();
-        new MessageCodec(new ServerId(answerer), address).WriteReply(rpc, reply, bytes);
-        return MessageCodec.ReadReply(request, bytes.WrittenSpan, group, out _);
+        new CheckedServer(answerer, address).Codec.WriteReply(rpc, reply, bytes);
+        return new CheckedServer("a", "a:8300").Codec.ReadReply(request, bytes.WrittenSpan, group, out _);
     }
 
     private static (RaftRpc Rpc, RaftMessage Request, RaftMessage Reply) ExchangeOf(string kind) =>

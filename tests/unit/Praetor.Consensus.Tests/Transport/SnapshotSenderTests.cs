@@ -68,12 +68,16 @@ public sealed class SnapshotSenderTests : IRaftDialer
         return ValueTask.FromResult<Stream>(new SlowFollower(_world, reply.WrittenSpan.ToArray()));
     }
 
-    /// <summary>Takes 6 s for each write, and has the reply ready.</summary>
+    /// <summary>Takes 6 s for each write. It repeats its reply, whose fields also suit the opening heartbeat.</summary>
     private sealed class SlowFollower(SimWorld world, byte[] reply) : MemoryStream(reply)
     {
         public override async ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer,
             CancellationToken cancellationToken = default
-        ) => await Task.Delay(TimeSpan.FromSeconds(6), world, cancellationToken);
+        )
+        {
+            await Task.Delay(TimeSpan.FromSeconds(6), world, cancellationToken);
+            Position = 0;
+        }
     }
 }

@@ -64,7 +64,7 @@ public sealed class WireMessageTests
                 var message = bytes.AsSpan(Math.Min(1, bytes.Length)).ToArray();
                 if (rpc == RaftRpc.InstallSnapshot)
                 {
-                    MessageCodec.ReadSnapshotHead(message, ServerConfiguration.Empty);
+                    Codec.ReadSnapshotHead(message, ServerConfiguration.Empty);
                 }
                 else
                 {

@@ -23,13 +23,21 @@ public sealed class GroupReconcilerTests
         Assert.True(first.Raft.IsLeader);
     }
 
-    [Fact]
-    public async Task A_server_of_another_cluster_is_not_added()
+    /// <summary>Bug: one shared address counted as proof of the same cluster.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_server_of_another_cluster_is_not_added(bool isConsulWithAcls)
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
         await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        group.AddElsewhere(new GroupServerOptions("b", 8402), "127.0.0.1:8402", "127.0.0.1:8499");
+        var other = new GroupServerOptions("b", 8402) { Build = "1.16.4:" };
+        group.AddElsewhere(
+            other,
+            isConsulWithAcls ? null : [other.Id, new ServerId("lost")],
+            ["127.0.0.1:8402", "127.0.0.1:8401"]
+        );
 
         await group.UntilAsync(
             "it is logged",

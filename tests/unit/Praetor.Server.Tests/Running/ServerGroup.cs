@@ -89,12 +89,16 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     public void AddElsewhere(GroupServerOptions options, params IReadOnlyList<string> peers) =>
         AddElsewhere(options, ids: [], peers);
 
-    /// <summary>The same, with the IDs of the group's servers.</summary>
-    public void AddElsewhere(GroupServerOptions options, IReadOnlyList<ServerId> ids, IReadOnlyList<string> peers)
+    /// <summary>The same, with the IDs of the group's servers. Null means that the server does not reveal them.</summary>
+    public void AddElsewhere(GroupServerOptions options, IReadOnlyList<ServerId>? ids, IReadOnlyList<string> peers)
     {
         lock (_gate)
         {
-            _idsElsewhere[options.Address] = ids;
+            if (ids is not null)
+            {
+                _idsElsewhere[options.Address] = ids;
+            }
+
             _elsewhere[options.Address] = peers;
             _members[options.Name] = ("127.0.0.1", options.Tags);
         }

@@ -30,6 +30,10 @@ public sealed class ServerSimulationTests
     public void An_older_server_breaks_no_property_in_simulated_runs() =>
         Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 40 : 4), static seed => VersionScenario.Run(seed));
 
+    [Fact]
+    public void Old_servers_that_return_after_a_recovery_harm_neither_cluster() =>
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 54 : 6), static seed => RecoveryScenario.Run(seed));
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
