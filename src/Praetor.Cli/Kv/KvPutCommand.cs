@@ -76,6 +76,14 @@ internal sealed class KvPutCommand : ApiCommand
             return Fail(context, $"Error! Too many arguments (expected 1 or 2, got {arguments.Count})");
         }
 
+        if (_ttl is { IsSet: true, Value: "" })
+        {
+            return Fail(
+                context,
+                "Error! -ttl is empty. Pass a duration such as 30s, or omit -ttl for a key that never expires"
+            );
+        }
+
         var data = await DataArgument.ReadAsync(context, arguments.Count > 1 ? arguments[1] : "", cancellationToken);
         if (data.Bytes is not { } value)
         {

@@ -6,6 +6,16 @@ namespace Praetor.Cli.Tests.Kv;
 
 public sealed class KvTtlTests
 {
+    /// <summary>Bug: with an unset variable, <c>-ttl=$TTL</c> stored a key that never expired.</summary>
+    [Fact]
+    public async Task Empty_ttl_is_rejected()
+    {
+        var run = await CliRun.OfAsync(["kv", "put", "-ttl=", "a", "1"], []);
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Contains("-ttl is empty", run.Error, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("kv put -ttl=30s a 1")]
     [InlineData("""kv import [{"key":"a"},{"key":"b","expires_at":"2030-01-01T00:00:00Z"}]""")]
