@@ -11,8 +11,8 @@ namespace Praetor.Server.Kv;
 
 /// <summary>The leader task that deletes the KV entries whose TTL has passed.</summary>
 /// <remarks>
-/// The task keeps no timers. Each round reads the deadlines from the state, so an election or a restore postpones
-/// nothing. Each deletion is a <c>delete-cas</c>, which fails if a client has written the key since that read.
+/// The task keeps no timers. Each round reads the deadlines from the state, so an election or a restore changes no
+/// deadline. Each deletion is a <c>delete-cas</c>, which fails if a client has written the key since that read.
 /// </remarks>
 internal sealed partial class KeyExpiry(
     Proposals proposals,
@@ -27,14 +27,30 @@ internal sealed partial class KeyExpiry(
     // With ordinary keys, a batch fits in one log entry. The key that exceeds this limit is the last of its batch.
     private const int KeyBytesMax = 128 * 1024;
 
+    // Clients cannot renew their keys without a leader. This is enough time for them to find the new leader and retry.
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(30);
+
+    // Without this limit, frequent elections would keep a key for ever.
+    private static readonly TimeSpan OverdueMax = TimeSpan.FromMinutes(5);
+
     private bool _hasBacklog;
+    private TimeSpan? _graceEnd;
 
-    public void AddTo(LeaderTasks tasks) => tasks.AddRounds(RoundAsync, () => _hasBacklog ? TimeSpan.Zero : null);
+    public void AddTo(LeaderTasks tasks) =>
+        tasks.AddRounds(
+            term => RoundAsync(tasks, term),
+            () => _hasBacklog ? TimeSpan.Zero : null,
+            () => _graceEnd = null
+        );
 
-    private async ValueTask RoundAsync(CancellationToken cancellationToken)
+    private async ValueTask RoundAsync(LeaderTasks tasks, CancellationToken cancellationToken)
     {
         _hasBacklog = false;
-        var (batch, hasMore) = FindExpired(time.GetUtcNow());
+        _graceEnd ??= tasks.Now + GracePeriod;
+
+        // Only a restore replaces a leader's state, and restored keys get no grace period.
+        var isInGracePeriod = tasks.Now < _graceEnd && store.ReplacedAt < tasks.EstablishedAt;
+        var (batch, hasMore) = FindExpired(time.GetUtcNow(), isInGracePeriod ? tasks.EstablishedAt : 0);
         if (batch.Count == 0)
         {
             return;
@@ -49,12 +65,17 @@ internal sealed partial class KeyExpiry(
         _hasBacklog = hasMore;
     }
 
-    private (List<DirEntry> Batch, bool HasMore) FindExpired(DateTimeOffset now)
+    private (List<DirEntry> Batch, bool HasMore) FindExpired(DateTimeOffset now, ulong graceBelowIndex)
     {
         List<DirEntry> batch = [];
         var keyBytes = 0;
         foreach (var entry in store.View().KvListExpiring().TakeWhile(it => it.ExpiresAt?.ToDateTimeOffset() <= now))
         {
+            if (entry.ModifyIndex < graceBelowIndex && now - entry.ExpiresAt?.ToDateTimeOffset() < OverdueMax)
+            {
+                continue;
+            }
+
             if (batch.Count == BatchMax || keyBytes > KeyBytesMax)
             {
                 return (batch, true);

@@ -82,7 +82,13 @@ internal sealed partial class LeaderLoop(
     private async ValueTask<bool> TryApplyEarlierEntriesAsync(CancellationToken stopping)
     {
         using var measured = metrics.Barrier();
-        return (await raft.BarrierAsync(stopping)).IsApplied;
+        var barrier = await raft.BarrierAsync(stopping);
+        if (barrier.IsApplied)
+        {
+            tasks.EstablishedAt = barrier.Index.Value;
+        }
+
+        return barrier.IsApplied;
     }
 
     private async ValueTask<bool> ChangesWithinAsync(TimeSpan wait, CancellationToken stopping)

@@ -19,6 +19,12 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
     public TimeSpan Now => _rounds.Now;
 
     /// <summary>
+    /// The log index at which this server last established its leadership. Entries of earlier leaders have lower
+    /// indexes. <see cref="LeaderLoop"/> sets it before it starts the tasks.
+    /// </summary>
+    public ulong EstablishedAt { get; set; }
+
+    /// <summary>
     /// Adds a task that runs once in each term, on the thread pool and concurrently with the other tasks. It may wait
     /// for anything, and may return early.
     /// </summary>

@@ -5,8 +5,8 @@ namespace Praetor.Simulation.Servers;
 
 /// <summary>
 /// Clients set, renew and remove the TTLs of their keys, often while the leader is deleting them, and while servers
-/// crash, stall and are partitioned. No key may disappear before its TTL has passed. No key may survive its TTL
-/// because of the faults, frequent elections or a restore.
+/// crash, stall and are partitioned. No key may disappear before its TTL has passed. A new leader must
+/// grant its grace period, but faults, frequent elections and a restore must not delay an expiry beyond the limits.
 /// </summary>
 public sealed class ExpiryScenario
 {
@@ -17,6 +17,9 @@ public sealed class ExpiryScenario
 
     // One interval between the leader's rounds, and time for the deletion.
     private static readonly TimeSpan DelayMax = TimeSpan.FromSeconds(2);
+
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan OverdueMax = TimeSpan.FromMinutes(5);
 
     private readonly ServerWorld _world;
     private readonly Random _random;
@@ -53,7 +56,7 @@ public sealed class ExpiryScenario
         await _world.UntilAsync("a key is written", () => TryWriteAsync("long", seconds: 86_400));
         await RunFaultsAsync();
         await _world.Pools.PassAsync(TimeSpan.FromSeconds(TtlSecondsMax));
-        await RequireExpiryAsync("the faults");
+        await RequireExpiryAsync("the faults", Grace + DelayMax);
 
         const int Seconds = 10;
         await _world.UntilAsync("a key is written", () => TryWriteAsync("short", Seconds));
@@ -61,17 +64,31 @@ public sealed class ExpiryScenario
         var leader = await FindLeaderAsync();
         var index = await _states.CompareAsync(leader) ?? throw new NoProgressException("the leader saves no snapshot");
         var archive = await StateComparer.ArchiveAsync(leader, index);
-        for (; Now < deadline; _elections++)
+        await ElectUntilAsync(deadline + DelayMax);
+        IReadOnlyList<DirEntry>? kept = null;
+        await _world.UntilAsync("the key is read", async () => (kept = await TryListAsync("short")) is not null);
+        Require(kept is [_], "a new leader gave a client no time to renew its key");
+
+        await _world.UntilAsync("the snapshot is restored", () => TryRestoreAsync(archive));
+        await RequireExpiryAsync("a restore", DelayMax);
+
+        await _world.UntilAsync("a key is written", () => TryWriteAsync("short", Seconds));
+        await ElectUntilAsync(Now.AddSeconds(Seconds) + OverdueMax);
+        await RequireExpiryAsync("frequent elections", DelayMax);
+        await _states.ConvergeAsync();
+    }
+
+    /// <summary>Replaces each leader before its grace period has ended.</summary>
+    private async Task ElectUntilAsync(DateTimeOffset end)
+    {
+        for (; Now < end; _elections++)
         {
+            var leader = await FindLeaderAsync();
             await leader.CrashAsync(losesPower: true);
             await leader.StartAsync();
-            leader = await FindLeaderAsync();
+            await FindLeaderAsync();
+            await _world.Pools.PassAsync(Grace * 2 / 3);
         }
-
-        await RequireExpiryAsync("frequent elections");
-        await _world.UntilAsync("the snapshot is restored", () => TryRestoreAsync(archive));
-        await RequireExpiryAsync("a restore");
-        await _states.ConvergeAsync();
     }
 
     private async Task RunFaultsAsync()
@@ -141,15 +158,15 @@ public sealed class ExpiryScenario
     }
 
     /// <summary>All TTLs except that of the key "long" have passed when this is called.</summary>
-    private async Task RequireExpiryAsync(string after)
+    private async Task RequireExpiryAsync(string after, TimeSpan within)
     {
         IReadOnlyList<DirEntry>? entries = null;
         await _world.UntilAsync(
-            "one server leads for a whole round",
+            "one server leads for long enough",
             async () =>
             {
                 var term = (await FindLeaderAsync()).Running?.Server.Raft.Term;
-                await _world.Pools.PassAsync(DelayMax);
+                await _world.Pools.PassAsync(within);
                 entries = await TryListAsync("");
                 return entries is not null && _world.Leader?.Running?.Server.Raft.Term == term;
             }

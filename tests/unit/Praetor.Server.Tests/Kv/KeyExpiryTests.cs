@@ -15,6 +15,7 @@ namespace Praetor.Server.Tests.Kv;
 public sealed class KeyExpiryTests
 {
     private readonly SimWorld _world = new(seed: 1);
+    private SimDisk _disk = null!; // Set by Run.
     private RunningServer _server = null!; // Set by Run.
 
     [Fact]
@@ -150,18 +151,65 @@ public sealed class KeyExpiryTests
             Assert.Matches("uses TTL", (await PutManyAsync("a", 1))?.Text);
         });
 
+    /// <summary>Bug: a new leader deleted the heartbeat keys that live clients had been unable to renew.</summary>
+    [Fact]
+    public void New_leader_keeps_earlier_keys_for_30_seconds_but_not_later_keys() =>
+        Run(async () =>
+        {
+            await PutAsync("earlier", "10s");
+            var deadline = Assert.Single(await ListAsync()).ExpiresAt;
+            await RestartAfterAsync(TimeSpan.FromSeconds(12));
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            await PutAsync("later", "1s");
+
+            await Task.Delay(TimeSpan.FromSeconds(28), _world);
+            Assert.Equal(deadline, Assert.Single(await ListAsync()).ExpiresAt);
+            await Task.Delay(TimeSpan.FromSeconds(3), _world);
+            Assert.Empty(await ListAsync());
+        });
+
+    [Fact]
+    public void New_leader_deletes_a_key_that_is_five_minutes_overdue() =>
+        Run(async () =>
+        {
+            await PutAsync("overdue", "10s");
+            await PutAsync("recent", "30s");
+            await RestartAfterAsync(TimeSpan.FromSeconds(310));
+
+            await Task.Delay(TimeSpan.FromSeconds(2), _world);
+            Assert.Equal("recent", Assert.Single(await ListAsync()).Key.ToString());
+        });
+
     private void Run(Func<Task> test) =>
         _world.Run(
             async () =>
             {
-                var disk = new SimDisk(_world.Random, _world) { SyncTakes = TimeSpan.FromMilliseconds(20) };
-                await using var server = await RunningServer.StartAsync(_world, disk);
-                await server.AwaitFirstRoundAsync();
-                _server = server;
-                await test();
+                _disk = new SimDisk(_world.Random, _world) { SyncTakes = TimeSpan.FromMilliseconds(20) };
+                await StartAsync();
+                try
+                {
+                    await test();
+                }
+                finally
+                {
+                    await _server.DisposeAsync();
+                }
             },
-            limit: TimeSpan.FromMinutes(2)
+            limit: TimeSpan.FromMinutes(10)
         );
+
+    private async Task StartAsync()
+    {
+        _server = await RunningServer.StartAsync(_world, _disk);
+        await _server.AwaitFirstRoundAsync();
+    }
+
+    private async Task RestartAfterAsync(TimeSpan outage)
+    {
+        await _server.DisposeAsync();
+        await Task.Delay(outage, _world);
+        await StartAsync();
+    }
 
     private async Task<RpcError?> PutAsync(string key, string ttl)
     {
