@@ -2,6 +2,7 @@ using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Acl.Replication;
 using Praetor.Server.Acl.Resolution;
+using Praetor.Server.Machines;
 
 namespace Praetor.Server.Acl;
 
@@ -14,7 +15,8 @@ internal static class AclFeature
     public static TokenWriter AddTo(ServerCore core)
     {
         var methods = new AclMethodTable(core.Methods, core.Settings);
-        var writer = new TokenWriter(core.Proposals, core.Store, core.Settings, core.Seams.Ids, core.Time);
+        var revocations = new Revocations(core.Proposals, core.Directory, core.Logger<Revocations>());
+        var writer = new TokenWriter(core.Proposals, core.Store, revocations, core.Settings, core.Seams.Ids, core.Time);
         var resetFiles = core.Seams.OperatorFiles ?? core.Seams.Disk;
         new BootstrapHandler(core.Proposals, core.Store, writer, resetFiles, core.Logger<BootstrapHandler>()).AddTo(
             methods

@@ -12,7 +12,7 @@ namespace Praetor.Server.Backups;
 /// <summary>Reads the cluster's public recovery key, and encrypts the cluster's identity for a backup.</summary>
 internal sealed class BackupIdentity(StateStore store, ServerSettings settings, ServerSeams seams)
 {
-    private const string MetadataKey = "praetor-recovery-key";
+    public const string MetadataKey = "praetor-recovery-key";
 
     /// <summary>
     /// Null if the cluster has no recovery key for this server's CA. For example, a snapshot of another cluster brings
@@ -21,12 +21,6 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
     public string? PublicKey =>
         Stored?.Split(' ') is [var key, var fingerprint] && fingerprint == CAFingerprint && RecoveryKey.IsPublicKey(key)
             ? key
-            : null;
-
-    /// <summary>The usable key in the form that <see cref="CommandOf"/> stores, or null.</summary>
-    public PublicRecoveryKey? Key =>
-        PublicKey is { } key && CAFingerprint is { } fingerprint
-            ? new() { PublicKey = key, CAFingerprint = fingerprint }
             : null;
 
     public bool HasUnusableKey => CAFingerprint is not null && Stored is not null && PublicKey is null;

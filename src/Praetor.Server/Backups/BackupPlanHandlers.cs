@@ -136,7 +136,8 @@ internal sealed partial class BackupPlanHandlers(
         CancellationToken cancellationToken
     ) =>
         servers.RejectionOfSettings()
-        ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
+        ?? await proposals.WriteBetweenRestoresAsync(command, caller.Author, cancellationToken)
+        ?? RpcResult.Success(EmptyReply.Empty);
 
     [LoggerMessage(
         EventId = 5978,

@@ -14,10 +14,10 @@ internal static class BackupPlans
 {
     // The plan is stored in the system metadata, which Consul preserves and for which Consul has no write API. In the
     // KV store, any token with a broad key rule could redirect the backups, which contain all secrets.
-    private const string MetadataKey = "praetor-backup-plan";
+    public const string MetadataKey = "praetor-backup-plan";
 
     // The pause is not a field of the stored plan, because it also applies to a plan in a server's configuration.
-    private const string PausedKey = "praetor-backups-paused";
+    public const string PausedKey = "praetor-backups-paused";
 
     /// <summary>The plan of the server's configuration, or else the stored plan; null for no backups.</summary>
     public static BackupPlan? Find(ServerSettings settings, StateView state, WatchSet? watch) =>

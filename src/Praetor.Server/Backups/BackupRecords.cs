@@ -12,7 +12,7 @@ namespace Praetor.Server.Backups;
 /// </summary>
 internal static class BackupRecords
 {
-    private const string MetadataKey = "praetor-last-backup";
+    public const string MetadataKey = "praetor-last-backup";
 
     /// <summary>
     /// The last good backup of a leader; null if there is none. A server without a backup plan reads the KV store

@@ -49,6 +49,20 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         where TCommand : IWireRecord<TCommand> =>
         ResultOf(await AppendAsync(Command.Encode(type, command), cancellationToken), ToEmptyReply);
 
+    /// <summary>
+    /// Writes system metadata that a restore must keep. A restore copies such records while it holds the gate, so it
+    /// would lose a write that did not wait for the gate. The command must use no feature of a cluster version.
+    /// </summary>
+    public ValueTask<RpcError?> WriteBetweenRestoresAsync(
+        SystemMetadataRequest command,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
+        gate.CloseAsync(
+            async _ => (await ProposeAsync(MessageType.SystemMetadata, command, author, CancellationToken.None)).Error,
+            cancellationToken
+        );
+
     /// <summary>Proposes a command that is a list of records.</summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeListAsync<TRecord>(
         MessageType type,

@@ -7,8 +7,6 @@ using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.Links.Archives;
 using Praetor.Links.Snapshots;
-using Praetor.Model.Operations;
-using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
 using Praetor.Server.Backups;
@@ -34,7 +32,6 @@ internal sealed class SnapshotHandlers(
     StateQuota quota,
     VersionChanges versions,
     BackupIdentity identity,
-    Proposals proposals,
     ServerSettings settings,
     TimeProvider time,
     Func<Task> restored
@@ -122,11 +119,11 @@ internal sealed class SnapshotHandlers(
 
         try
         {
-            using var upload = raft.BeginRestore();
+            using var snapshot = new UploadedSnapshot(raft, store);
             var meta = SnapshotMeta.FromArchive(
-                await SnapshotArchive.ReadAsync(archive, upload.State, StateBytesMax, cancellationToken)
+                await SnapshotArchive.ReadAsync(archive, snapshot.Upload.State, StateBytesMax, cancellationToken)
             );
-            if (!FitsQuota(upload, out var versionNeeded))
+            if (!snapshot.TryLoad(quota.BytesMaxWithReserve))
             {
                 Rejections.Count(RejectionReason.StateQuota);
                 return new RpcError(
@@ -137,13 +134,15 @@ internal sealed class SnapshotHandlers(
             }
 
             // Once the restore has begun, it is finished whether the client waits or not.
-            var recoveryKey = identity.Key;
-            var error = await versions.RestoreAsync(
-                versionNeeded,
-                async () => await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, permissions),
+            return await versions.RestoreAsync(
+                snapshot.FindVersions(),
+                async () =>
+                {
+                    await snapshot.KeepSurvivorsAsync(hasUsableRecoveryKey: identity.PublicKey is not null);
+                    return await FinishAsync(await raft.RestoreAsync(snapshot.Upload, meta.Index), meta, permissions);
+                },
                 cancellationToken
             );
-            return error ?? await KeepRecoveryKeyAsync(recoveryKey);
         }
         catch (SnapshotArchiveException damaged)
         {
@@ -220,44 +219,6 @@ internal sealed class SnapshotHandlers(
         }
 
         return true;
-    }
-
-    /// <summary>
-    /// Restores the snapshot into a trial store first, because an unreadable record would crash every server.
-    /// </summary>
-    private bool FitsQuota(StateUpload upload, out int versionNeeded)
-    {
-        using var state = upload.OpenWritten();
-        var trial = new State.StateStore();
-        var fits = StateArchive.Restore(trial, state, quota.BytesMaxWithReserve, live: store);
-        versionNeeded = VersionObstacles.VersionNeededBy(trial.View());
-        return fits;
-    }
-
-    /// <summary>
-    /// Stores the current recovery key again after a restore. The snapshot may have no recovery key, or a key that was
-    /// replaced after a leak.
-    /// </summary>
-    private async ValueTask<RpcError?> KeepRecoveryKeyAsync(PublicRecoveryKey? key)
-    {
-        if (key is null || key == identity.Key)
-        {
-            return null;
-        }
-
-        var stored = await proposals.ProposeAsync(
-            MessageType.SystemMetadata,
-            BackupIdentity.CommandOf(key),
-            CommandAuthor.None,
-            CancellationToken.None
-        );
-        return stored.Error is { } error
-            ? new RpcError(
-                RpcErrorCode.Internal,
-                $"The snapshot was restored, but the cluster has lost its current recovery key: {error.Text}. "
-                    + "Run `praetor settings recovery-key`"
-            )
-            : null;
     }
 
     private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)

@@ -33,7 +33,6 @@ internal static class SnapshotsFeature
             core.Quota,
             versions,
             new Backups.BackupIdentity(core.Store, core.Settings, core.Seams),
-            core.Proposals,
             core.Settings,
             core.Time,
             RestoredAsync

@@ -114,15 +114,20 @@ internal sealed partial class VersionChanges(
     }
 
     /// <summary>Runs a restore, unless a peer or a hold does not allow the snapshot's version.</summary>
-    /// <param name="needed">The result of <see cref="VersionObstacles.VersionNeededBy"/> for the snapshot.</param>
+    /// <param name="snapshot">The version that the snapshot stores, and the version that its records use.</param>
     public ValueTask<RpcError?> RestoreAsync(
-        int needed,
+        (int Stored, int Used) snapshot,
         Func<ValueTask<RpcError?>> restore,
         CancellationToken cancellationToken
     ) =>
         CloseAsync(
-            async term =>
+            async _ =>
             {
+                // A hold replaces the snapshot's version, but this server cannot find the features of an unknown version.
+                var needed =
+                    limits.Stored.IsHeld && snapshot.Stored <= ClusterVersions.Latest
+                        ? snapshot.Used
+                        : Math.Max(snapshot.Stored, snapshot.Used);
                 List<VersionLimit> exceeded = [.. limits.OfCluster().Where(it => it.Version < needed)];
                 if (exceeded.Count > 0)
                 {
@@ -133,20 +138,10 @@ internal sealed partial class VersionChanges(
                     );
                 }
 
-                var before = limits.Stored;
-                return await restore() ?? await KeepHoldAsync(before, term);
+                return await restore();
             },
             cancellationToken
         );
-
-    /// <summary>A restore replaces the version record, but must not release an operator's hold.</summary>
-    private async ValueTask<RpcError?> KeepHoldAsync(VersionRecord before, Term term) =>
-        before.IsHeld && await gate.StoreAsync(before.Version, isHeld: true, term) is { } error
-            ? new RpcError(
-                RpcErrorCode.Internal,
-                $"The snapshot was restored, but the cluster version may no longer be held: {error.Text}. Hold the version again"
-            )
-            : null;
 
     /// <summary>
     /// Closes the gate, and also pauses all writes of config entries. Two service splitters can crash Consul in

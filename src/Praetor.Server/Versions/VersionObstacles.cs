@@ -51,10 +51,10 @@ internal static class VersionObstacles
             + (namesRecords ? $": {string.Join(", ", names)}" : " (a token with acl:write shows their names)");
     }
 
-    /// <summary>Returns the lowest cluster version that a server must support to load a state.</summary>
-    public static int VersionNeededBy(StateView view)
+    /// <summary>Returns the lowest cluster version that has all features of the stored records.</summary>
+    public static int FindUsedVersion(StateView view)
     {
-        var version = view.ClusterVersion.Version;
+        var version = ClusterVersions.Consul;
         while (In(view, version).Any())
         {
             version++;

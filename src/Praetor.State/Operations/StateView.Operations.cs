@@ -28,6 +28,8 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, IndexTable.SystemMetadata), Schema.Metadata.Find(_view, Keys.Create(key)));
     }
 
+    public IReadOnlyList<SystemMetadataEntry> ListSystemMetadata() => ToList(Schema.Metadata.Prefix(_view, []));
+
     /// <summary>All coordinates, by node and segment.</summary>
     public Indexed<IReadOnlyList<Coordinate>> Coordinates(WatchSet? watch)
     {

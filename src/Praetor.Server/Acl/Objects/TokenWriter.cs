@@ -6,6 +6,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
+using Praetor.Server.Machines;
 using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
@@ -21,6 +22,7 @@ namespace Praetor.Server.Acl.Objects;
 internal sealed class TokenWriter(
     Proposals proposals,
     StateStore store,
+    Revocations revocations,
     ServerSettings settings,
     IIdSource ids,
     TimeProvider time
@@ -119,6 +121,7 @@ internal sealed class TokenWriter(
     ) =>
         store.View().AclTokenByAccessor(accessor) is { } token
             ? ValidateLocality(token)
+                ?? await revocations.RecordAsync(token, cancellationToken)
                 ?? await proposals.WriteAsync(
                     MessageType.AclTokenDelete,
                     new AclTokenDeleteEntry { TokenIDs = [token.AccessorID] },

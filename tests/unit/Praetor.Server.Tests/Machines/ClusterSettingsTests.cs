@@ -171,6 +171,38 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         Assert.Equal(PublicKey, (await BackupsAsync()).RecoveryPublicKey);
     }
 
+    /// <summary>Bug: a restore ended the pause of a rehearsal, which then deleted the backups of production.</summary>
+    [Fact]
+    public async Task Restore_does_not_interrupt_the_pause_of_backups()
+    {
+        Assert.Null(await SetPlanAsync(PlanAt("production")));
+        using var archive = new MemoryStream(await _server.SaveAsync(Management));
+        await NextOpenedAsync();
+        await _server.DisposeAsync();
+        await StartAsync(RunningServer.Settings);
+        Assert.Null(await SetPausedAsync(true));
+
+        Assert.Null(await _server.Snapshots.RestoreAsync(new() { Token = Management }, archive, default));
+
+        Assert.True((await BackupsAsync()).Paused);
+        Assert.Equal(PlanAt("production"), (await BackupsAsync()).Plan);
+        Assert.Null(await SetPlanAsync(PlanAt("rehearsal")));
+        Assert.Null(await SetPausedAsync(false));
+        Assert.Equal(PlanAt("rehearsal").Location, (await NextOpenedAsync()).DirectoryPath);
+    }
+
+    [Fact]
+    public async Task Restore_does_not_pause_backups_that_were_resumed()
+    {
+        Assert.Null(await SetPausedAsync(true));
+        using var archive = new MemoryStream(await _server.SaveAsync(Management));
+        Assert.Null(await SetPausedAsync(false));
+
+        Assert.Null(await _server.Snapshots.RestoreAsync(new() { Token = Management }, archive, default));
+
+        Assert.False((await BackupsAsync()).Paused);
+    }
+
     [Fact]
     public async Task Leader_starts_no_backup_while_backups_are_paused()
     {

@@ -58,6 +58,56 @@ public sealed class MachineTests : IAsyncLifetime
         }
     }
 
+    /// <summary>Bug: a restore brought back the token of a stolen node, which then fetched the new gossip key.</summary>
+    [Fact]
+    public async Task Revoked_node_and_join_token_stay_revoked_after_every_restore()
+    {
+        var stolen = (await JoinAsync(ForClients, "stolen")).Value;
+        var other = (await JoinAsync(ForClients, "other")).Value;
+        var archive = await _server.SaveAsync(Management);
+        await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
+        await RevokeAsync(MachineTokens.AccessorOfJoin(ForClients, isServer: false));
+
+        for (var restores = 0; restores < 2; restores++)
+        {
+            await RestoreAsync(archive);
+
+            Assert.False(await GetsGossipKeysAsync("stolen", stolen));
+            Assert.NotNull(await RegisterAsync("stolen", stolen.AgentToken));
+            Assert.Matches("revoked", (await JoinAsync(ForClients, "new")).Error?.Text);
+            Assert.True(await GetsGossipKeysAsync("other", other));
+        }
+    }
+
+    [Fact]
+    public async Task Restore_brings_back_the_successor_of_a_revoked_node()
+    {
+        await JoinAsync(ForClients, "web");
+        var earlier = await _server.SaveAsync(Management);
+        await RevokeAsync(MachineTokens.AccessorOfMachine("web"));
+        var successor = (await JoinAsync(ForClients, "web")).Value;
+        var later = await _server.SaveAsync(Management);
+
+        await RestoreAsync(earlier);
+        await RestoreAsync(later);
+
+        Assert.True(await GetsGossipKeysAsync("web", successor));
+    }
+
+    [Fact]
+    public async Task Node_can_be_revoked_while_a_server_is_too_old_to_record_that()
+    {
+        var stolen = (await JoinAsync(ForClients, "stolen")).Value;
+        var tags = RunningServer.Tags("dc1");
+        tags["build"] = "1.7.3:8b4a3d95";
+        await _server.Lan.SetTagsAsync(tags, CancellationToken.None);
+
+        await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
+
+        Assert.False(await GetsGossipKeysAsync("stolen", stolen));
+        Assert.Contains(_log.Lines, static it => $"{it}".Contains("revoke it again", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData(ForClients, true)]
     [InlineData(Management, false)]
@@ -285,6 +335,18 @@ public sealed class MachineTests : IAsyncLifetime
                 Source = "10.0.0.7",
             }
         );
+
+    private Task<string> RevokeAsync(string accessor) =>
+        _server.CallAsync(AclMethods.TokenDelete, new() { Token = Management, TokenID = accessor });
+
+    private async Task RestoreAsync(byte[] archive) =>
+        Assert.Null(
+            await _server.Snapshots.RestoreAsync(new() { Token = Management }, new MemoryStream(archive), default)
+        );
+
+    private async Task<bool> GetsGossipKeysAsync(string node, Admission admission) =>
+        await _server.TryAsync(MachineMethods.GossipKeys, new() { Node = node, Token = admission.AgentToken })
+            is { Error: null };
 
     private async Task<RpcError?> RegisterAsync(string node, string token) =>
         (

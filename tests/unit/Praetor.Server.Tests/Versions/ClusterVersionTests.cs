@@ -1,9 +1,11 @@
 using Praetor.Foundation.Storage;
+using Praetor.Links.Archives;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Versions;
 using Praetor.Server.Tests.Running;
+using Praetor.State;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Simulation;
 using Xunit;
@@ -140,13 +142,15 @@ public sealed class ClusterVersionTests
     }
 
     [Fact]
-    public async Task Version_hold_rejects_newer_snapshots_and_survives_a_restore()
+    public async Task Version_hold_rejects_snapshots_with_newer_features_and_survives_a_restore()
     {
         await using var consul = await RunningServer.StartAsConsulAsync(RunningServer.Settings);
         await using var server = await RunningServer.StartAsync();
         await consul.AwaitFirstRoundAsync();
         using var older = new MemoryStream(await consul.SaveAsync());
+        await server.CallAsync(CatalogMethods.Register, WithPorts);
         using var newer = new MemoryStream(await server.SaveAsync());
+        await server.CallAsync(CatalogMethods.Deregister, new() { Node = "n" });
         await server.CallAsync(VersionMethods.Hold, Hold);
 
         Assert.Contains(
@@ -156,6 +160,62 @@ public sealed class ClusterVersionTests
         );
         Assert.Null(await server.Snapshots.RestoreAsync(new(), older, CancellationToken.None));
         Assert.True(await server.CallAsync(VersionMethods.Get, new()) is { Version: 0, Held: true });
+    }
+
+    [Fact]
+    public async Task Version_hold_accepts_a_snapshot_of_a_higher_version_that_uses_no_feature()
+    {
+        var disk = new MemoryDisk();
+        await using (var server = await StartAsync(disk, ClusterVersions.Latest))
+        {
+            await server.AwaitFirstRoundAsync();
+            using var archive = new MemoryStream(await server.SaveAsync());
+            await server.CallAsync(VersionMethods.Hold, Hold);
+
+            Assert.Null(await server.Snapshots.RestoreAsync(new(), archive, CancellationToken.None));
+        }
+
+        // The older executable starts only if the snapshot on the disk has the held version.
+        await using var older = await StartAsync(disk, ClusterVersions.Consul);
+        Assert.True(await older.CallAsync(VersionMethods.Get, new()) is { Version: 0, Held: true });
+    }
+
+    [Fact]
+    public async Task Restore_does_not_bring_back_a_released_hold()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await server.CallAsync(VersionMethods.Hold, Hold);
+        using var archive = new MemoryStream(await server.SaveAsync());
+        await server.CallAsync(VersionMethods.Hold, new());
+
+        Assert.Null(await server.Snapshots.RestoreAsync(new(), archive, CancellationToken.None));
+
+        Assert.Null((await server.TryAsync(CatalogMethods.Register, WithPorts)).Error);
+    }
+
+    [Fact]
+    public async Task Version_hold_does_not_admit_a_snapshot_of_an_unknown_version()
+    {
+        var future = new StateStore();
+        using (var transaction = future.Begin(5))
+        {
+            transaction.SetSystemMetadata(new() { Key = VersionRecord.MetadataKey, Value = "99 auto 0" });
+            transaction.Commit();
+        }
+
+        byte[] state = [.. future.View().EncodeRecords(5).SelectMany(static it => it.ToArray())];
+        var meta =
+            """{"Version":1,"ID":"2-5-1","Index":5,"Term":2,"Configuration":{"Servers":[]},"ConfigurationIndex":1,"Size":0}"""u8.ToArray();
+        using var archive = new MemoryStream();
+        await SnapshotArchive.WriteAsync(meta, new MemoryStream(state), state.Length, archive, default);
+        archive.Position = 0;
+        await using var server = await RunningServer.StartAsync();
+        await server.CallAsync(VersionMethods.Hold, Hold);
+
+        Assert.Matches(
+            "needs cluster version 99",
+            (await server.Snapshots.RestoreAsync(new(), archive, default))?.Text
+        );
     }
 
     [Fact]

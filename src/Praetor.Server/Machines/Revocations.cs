@@ -1,0 +1,66 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Ids;
+using Praetor.Model.Acl;
+using Praetor.Model.Machines;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Machines;
+
+/// <summary>
+/// Records the deletion of a node's token or a join token, so that no restore brings the token back. Both kinds of
+/// token can obtain the current gossip key.
+/// </summary>
+/// <remarks>
+/// The absence of a token proves no revocation, because the cluster may be new or may have restored an older snapshot.
+/// The records never expire, because a snapshot can have any age.
+/// </remarks>
+internal sealed partial class Revocations(Proposals proposals, ServerDirectory servers, ILogger<Revocations> logger)
+{
+    public const string KeyPrefix = "praetor-revoked/";
+
+    public static bool IsRevoked(AclToken token, StateView state) =>
+        state.SystemMetadata(null, DeriveKey(token)).Value is not null;
+
+    /// <summary>Call this before the deletion, so that the operator can repeat a revocation that fails halfway.</summary>
+    public async ValueTask<RpcError?> RecordAsync(AclToken token, CancellationToken cancellationToken)
+    {
+        if (!ObtainsGossipKey(token))
+        {
+            return null;
+        }
+
+        // An old Consul server would crash on the record, but must not prevent the deletion.
+        if (servers.HasServerWithoutFeatures())
+        {
+            LogNotRecorded(logger, token.AccessorID);
+            return null;
+        }
+
+        var command = new SystemMetadataRequest
+        {
+            Op = "upsert",
+            Entry = new() { Key = DeriveKey(token), Value = "true" },
+        };
+        return await proposals.WriteBetweenRestoresAsync(command, CommandAuthor.None, cancellationToken);
+    }
+
+    // The accessor ID cannot serve as the key, because the next node with the same name gets the same accessor ID.
+    private static string DeriveKey(AclToken token) => KeyPrefix + UuidText.Derive($"revoked/{token.SecretID}");
+
+    private static bool ObtainsGossipKey(AclToken token) =>
+        token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: false)
+        || token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: true)
+        || (token.NodeIdentities ?? []).Any(it => token.AccessorID == MachineTokens.AccessorOfMachine(it.NodeName));
+
+    [LoggerMessage(
+        EventId = 5987,
+        Level = LogLevel.Warning,
+        Message = "An old Consul server prevents the leader from recording a revocation. "
+            + "If a snapshot restore brings the token back, revoke it again: accessorID={Accessor}"
+    )]
+    private static partial void LogNotRecorded(ILogger logger, string accessor);
+}
