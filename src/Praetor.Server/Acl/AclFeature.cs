@@ -49,6 +49,7 @@ internal static class AclFeature
         var rounds = new ReplicationRounds(
             core.Store,
             core.Proposals,
+            core.VersionLimits,
             core.Primary,
             core.Tokens.AgentTokens,
             core.Settings

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -102,7 +103,13 @@ internal sealed partial class EntryReplication(
                 cancellationToken
             );
             // A rejected config entry may depend on a later one in this round. The next round then writes it.
-            failure ??= written.Error;
+            if (written.Error is { } rejection)
+            {
+                failure ??= rejection with
+                {
+                    Text = $"{change.Entry.Kind} {GoQuote.Quote(change.Entry.Name)}: {rejection.Text}",
+                };
+            }
         }
 
         failure ??= await intentions.EntriesReplicatedAsync(primary.Index, token, cancellationToken);

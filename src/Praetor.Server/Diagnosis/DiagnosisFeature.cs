@@ -15,6 +15,7 @@ internal static class DiagnosisFeature
             core.Journal,
             proxies,
             problems,
+            new ReplicationFindings(core.Metrics, core.Settings, core.Time),
             core.Raft,
             core.Directory,
             core.Proposals,

@@ -80,7 +80,9 @@ internal sealed partial class FederationReplication(
 
         foreach (var state in FederationRules.ToCopy(local, wanted))
         {
-            failure ??= await log.UpsertAsync(state, CommandAuthor.None, term);
+            // A state that the cluster version does not allow must not stop the other states.
+            var rejection = await log.UpsertAsync(state, CommandAuthor.None, term);
+            failure ??= rejection;
         }
 
         return failure is { } first ? first : reply.Index;

@@ -86,7 +86,7 @@ internal sealed class ReplicationLoop(
             // and that error must not suppress a later error about a wrong token.
             var isOther = error.Text != _status.Error;
             _status = _status with { LastError = Now, Error = error.Text };
-            metrics.Failed();
+            metrics.Failed(error.Text, time.GetTimestamp());
             if (_failed.IsDue(out _) || (isOther && _changed.IsDue(out _)))
             {
                 logFailure(error.Text);

@@ -91,6 +91,8 @@ internal sealed partial class ReplicationRounds
         CancellationToken cancellationToken
     )
     {
+        RpcError? incomplete = null;
+
         // Write the anonymous token last. Once it exists, servers stop asking the primary for unknown tokens.
         foreach (var ids in accessors.OrderBy(id => id == AnonymousToken.AccessorId).Chunk(BatchMax))
         {
@@ -105,9 +107,21 @@ internal sealed partial class ReplicationRounds
             }
 
             // Skip local tokens. A local token may have reused an accessor ID since the list was read.
+            List<AclToken> copies = [.. (batch.Tokens ?? []).Where(it => !it.Local)];
+            if (ValidateFeatures(copies) is { } unsupported)
+            {
+                incomplete = unsupported;
+                copies = [.. copies.Select(RemoveNewerFeatures).OfType<AclToken>()];
+            }
+
+            if (copies.Count == 0)
+            {
+                continue;
+            }
+
             var entry = new AclTokenSetEntry
             {
-                Tokens = [.. (batch.Tokens ?? []).Where(it => !it.Local)],
+                Tokens = copies,
                 AllowMissingLinks = true,
                 FromReplication = true,
             };
@@ -125,7 +139,24 @@ internal sealed partial class ReplicationRounds
             }
         }
 
-        return null;
+        return incomplete;
+    }
+
+    /// <summary>Returns null if an earlier round has stored the result.</summary>
+    private AclToken? RemoveNewerFeatures(AclToken token)
+    {
+        if (token.TemplatedPolicies is null or [])
+        {
+            return token;
+        }
+
+        // The new hash differs from the primary's hash, so a later round completes the token.
+        token = (token with { TemplatedPolicies = null }).Hashed();
+        var isStored =
+            store.View().AclTokenByAccessor(token.AccessorID) is { } local
+            && !Differ(token.Hash, local.Hash)
+            && token.CreateTime == local.CreateTime;
+        return isStored ? null : token;
     }
 
     private static bool Differs(AclTokenStub remote, AclToken? local) =>

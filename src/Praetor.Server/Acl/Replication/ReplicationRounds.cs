@@ -5,9 +5,11 @@ using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.Server.Versions;
 using Praetor.State;
 
 namespace Praetor.Server.Acl.Replication;
@@ -24,6 +26,7 @@ namespace Praetor.Server.Acl.Replication;
 internal sealed partial class ReplicationRounds(
     StateStore store,
     Proposals proposals,
+    VersionLimits versions,
     IServerLink primary,
     AgentTokens tokens,
     ServerSettings settings
@@ -116,6 +119,12 @@ internal sealed partial class ReplicationRounds(
                 || Lacks(view.AclRoleById(it.ID)?.Policies, it.Policies)
             )
             .ToList();
+        var incomplete = ValidateFeatures(changed);
+        if (incomplete is not null)
+        {
+            changed = [.. changed.Select(it => RemoveNewerFeatures(it, view.AclRoleById(it.ID))).OfType<AclRole>()];
+        }
+
         var changes = new Changes<AclRole>
         {
             Gone = view.AclRoles().Select(it => it.ID).Except(remote.Select(it => it.ID)),
@@ -140,7 +149,31 @@ internal sealed partial class ReplicationRounds(
         // The first replication uses a single log entry. Once any role exists locally, servers stop asking the primary,
         // and would skip the deny rules of a missing role.
         return await ApplyAsync(changes, view.AclRolesIndex == 0 ? int.MaxValue : EntryBytes)
+            ?? incomplete
             ?? RpcResult.Success(list.Index);
+    }
+
+    /// <summary>
+    /// Returns an error if this datacenter's cluster version lacks a feature of the records. The round then stores the
+    /// records without that feature, and fails at its end so that it is retried. Skipping such a record would leave
+    /// its removed policies in effect, and would omit its deny rules.
+    /// </summary>
+    private RpcError? ValidateFeatures(IEnumerable<IAclGrants> records) =>
+        FeatureSearch.In(records) is { } features && features.Version > versions.Usable
+            ? features.RejectionBy(versions.OfRaising())
+            : null;
+
+    /// <summary>Returns null if an earlier round has stored the result.</summary>
+    private static AclRole? RemoveNewerFeatures(AclRole role, AclRole? local)
+    {
+        if (role.TemplatedPolicies is null or [])
+        {
+            return role;
+        }
+
+        // The new hash differs from the primary's hash, so a later round completes the role.
+        role = (role with { TemplatedPolicies = null }).Hashed();
+        return Differ(role.Hash, local?.Hash) ? role : null;
     }
 
     // A record that was replicated while a linked object was deleted lacks that link, but has the same hash. The link

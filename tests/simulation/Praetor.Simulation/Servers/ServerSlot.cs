@@ -54,7 +54,11 @@ internal sealed class ServerSlot(ServerWorld world, int number) : ICallTarget
             ["build"] = Build,
         }
             .Concat(world.IsFederated ? [] : [new("grpc_tls_port", "8503")])
+            .Concat(KnowsFederationStates ? [new("ft_fs", "1")] : [])
             .ToDictionary();
+
+    /// <summary>Whether the server announces support for federation states at its next start.</summary>
+    public bool KnowsFederationStates { get; set; }
 
     public async Task StartAsync()
     {
