@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Agent.Checks;
 using Praetor.Certificates.Connections;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
@@ -36,7 +37,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
     {
         var type = request.Type;
         var method = type.Method.Length > 0 ? type.Method : "GET";
-        if (!ConfiguredRequest.IsToken(method))
+        if (!HttpToken.IsValid(method))
         {
             return new ProbeResult(HealthStatus.Critical, $"net/http: invalid method {GoQuote.Quote(method)}");
         }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -35,14 +36,11 @@ internal static class KeyRanges
             static headers =>
                 WireMap.From(
                     headers
-                        .Where(static it => IsName(it.Key))
+                        .Where(static it => HttpToken.IsValid(it.Key))
                         .Select(static it => KeyValuePair.Create(it.Key, Clean(it.Value)))
                 ),
             "A header with an invalid name is omitted, and a control character in a value becomes a space."
         );
-
-        static bool IsName(string name) =>
-            name.Length > 0 && name.All(static it => char.IsAsciiLetterOrDigit(it) || "!#$%&'*+-.^_`|~".Contains(it));
 
         static string Clean(string value) => string.Concat(value.Select(static it => char.IsControl(it) ? ' ' : it));
     }

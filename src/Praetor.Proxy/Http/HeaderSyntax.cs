@@ -1,5 +1,6 @@
 using System.Buffers;
 using Microsoft.Extensions.Primitives;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Proxy.Http;
 
@@ -8,17 +9,13 @@ internal static class HeaderSyntax
 {
     private static readonly char[] Blanks = [' ', '\t'];
 
-    private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
-        "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-    );
-
     // Some applications treat these characters as white space, or as the end of a line.
     private static readonly SearchValues<char> Controls = SearchValues.Create([
         .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
     ]);
 
     /// <summary>Whether a text is a token (RFC 9110, section 5.6.2).</summary>
-    public static bool IsName(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
+    public static bool IsName(string name) => HttpToken.IsValid(name);
 
     /// <summary>Whether a text has no control character other than a tab (RFC 9110, section 5.5).</summary>
     public static bool IsValue(string value) => !value.AsSpan().ContainsAny(Controls);

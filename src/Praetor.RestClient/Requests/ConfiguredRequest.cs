@@ -1,5 +1,5 @@
-using System.Buffers;
 using Praetor.Certificates.Connections;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
 namespace Praetor.RestClient.Requests;
@@ -7,19 +7,11 @@ namespace Praetor.RestClient.Requests;
 /// <summary>Builds a request whose method and headers come from the definition of a check or a webhook.</summary>
 public static class ConfiguredRequest
 {
-    // RFC 9110, section 5.6.2.
-    private static readonly SearchValues<char> TokenCharacters = SearchValues.Create(
-        "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-    );
-
-    /// <summary>Whether a text can be a method, or the name of a header.</summary>
-    public static bool IsToken(string text) => text.Length > 0 && !text.AsSpan().ContainsAnyExcept(TokenCharacters);
-
     /// <summary>Adds the values that Go would send.</summary>
     /// <exception cref="UnsentRequestException">The name is invalid.</exception>
     public static void AddHeader(HttpRequestMessage request, string name, IReadOnlyList<string> values)
     {
-        if (!IsToken(name))
+        if (!HttpToken.IsValid(name))
         {
             throw new UnsentRequestException($"net/http: invalid header field name {GoQuote.Quote(name)}");
         }
