@@ -36,6 +36,7 @@ internal static class ConfigBuild
         {
             problems.AddRange(ConfigChecks.All(config));
             problems.AddRange(DefinitionBuild.Rejections(config));
+            problems.AddRange(CAConversion.Validate(raw.Get(ConnectKeys.CaConfig)));
             problems.AddRange(later);
         }
 

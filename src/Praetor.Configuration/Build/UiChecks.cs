@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Praetor.Configuration.Keys;
+using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
@@ -47,7 +49,7 @@ internal static partial class UiChecks
             );
         }
 
-        foreach (var problem in Metrics(ui).Concat(Dashboards(ui)))
+        foreach (var problem in Metrics(ui).Concat(Dashboards(ui)).Concat(CheckHeaders(config)))
         {
             yield return problem;
         }
@@ -65,6 +67,13 @@ internal static partial class UiChecks
                 "ui_config.metrics_proxy.path_allowlist"
             ),
         ];
+
+    private static IEnumerable<ConfigProblem> CheckHeaders(AgentConfig config) =>
+        from header in config.Raw.Get(UiKeys.MetricsProxyHeaders)
+        from entry in header.Entries
+        where NameCase.Lower(entry.Key) is not ("name" or "value") || entry.Value is not (TextNode or NullNode)
+        let key = UiKeys.MetricsProxyHeaders.Path
+        select new ConfigProblem($"{key}: {entry.Key} is invalid. A header has only the strings name and value", key);
 
     private static IEnumerable<ConfigProblem> Dashboards(UiConfig ui)
     {

@@ -10,6 +10,17 @@ namespace Praetor.Configuration.Definitions;
 /// </summary>
 internal static class CAConversion
 {
+    /// <summary>Reports each key that has several spellings with different values.</summary>
+    public static IEnumerable<ConfigProblem> Validate(ObjectNode given) =>
+        from entry in given.Entries
+        group entry by Rename(entry.Key) into spellings
+        where spellings.DistinctBy(static it => GoValue.Show(it.Value)).Skip(1).Any()
+        let names = string.Join(" and ", spellings.Select(static it => it.Key))
+        select new ConfigProblem(
+            $"connect.ca_config: {names} are the same key, with different values. Remove one of them",
+            "connect.ca_config"
+        );
+
     /// <summary>Renames the provider's keys to their spelling in the API. The leader validates the values.</summary>
     public static CAConfiguration Of(string provider, ObjectNode given)
     {
@@ -21,7 +32,7 @@ internal static class CAConversion
         };
         foreach (var (key, value) in UntypedValue.Map(given))
         {
-            config[(CAProviderConfig.Shape.Find(key) ?? VaultConfig.Shape.Find(key))?.Name ?? key] = value;
+            config[Rename(key)] = value;
         }
 
         return new CAConfiguration
@@ -31,4 +42,7 @@ internal static class CAConversion
             Config = config,
         };
     }
+
+    private static string Rename(string key) =>
+        (CAProviderConfig.Shape.Find(key) ?? VaultConfig.Shape.Find(key))?.Name ?? key;
 }

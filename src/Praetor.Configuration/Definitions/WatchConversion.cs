@@ -1,6 +1,7 @@
 using System.Globalization;
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Hcl;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Watches;
 
@@ -23,7 +24,7 @@ internal static class WatchConversion
         {
             var parameters = new WatchParameters(UntypedValue.Map(watches[at]));
             var name = string.Create(CultureInfo.InvariantCulture, $"watches[{at}]");
-            if (ToDefinition(parameters) is not { } definition)
+            if (ToDefinition(parameters, warnings) is not { } definition)
             {
                 problems.Add(new($"{name}: {parameters.Fault}", "watches"));
             }
@@ -48,12 +49,12 @@ internal static class WatchConversion
             { Webhook.Url: var url }
                 when url.Trim().ToLowerInvariant().Split("://") is not ["http" or "https", _, ..] =>
                 "http_handler_config.path must be a URL that begins with http:// or https://",
-            { Webhook.Method: var method } when !method.All(char.IsAsciiLetter) =>
+            { Webhook.Method: var method } when !HttpToken.IsValid(method) =>
                 $"http_handler_config.method is not a valid HTTP method: {method}",
             _ => null,
         };
 
-    private static WatchDefinition? ToDefinition(WatchParameters parameters)
+    private static WatchDefinition? ToDefinition(WatchParameters parameters, List<string> warnings)
     {
         var (datacenter, token, stale) = (
             parameters.Text("datacenter"),
@@ -61,7 +62,7 @@ internal static class WatchConversion
             parameters.Truth("stale")
         );
         var (args, line) = (parameters.Texts("args"), parameters.Texts("handler"));
-        var webhook = Webhook(parameters, hasCommand: args.Count + line.Count > 0);
+        var webhook = Webhook(parameters, hasCommand: args.Count + line.Count > 0, warnings);
         if (args.Count > 0 && line.Count > 0)
         {
             parameters.Reject("Only one of args and handler are allowed");
@@ -88,7 +89,7 @@ internal static class WatchConversion
     }
 
     /// <summary>The URL to call; null if a command is run instead.</summary>
-    private static WatchWebhook? Webhook(WatchParameters parameters, bool hasCommand)
+    private static WatchWebhook? Webhook(WatchParameters parameters, bool hasCommand, List<string> warnings)
     {
         var settings = parameters.Inner("http_handler_config");
         switch (parameters.Text("handler_type"))
@@ -110,6 +111,11 @@ internal static class WatchConversion
                     parameters.Reject($"Failed to parse 'http_handler_config': {fault}");
                 }
 
+                warnings.AddRange(
+                    settings.Names.Select(static it =>
+                        $"http_handler_config.{it} of a watch has no effect: the key is unknown or repeated"
+                    )
+                );
                 return webhook;
             case var unknown:
                 parameters.Reject($"Handler type '{unknown}' not recognized");
@@ -119,7 +125,14 @@ internal static class WatchConversion
 
     private static WatchWebhook? Webhook(WatchParameters settings)
     {
-        var (path, method, timeout) = (settings.Text("path"), settings.Text("method"), settings.Text("timeout"));
+        // Unlike the other keys of a watch, these keys ignore case in Consul.
+        string Spell(string name) => settings.Names.LastOrDefault(it => NameCase.Same(it, name)) ?? name;
+
+        var (path, method, timeout) = (
+            settings.Text(Spell("path")),
+            settings.Text(Spell("method")),
+            settings.Text(Spell("timeout"))
+        );
         if (path.Length == 0)
         {
             settings.Reject("Requires 'path' to be set");
@@ -140,17 +153,23 @@ internal static class WatchConversion
                 GoDuration.TryParse(timeout, out var given, out _) && given > GoDuration.Zero
                     ? given.ToTimeout()
                     : webhook.Timeout,
-            Headers = Headers(settings.Inner("header")),
-            SkipsCertificateCheck = settings.Truth("tls_skip_verify"),
+            Headers = Headers(settings, Spell("header")),
+            SkipsCertificateCheck = settings.Truth(Spell("tls_skip_verify")),
         };
     }
 
-    private static SortedList<string, IReadOnlyList<string>> Headers(WatchParameters? headers)
+    private static SortedList<string, IReadOnlyList<string>> Headers(WatchParameters settings, string key)
     {
+        var headers = settings.Inner(key);
         var lists = new SortedList<string, IReadOnlyList<string>>(StringComparer.OrdinalIgnoreCase);
         foreach (var name in headers?.Names ?? [])
         {
-            lists[name] = headers!.Texts(name); // It has names.
+            lists[name] = [.. lists.GetValueOrDefault(name, []), .. headers!.Texts(name)]; // It has names.
+        }
+
+        if (headers?.Fault is { } fault)
+        {
+            settings.Reject(fault);
         }
 
         return lists;

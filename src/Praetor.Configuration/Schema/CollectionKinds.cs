@@ -65,10 +65,7 @@ internal sealed class MapKind : ValueKind<IReadOnlyDictionary<string, string>>
         var pairs = new SortedList<string, string>(StringComparer.Ordinal);
         foreach (var entry in value.Entries)
         {
-            if (ValueKinds.Text.Decode(entry.Value, $"{path}[{entry.Key}]", errors) is string text)
-            {
-                pairs[entry.Key] = text;
-            }
+            pairs[entry.Key] = ValueKinds.ReadElement(entry.Value, $"{path}[{entry.Key}]", errors);
         }
 
         return pairs;

@@ -42,40 +42,50 @@ internal sealed class ConfigSchema
     public RawConfig Decode(ObjectNode node, string prefix, string source, DecodeErrors errors)
     {
         var raw = new RawConfig();
-        Decode(node, _root, prefix, source, errors, raw);
+        var seen = new Dictionary<ConfigKey, (string Spelling, ValueNode Value)>();
+        DecodeSection(node, _root, prefix, prefix);
         return raw;
-    }
 
-    private static void Decode(
-        ObjectNode node,
-        Section section,
-        string prefix,
-        string source,
-        DecodeErrors errors,
-        RawConfig raw
-    )
-    {
-        foreach (var entry in node.Entries)
+        // The two prefixes are the path of the section as it is declared, and as the text spells it.
+        void DecodeSection(ObjectNode block, Section section, string declared, string spelled)
         {
-            var path = prefix + entry.Key;
-            if (!section.Members.TryGetValue(entry.Key, out var member))
+            foreach (var entry in block.Entries)
             {
-                errors.Unknown(path);
-            }
-            else if (member.Key is { } key)
-            {
-                if (key.Decode(entry.Value, prefix + member.Name, errors) is { } value)
+                if (!section.Members.TryGetValue(entry.Key, out var member))
                 {
-                    raw.Add(key, value, $"{source}:{entry.Position}");
+                    errors.Unknown(declared + entry.Key);
+                }
+                else if (member.Key is { } key)
+                {
+                    if (key.Decode(entry.Value, declared + member.Name, errors) is { } value)
+                    {
+                        CheckSpelling(key, spelled + entry.Key, entry.Value);
+                        raw.Add(key, value, $"{source}:{entry.Position}");
+                    }
+                }
+                else if (
+                    entry.Value is not (NullNode or ListNode { Items: [] })
+                    && ValueKinds.ReadObject(entry.Value, declared + member.Name, errors) is { } below
+                )
+                {
+                    DecodeSection(below, member.Section, $"{declared}{member.Name}.", $"{spelled}{entry.Key}.");
                 }
             }
-            else if (
-                entry.Value is not (NullNode or ListNode { Items: [] })
-                && ValueKinds.ReadObject(entry.Value, prefix + member.Name, errors) is { } below
+        }
+
+        void CheckSpelling(ConfigKey key, string spelling, ValueNode value)
+        {
+            if (
+                !key.Collects
+                && seen.TryGetValue(key, out var earlier)
+                && earlier.Spelling != spelling
+                && GoValue.Show(earlier.Value) != GoValue.Show(value)
             )
             {
-                Decode(below, member.Section, prefix + member.Name + ".", source, errors, raw);
+                errors.AddSpellingConflict(spelling, earlier.Spelling);
             }
+
+            seen[key] = (spelling, value);
         }
     }
 

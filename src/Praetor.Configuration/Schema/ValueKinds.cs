@@ -29,7 +29,7 @@ internal static class ValueKinds
             case ObjectNode value:
                 return value;
             case ListNode { Items.Count: > 0 } list when list.Items.All(item => item is ObjectNode):
-                return list.Items.Cast<ObjectNode>().Aggregate(TreeMerge.Merge);
+                return list.Items.Cast<ObjectNode>().Aggregate(TreeMerge.Join);
             default:
                 errors.Add($"'{path}' expected a map, got '{node.GoKind}'");
                 return null;
@@ -63,6 +63,11 @@ internal static class ValueKinds
     /// <summary>Decodes a list of strings.</summary>
     public static List<string>? Strings(ValueNode node, string path, DecodeErrors errors)
     {
+        if (node is NullNode)
+        {
+            return [];
+        }
+
         if (node is not ListNode list)
         {
             NotAList(node, path, errors);
@@ -72,17 +77,15 @@ internal static class ValueKinds
         var strings = new List<string>();
         for (var at = 0; at < list.Items.Count; at++)
         {
-            if (
-                Text.Decode(list.Items[at], $"{path}[{at.ToString(CultureInfo.InvariantCulture)}]", errors)
-                is string text
-            )
-            {
-                strings.Add(text);
-            }
+            strings.Add(ReadElement(list.Items[at], $"{path}[{at.ToString(CultureInfo.InvariantCulture)}]", errors));
         }
 
         return strings;
     }
+
+    /// <summary>Decodes a string in a list or a map. As in Consul, null is an empty string there.</summary>
+    public static string ReadElement(ValueNode node, string path, DecodeErrors errors) =>
+        Text.Decode(node, path, errors) as string ?? "";
 
     private static IReadOnlyList<ObjectNode>? NotAList(ValueNode node, string path, DecodeErrors errors)
     {

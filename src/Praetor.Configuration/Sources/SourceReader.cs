@@ -73,6 +73,11 @@ internal sealed class SourceReader(
             );
         }
 
+        if (errors.SpellingConflict is { } conflict)
+        {
+            problems.Add(new($"failed to parse {source}: {conflict}", "") { Source = source });
+        }
+
         warnings.AddRange(DeprecatedKeys.Apply(raw));
         return raw;
     }

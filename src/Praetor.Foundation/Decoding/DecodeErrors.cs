@@ -25,6 +25,19 @@ public sealed class DecodeErrors
             : string.Create(CultureInfo.InvariantCulture, $"{_errors.Count} error(s) decoding:\n\n")
                 + string.Join('\n', WrongValues.Select(error => "* " + error));
 
+    /// <summary>
+    /// Describes the first key that has two spellings with different values, or is null. Callers that ignore unknown
+    /// keys check this before they store a value. They do not check stored values, which must keep loading.
+    /// </summary>
+    public string? SpellingConflict { get; private set; }
+
+    /// <summary>As in Consul, the second spelling also counts as an unknown key.</summary>
+    public void AddSpellingConflict(string path, string firstSpelling)
+    {
+        SpellingConflict ??= $"'{path}' is also set as '{firstSpelling}', with another value. Remove one of the keys";
+        Unknown(path);
+    }
+
     public void Unknown(string path) => Keep(_unknown, path);
 
     public void Add(string error) => Keep(_errors, error);

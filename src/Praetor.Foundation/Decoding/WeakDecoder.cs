@@ -71,12 +71,10 @@ public sealed class WeakDecoder
             }
             else if (Value(entry.Value, field.Value, Join(path, field.Name)) is { } value)
             {
-                // A tree without positions comes from a stored map, which must keep working after an upgrade.
-                var isRespelled =
-                    entry.Position != default && spellings.GetValueOrDefault(field.Name, entry.Key) != entry.Key;
-                if (isRespelled && !value.AsSpan().SequenceEqual(fields[field.Name]))
+                var earlier = spellings.GetValueOrDefault(field.Name, entry.Key);
+                if (earlier != entry.Key && !value.AsSpan().SequenceEqual(fields[field.Name]))
                 {
-                    _errors.Unknown(Join(path, entry.Key));
+                    _errors.AddSpellingConflict(Join(path, entry.Key), earlier);
                 }
 
                 spellings[field.Name] = entry.Key;

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Unicode;
 
 namespace Praetor.Foundation.Hcl;
 
@@ -217,22 +218,38 @@ internal sealed class HclLexer(string text)
 
     private void Escape(StringBuilder value)
     {
+        // Hexadecimal and octal escapes are bytes, and several of them can form one character.
+        var bytes = new List<byte>();
+        while (Current == '\\' && NextChar is 'x' or (>= '0' and <= '3'))
+        {
+            _at++;
+            var start = Position;
+            var isHex = Current == 'x';
+            _at += isHex ? 1 : 0;
+            bytes.Add((byte)(isHex ? Character(start, 2, 16) : Character(start, 3, 8))[0]);
+        }
+
+        if (bytes.Count > 0)
+        {
+            // A string cannot hold invalid UTF-8. Latin-1 keeps such bytes apart, unlike a replacement character.
+            var encoded = bytes.ToArray();
+            value.Append((Utf8.IsValid(encoded) ? Encoding.UTF8 : Encoding.Latin1).GetString(encoded));
+            return;
+        }
+
         _at++;
         var position = Position;
         var next = Current;
         _at++;
         switch (next)
         {
-            case 'x':
-                value.Append(Character(position, 2, 16));
-                break;
             case 'u':
                 value.Append(Character(position, 4, 16));
                 break;
             case 'U':
                 value.Append(Character(position, 8, 16));
                 break;
-            case >= '0' and <= '7':
+            case >= '4' and <= '7':
                 _at--;
                 value.Append(Character(position, 3, 8));
                 break;

@@ -41,6 +41,11 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
         }
 
         var overrides = WeakDecoder.Read<ChainOverrides>(tree as ObjectNode ?? ObjectNode.Empty, out var errors);
+        if (errors.SpellingConflict is { } conflict)
+        {
+            errors.Add(conflict);
+        }
+
         await (
             errors.WrongValuesText is { Length: > 0 } wrong ? TreeBody.RejectAsync(exchange, wrong)
             : overrides.OverrideMeshGateway.Mode is "" or "none" or "local" or "remote" ? ReadAsync(exchange, overrides)

@@ -80,6 +80,14 @@ public static class ProviderSettings
     /// </summary>
     public static string? ValidateChange(CAConfiguration stored, CAConfiguration wanted)
     {
+        var keys = UntypedValue.ToObject(KeysOf(wanted));
+        WeakDecoder.Read<CAProviderConfig>(keys, out var common);
+        WeakDecoder.Read<VaultConfig>(keys, out var vault);
+        if ((common.SpellingConflict ?? vault.SpellingConflict) is { } conflict)
+        {
+            return $"error decoding config: {conflict}";
+        }
+
         if (
             (stored.Provider, wanted.Provider) != (Vault, Vault)
             || !Parse(stored).TryGet(out var old, out _)

@@ -30,19 +30,20 @@ public static partial class EnvoyExtensionRules
     /// </summary>
     /// <param name="extension">An extension from a config entry or a registration. It may be invalid.</param>
     /// <param name="fault">Consul's validation error, or null.</param>
+    /// <param name="isNew">Also rejects two spellings of one key, which a stored extension may have.</param>
     /// <returns>Null if the extension is invalid.</returns>
-    public static IExtensionArguments? ParseArguments(EnvoyExtension extension, out string? fault)
+    public static IExtensionArguments? ParseArguments(EnvoyExtension extension, out string? fault, bool isNew = false)
     {
         var text = UntypedValue.ToObject(extension.Arguments ?? WireMap<object?>.Empty);
         (var arguments, fault) = extension.Name switch
         {
-            ExtAuthz => Decoded<ExtAuthzArguments>(text),
-            Lua => Decoded<LuaArguments>(text),
-            PropertyOverride => Decoded<PropertyOverrideArguments>(text),
-            Wasm => Decoded<WasmArguments>(text),
-            OtelAccessLogging => Decoded<OtelLogArguments>(text),
-            FaultInjection => Decoded<FaultInjectionArguments>(text),
-            Lambda => Decoded<LambdaArguments>(text),
+            ExtAuthz => Decoded<ExtAuthzArguments>(text, isNew),
+            Lua => Decoded<LuaArguments>(text, isNew),
+            PropertyOverride => Decoded<PropertyOverrideArguments>(text, isNew),
+            Wasm => Decoded<WasmArguments>(text, isNew),
+            OtelAccessLogging => Decoded<OtelLogArguments>(text, isNew),
+            FaultInjection => Decoded<FaultInjectionArguments>(text, isNew),
+            Lambda => Decoded<LambdaArguments>(text, isNew),
             _ => (null, $"name {GoQuote.Quote(extension.Name)} is not a built-in extension"),
         };
         return fault is null ? arguments : null;
@@ -77,7 +78,11 @@ public static partial class EnvoyExtensionRules
         (extension.Name.Length == 0 ? ": Name is required" : null)
         ?? EntryRules.After(".EnvoyVersion: ", ValidateConstraints(extension.EnvoyVersion))
         ?? EntryRules.After(".ConsulVersion: ", ValidateConstraints(extension.ConsulVersion))
-        ?? (ParseArguments(extension, out var fault) is null ? EntryRules.After($"[{extension.Name}]: ", fault) : null);
+        ?? (
+            ParseArguments(extension, out var fault, isNew: true) is null
+                ? EntryRules.After($"[{extension.Name}]: ", fault)
+                : null
+        );
 
     private static string? ValidateConstraints(string constraints) =>
         constraints.Length == 0
@@ -87,13 +92,14 @@ public static partial class EnvoyExtensionRules
                 constraints.Split(',').FirstOrDefault(static it => !Constraint().IsMatch(it))
             );
 
-    private static (IExtensionArguments? Arguments, string? Fault) Decoded<T>(ObjectNode text)
+    private static (IExtensionArguments? Arguments, string? Fault) Decoded<T>(ObjectNode text, bool isNew)
         where T : IWireRecord<T>, IShapedRecord, IExtensionArguments
     {
         try
         {
             var arguments = WeakDecoder.Read<T>(text, out var errors);
-            return (arguments, errors.WrongValuesText is { Length: > 0 } wrong ? wrong : arguments.Fault());
+            var conflict = isNew ? errors.SpellingConflict : null;
+            return (arguments, errors.WrongValuesText is { Length: > 0 } wrong ? wrong : conflict ?? arguments.Fault());
         }
         catch (WireFormatException)
         {

@@ -139,7 +139,7 @@ internal sealed class AuthMethodHandlers(
         var method = request.AuthMethod with { Type = present?.Type ?? request.AuthMethod.Type };
         try
         {
-            await validators.Get(method).CheckProviderAsync(cancellationToken);
+            await validators.Create(method, isNew: true).CheckProviderAsync(cancellationToken);
         }
         catch (AuthMethodException invalid)
         {

@@ -9,7 +9,7 @@ namespace Praetor.Server.Acl.Login;
 internal static class MethodConfig
 {
     /// <exception cref="AuthMethodException">A key is unknown, or a value has the wrong type.</exception>
-    public static T Parse<T>(AclAuthMethod method)
+    public static T Parse<T>(AclAuthMethod method, bool isNew)
         where T : IWireRecord<T>, IShapedRecord
     {
         var given = method.Config ?? WireMap<object?>.Empty;
@@ -22,6 +22,11 @@ internal static class MethodConfig
         if (unknown.Count > 0)
         {
             errors.Add($"'' has invalid keys: {string.Join(", ", unknown.Order(StringComparer.Ordinal))}");
+        }
+
+        if (isNew && errors.SpellingConflict is { } conflict)
+        {
+            errors.Add(conflict);
         }
 
         return errors.WrongValuesText is { Length: > 0 } text

@@ -21,15 +21,17 @@ internal sealed class Validators(LoginSeams seams)
     private readonly ConditionalWeakTable<AclAuthMethod, IValidator> _made = [];
 
     /// <exception cref="AuthMethodException">The type or the configuration is invalid.</exception>
-    public IValidator Get(AclAuthMethod method) => _made.GetValue(method, Create);
+    public IValidator Get(AclAuthMethod method) => _made.GetValue(method, it => Create(it, isNew: false));
 
-    private IValidator Create(AclAuthMethod method) =>
+    /// <summary>Unlike a stored auth method, a new one may not spell a key in two ways.</summary>
+    /// <exception cref="AuthMethodException">The type or the configuration is invalid.</exception>
+    public IValidator Create(AclAuthMethod method, bool isNew) =>
         method.Type switch
         {
-            "jwt" => new JwtValidator(MethodConfig.Parse<JwtConfig>(method), seams),
-            "kubernetes" => new KubernetesValidator(MethodConfig.Parse<KubernetesConfig>(method), seams),
-            "aws-iam" => new AwsIamValidator(MethodConfig.Parse<AwsIamConfig>(method), seams),
-            OidcType => new OidcValidator(MethodConfig.Parse<OidcConfig>(method), seams),
+            "jwt" => new JwtValidator(MethodConfig.Parse<JwtConfig>(method, isNew), seams),
+            "kubernetes" => new KubernetesValidator(MethodConfig.Parse<KubernetesConfig>(method, isNew), seams),
+            "aws-iam" => new AwsIamValidator(MethodConfig.Parse<AwsIamConfig>(method, isNew), seams),
+            OidcType => new OidcValidator(MethodConfig.Parse<OidcConfig>(method, isNew), seams),
             // This is the error text of Consul's free edition, so it does not list oidc.
             _ => throw new AuthMethodException("Type should be one of: [aws-iam jwt kubernetes]"),
         };

@@ -14,6 +14,23 @@ public sealed class VaultSettingsTests
         KeyFile = "/key",
     };
 
+    [Fact]
+    public void Two_spellings_of_a_key_are_rejected_in_a_change_but_load_when_stored()
+    {
+        var configuration = new CAConfiguration
+        {
+            Provider = ProviderSettings.BuiltIn,
+            Config = new Dictionary<string, object?> { ["LeafCertTTL"] = "5h", ["leafcertttl"] = "6h" },
+        };
+
+        Assert.Null(ProviderSettings.Parse(configuration).Error);
+        Assert.Contains(
+            "is also set as",
+            ProviderSettings.ValidateChange(configuration, configuration),
+            StringComparison.Ordinal
+        );
+    }
+
     [Theory]
     [InlineData("Token", "", "must provide a Vault token or configure a Vault auth method")]
     [InlineData("RootPKIPath", "", "must provide a valid path to a root PKI backend")]
