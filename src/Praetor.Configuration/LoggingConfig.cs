@@ -39,10 +39,7 @@ public sealed record LoggingConfig
             Json = read.Get(LoggingKeys.Json),
             File = read.Get(LoggingKeys.File),
             RotateBytes = read.Get(LoggingKeys.RotateBytes),
-            // As in Consul, 0 selects the default.
-            RotateDuration = read.Get(LoggingKeys.RotateDuration) is { Nanoseconds: > 0 } age
-                ? age
-                : LoggingKeys.RotateDuration.DefaultValue,
+            RotateDuration = read.Get(LoggingKeys.RotateDuration),
             RotateMaxFiles = read.Get(LoggingKeys.RotateMaxFiles),
             EnableSyslog = read.Get(LoggingKeys.EnableSyslog),
             SyslogFacility = read.Get(LoggingKeys.SyslogFacility),

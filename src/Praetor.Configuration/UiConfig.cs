@@ -46,7 +46,7 @@ public sealed record UiConfig
         {
             Enabled = read.Get(UiKeys.Enabled),
             Directory = read.Get(UiKeys.Directory),
-            ContentPath = read.Get(UiKeys.ContentPath) is { Length: > 0 } path ? path : UiKeys.ContentPath.DefaultValue,
+            ContentPath = read.Get(UiKeys.ContentPath),
             MetricsProviderOptions = read.Get(UiKeys.MetricsProviderOptions),
             MetricsProvider = read.Get(UiKeys.MetricsProvider),
             MetricsProviderFiles = read.Get(UiKeys.MetricsProviderFiles),

@@ -25,6 +25,7 @@ internal static class ConfigBuild
     {
         CheckEachKey(raw, problems);
         warnings.AddRange(IgnoredKeys.Warnings(raw));
+        warnings.AddRange(raw.DescribeReplacements());
 
         var read = new ConfigReader(raw, devMode, new AddressTemplates(network));
         var later = new List<ConfigProblem>();

@@ -21,6 +21,7 @@ internal static class AclKeys
             "allow",
             "The decision when no ACL rule matches a request: allow or deny."
         )
+        .Explain("An empty value is an error.")
         .HasEffect();
 
     public static readonly ConfigKey<string> DownPolicy = Keys.Text(
@@ -30,6 +31,7 @@ internal static class AclKeys
                 + "deny apply to every such request. extend-cache keeps using expired cache entries. async-cache does "
                 + "the same, and also refreshes expired entries in the background."
         )
+        .Explain("An empty value is an error.")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> TokenTtl = Keys.Duration(
@@ -37,6 +39,7 @@ internal static class AclKeys
             "30s",
             "How long the agent caches an ACL token that it has fetched from the servers."
         )
+        .AtZero("disables the cache")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> PolicyTtl = Keys.Duration(
@@ -44,6 +47,7 @@ internal static class AclKeys
             "30s",
             "How long the agent caches an ACL policy that it has fetched from the servers."
         )
+        .AtZero("disables the cache")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RoleTtl = Keys.Duration(

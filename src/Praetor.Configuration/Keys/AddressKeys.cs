@@ -16,6 +16,7 @@ internal static class AddressKeys
         .Flag("bind")
         .Template()
         .InDev("127.0.0.1")
+        .Explain("An empty value is an error.")
         .HasEffect();
 
     public static readonly ConfigKey<string> Client = Keys.Text(
@@ -25,6 +26,7 @@ internal static class AddressKeys
         )
         .Flag("client")
         .Template()
+        .Explain("With an empty value, only the interfaces in `addresses` listen.")
         .HasEffect();
 
     public static readonly ConfigKey<string> Dns = Keys.Text(

@@ -158,6 +158,7 @@ internal static class AutoConfigKeys
             "0s",
             "The tolerance that applies to the JWT's expiry time (exp)."
         )
+        .Explain("0 means 150s, and a negative value means no tolerance.")
         .ServerOnly()
         .HasEffect();
 
@@ -166,6 +167,7 @@ internal static class AutoConfigKeys
             "0s",
             "The tolerance that applies to the JWT's start time (nbf)."
         )
+        .Explain("0 means 150s, and a negative value means no tolerance.")
         .ServerOnly()
         .HasEffect();
 
@@ -174,6 +176,7 @@ internal static class AutoConfigKeys
             "0s",
             "The tolerance for a difference between the clocks of the server and the JWT's issuer."
         )
+        .Explain("0 means 60s, and a negative value means no tolerance.")
         .ServerOnly()
         .HasEffect();
 

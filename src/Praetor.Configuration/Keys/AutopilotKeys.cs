@@ -24,6 +24,7 @@ internal static class AutopilotKeys
             "A server is unhealthy if it has had no contact with the leader for longer than this duration."
         )
         .ServerOnly()
+        .AtZero("tolerates no delay")
         .HasEffect();
 
     public static readonly ConfigKey<int> MaxTrailingLogs = Keys.Integer(
@@ -32,6 +33,7 @@ internal static class AutopilotKeys
             "A server is unhealthy if it is more than this number of Raft log entries behind the leader."
         )
         .ServerOnly()
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<ulong> MinQuorum = Keys.Unsigned(
@@ -40,6 +42,7 @@ internal static class AutopilotKeys
             "Autopilot does not remove a failed server if fewer than this number of voting servers would remain."
         )
         .ServerOnly()
+        .Explain("0 means no minimum.")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> ServerStabilizationTime = Keys.Duration(
@@ -48,6 +51,7 @@ internal static class AutopilotKeys
             "How long a new server must be healthy before it votes."
         )
         .ServerOnly()
+        .AtZero("means no wait")
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableUpgradeMigration = Keys.Bool(

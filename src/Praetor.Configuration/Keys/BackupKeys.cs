@@ -17,11 +17,12 @@ internal static class BackupKeys
     );
 
     public static readonly ConfigKey<GoDuration> Interval = OfServers(
-        Keys.Duration("backups.interval", "1h", "The time between automatic backups.")
+        Keys.Duration("backups.interval", "1h", "The time between automatic backups.").Explain("The minimum is 1s.")
     );
 
     public static readonly ConfigKey<int> Retain = OfServers(
         Keys.Integer("backups.retain", 30, "The number of backups to keep. 0 keeps all backups.")
+            .Explain("The minimum is 0.")
     );
 
     public static readonly ConfigKey<string> LocalPath = OfServers(
@@ -43,10 +44,11 @@ internal static class BackupKeys
 
     public static readonly ConfigKey<string> KeyPrefix = OfServers(
         Keys.Text(
-            "backups.s3.key_prefix",
-            "consul-snapshot",
-            "The key prefix of the backups in the S3 bucket. Use a different prefix for each datacenter."
-        )
+                "backups.s3.key_prefix",
+                "consul-snapshot",
+                "The key prefix of the backups in the S3 bucket. Use a different prefix for each datacenter."
+            )
+            .Explain("An empty value means no prefix.")
     );
 
     public static readonly ConfigKey<string> Region = OfServers(

@@ -178,6 +178,7 @@ internal static class CheckDefinitionKeys
             "0s",
             "How long one run of the check may take before it fails."
         )
+        .Explain("0 means 30s for a command or a service of the operating system, and 10s for other checks.")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> Ttl = Keys.Duration(

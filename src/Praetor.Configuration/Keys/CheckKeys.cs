@@ -14,6 +14,7 @@ internal static class CheckKeys
             "How long the agent may delay sending a check's new output to the servers if the check's status has "
                 + "not changed."
         )
+        .AtZero("means no delay")
         .HasEffect();
 
     public static readonly ConfigKey<int> OutputMaxSize = Keys.Integer(
@@ -22,6 +23,7 @@ internal static class CheckKeys
             "The maximum size of the stored output of each health check, in bytes."
         )
         .Flag("check_output_max_size")
+        .Explain("The minimum is 1.")
         .HasEffect();
 
     public static readonly ConfigKey<bool> DiscardOutput = Keys.Bool(

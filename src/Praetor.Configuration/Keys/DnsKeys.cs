@@ -26,6 +26,7 @@ internal static class DnsKeys
                 + "means no limit."
         )
         .Reloads(ReloadPart.Dns)
+        .AtZero("tolerates no staleness")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> NodeTtl = Keys.Duration(
@@ -74,6 +75,7 @@ internal static class DnsKeys
             "The maximum number of records in a UDP response to a query without EDNS."
         )
         .Reloads(ReloadPart.Dns)
+        .Explain("The minimum is 0, which counts as 1.")
         .HasEffect();
 
     public static readonly ConfigKey<int> ARecordLimit = Keys.Integer(
@@ -82,6 +84,7 @@ internal static class DnsKeys
             "The maximum number of A or AAAA records in a DNS response. 0 means no limit."
         )
         .Reloads(ReloadPart.Dns)
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<string> RecursorStrategy = Keys.Text(
@@ -117,6 +120,7 @@ internal static class DnsKeys
             "The refresh field of the SOA record, in seconds."
         )
         .Reloads(ReloadPart.Dns)
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<int> SoaRetry = Keys.Integer(
@@ -125,6 +129,7 @@ internal static class DnsKeys
             "The retry field of the SOA record, in seconds."
         )
         .Reloads(ReloadPart.Dns)
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<int> SoaExpire = Keys.Integer(
@@ -133,6 +138,7 @@ internal static class DnsKeys
             "The expire field of the SOA record, in seconds."
         )
         .Reloads(ReloadPart.Dns)
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<int> SoaMinTtl = Keys.Integer(
@@ -142,6 +148,7 @@ internal static class DnsKeys
                 + "that a name does not exist."
         )
         .Reloads(ReloadPart.Dns)
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<bool> UseCache = Keys.Bool(
@@ -158,6 +165,7 @@ internal static class DnsKeys
             "The maximum age of cached data when dns_config.use_cache is true. The agent fetches older data again."
         )
         .Reloads(ReloadPart.Dns)
+        .AtZero("means no limit")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Recursors = Keys.List(

@@ -14,6 +14,7 @@ internal static class GossipKeys
             "The number of random members to which the agent sends gossip messages in each gossip_interval."
         )
         .CapsAt(10_000)
+        .AtZero("disables the rounds of gossip")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LanInterval = Keys.Duration(
@@ -22,6 +23,7 @@ internal static class GossipKeys
             "The time between rounds of gossip. A shorter interval spreads changes faster and uses more bandwidth."
         )
         .InDev("100ms")
+        .AtZero("disables the rounds of gossip")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LanProbeInterval = Keys.Duration(
@@ -31,6 +33,7 @@ internal static class GossipKeys
                 + "bandwidth."
         )
         .InDev("100ms")
+        .AtZero("disables the probes")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LanProbeTimeout = Keys.Duration(
@@ -39,6 +42,7 @@ internal static class GossipKeys
             "How long the agent waits for a member to acknowledge a direct probe."
         )
         .InDev("100ms")
+        .AtZero("means no wait")
         .HasEffect();
 
     public static readonly ConfigKey<int> LanSuspicionMultiplier = Keys.Integer(
@@ -47,6 +51,8 @@ internal static class GossipKeys
             "The multiplier for the time that an unresponsive member stays suspect before it is declared failed."
         )
         .InDev(3)
+        .StartsAt(0)
+        .CapsAt(10_000)
         .HasEffect();
 
     public static readonly ConfigKey<int> LanRetransmitMultiplier = Keys.Integer(
@@ -54,6 +60,8 @@ internal static class GossipKeys
             4,
             "The multiplier for the number of times that a gossip message is retransmitted."
         )
+        .StartsAt(0)
+        .CapsAt(10_000)
         .HasEffect();
 
     public static readonly ConfigKey<int> WanNodes = Keys.Integer(
@@ -63,6 +71,7 @@ internal static class GossipKeys
         )
         .ServerOnly()
         .CapsAt(10_000)
+        .AtZero("disables the rounds of gossip")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanInterval = Keys.Duration(
@@ -72,6 +81,7 @@ internal static class GossipKeys
         )
         .InDev("100ms")
         .ServerOnly()
+        .AtZero("disables the rounds of gossip")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanProbeInterval = Keys.Duration(
@@ -82,6 +92,7 @@ internal static class GossipKeys
         )
         .InDev("100ms")
         .ServerOnly()
+        .AtZero("disables the probes")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanProbeTimeout = Keys.Duration(
@@ -91,6 +102,7 @@ internal static class GossipKeys
         )
         .InDev("100ms")
         .ServerOnly()
+        .AtZero("means no wait")
         .HasEffect();
 
     public static readonly ConfigKey<int> WanSuspicionMultiplier = Keys.Integer(
@@ -100,6 +112,8 @@ internal static class GossipKeys
         )
         .InDev(3)
         .ServerOnly()
+        .StartsAt(0)
+        .CapsAt(10_000)
         .HasEffect();
 
     public static readonly ConfigKey<int> WanRetransmitMultiplier = Keys.Integer(
@@ -108,6 +122,8 @@ internal static class GossipKeys
             "The multiplier for the number of times that a gossip message is retransmitted."
         )
         .ServerOnly()
+        .StartsAt(0)
+        .CapsAt(10_000)
         .HasEffect();
 
     public static KeyGroup Group => Keys;

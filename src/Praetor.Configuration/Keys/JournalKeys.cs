@@ -14,6 +14,7 @@ internal static class JournalKeys
             "The memory for the change history, in MiB, up to 512. 0 disables the change history."
         )
         .ServerOnly()
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> AgeMax = Keys.Duration(
@@ -22,6 +23,7 @@ internal static class JournalKeys
             "How long the change history keeps an event."
         )
         .ServerOnly()
+        .Explain("The minimum is 1s.")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Keep = Keys.List(

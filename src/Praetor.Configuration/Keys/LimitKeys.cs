@@ -15,6 +15,7 @@ internal static class LimitKeys
             "The maximum number of concurrent HTTP connections from one IP address."
         )
         .Reloads(ReloadPart.HttpConnections)
+        .AtZero("means no limit")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> HttpsHandshakeTimeout = Keys.Duration(
@@ -53,6 +54,7 @@ internal static class LimitKeys
         )
         .Reloads(ReloadPart.RpcLimits)
         .ServerOnly()
+        .AtZero("means no limit")
         .HasEffect();
 
     public static readonly ConfigKey<double> RpcRate = Keys.Fraction(
@@ -62,6 +64,7 @@ internal static class LimitKeys
         )
         .Reloads(ReloadPart.RpcLimits)
         .ClientOnly()
+        .Explain("0 allows only the first burst.")
         .HasEffect();
 
     public static readonly ConfigKey<int> RpcMaxBurst = Keys.Integer(
@@ -92,6 +95,7 @@ internal static class LimitKeys
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
+        .Explain("With 0, every request exceeds the limit.")
         .HasEffect();
 
     public static readonly ConfigKey<double> RequestWriteRate = Keys.Fraction(
@@ -101,6 +105,7 @@ internal static class LimitKeys
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
+        .Explain("With 0, every request exceeds the limit.")
         .HasEffect();
 
     public static readonly ConfigKey<ulong> KvMaxValueSize = Keys.Unsigned(
@@ -108,6 +113,7 @@ internal static class LimitKeys
             SizeLimits.Requests.KvValueBytes,
             "The maximum size of a KV entry's value, in bytes."
         )
+        .Explain("0 allows only empty values.")
         .HasEffect();
 
     public static readonly ConfigKey<ulong> TxnMaxRequestLength = Keys.Unsigned(
@@ -115,6 +121,7 @@ internal static class LimitKeys
             SizeLimits.Requests.TxnBodyBytes,
             "The maximum size of a transaction's request body, in bytes."
         )
+        .Explain("A value below `limits.kv_max_value_size`, such as 0, counts as that size.")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> QueueTimeout = Keys.Duration(
@@ -140,6 +147,7 @@ internal static class LimitKeys
             "The maximum number of times per second that the agent refreshes one cache entry."
         )
         .Reloads(ReloadPart.Cache)
+        .AtZero("means no limit")
         .HasEffect();
 
     public static readonly ConfigKey<int> CacheEntryFetchMaxBurst = Keys.Integer(
@@ -148,6 +156,7 @@ internal static class LimitKeys
             "The number of refreshes of one cache entry that may exceed cache.entry_fetch_rate in a burst."
         )
         .Reloads(ReloadPart.Cache)
+        .StartsAt(1)
         .HasEffect();
 
     public static readonly ConfigKey<int> GrpcMaxConnectionsPerClient = Keys.Integer(
@@ -165,6 +174,7 @@ internal static class LimitKeys
             "How many updates a second all proxies together get. Unlike in Consul, there is no limit unless it is set."
         )
         .Reloads(ReloadPart.Xds)
+        .AtZero("means no limit")
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> SessionTtlMin = Keys.Duration(

@@ -16,6 +16,7 @@ internal static class LoggingKeys
         .Flag("log-level")
         .Reloads(ReloadPart.Logging)
         .InDev("DEBUG")
+        .Explain("An empty value is an error.")
         .HasEffect();
 
     public static readonly ConfigKey<bool> Json = Keys.Bool("log_json", false, "Writes each log line as a JSON object.")
@@ -44,6 +45,7 @@ internal static class LoggingKeys
             "The age at which the log file is rotated."
         )
         .Flag("log-rotate-duration")
+        .DefaultsUnlessPositive()
         .HasEffect();
 
     public static readonly ConfigKey<int> RotateMaxFiles = Keys.Integer(
@@ -67,6 +69,7 @@ internal static class LoggingKeys
             "LOCAL0",
             "The syslog facility of the log messages."
         )
+        .Explain("With `enable_syslog`, an empty value is an error.")
         .HasEffect();
 
     public static KeyGroup Group => Keys;

@@ -46,6 +46,7 @@ internal static class NodeKeys
             "The name of the datacenter that the agent belongs to."
         )
         .Flag("datacenter")
+        .Explain("An empty value is an error.")
         .HasEffect();
 
     public static readonly ConfigKey<string> PrimaryDatacenter = Keys.Text(
@@ -62,6 +63,7 @@ internal static class NodeKeys
             "The DNS domain in which the agent resolves the names of services and nodes."
         )
         .Flag("domain")
+        .Explain("An empty value means the root domain.")
         .HasEffect();
 
     public static readonly ConfigKey<string> AltDomain = Keys.Text(
@@ -104,6 +106,8 @@ internal static class NodeKeys
             "The number of servers that must have joined before a new cluster elects its first leader."
         )
         .Flag("bootstrap-expect")
+        .Explain("With 0, the server waits to join an existing cluster.")
+        .Explain("The minimum is 0.")
         .HasEffect();
 
     public static readonly ConfigKey<bool> ReadReplica = Keys.Bool(

@@ -42,6 +42,8 @@ internal static class PerformanceKeys
             "30s",
             "The time between keepalive pings on gRPC connections."
         )
+        .StartsAt(GoDuration.FromSeconds(1))
+        .CapsAt(KeyRanges.TimerMax)
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveTimeout = Keys.Duration(
@@ -49,6 +51,8 @@ internal static class PerformanceKeys
             "20s",
             "How long the agent waits for the response to a keepalive ping before it closes the gRPC connection."
         )
+        .StartsAt(GoDuration.FromSeconds(1))
+        .CapsAt(KeyRanges.TimerMax)
         .HasEffect();
 
     public static readonly ConfigKey<bool> ShareReads = Keys.Bool(

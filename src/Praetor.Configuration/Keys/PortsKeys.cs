@@ -13,6 +13,7 @@ internal static class PortsKeys
             "The UDP and TCP port of the DNS server. -1 disables the listener."
         )
         .Flag("dns-port")
+        .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> Http = Keys.Integer(
@@ -21,6 +22,7 @@ internal static class PortsKeys
             "The port of the HTTP API. -1 disables the listener."
         )
         .Flag("http-port")
+        .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> Https = Keys.Integer(
@@ -29,6 +31,7 @@ internal static class PortsKeys
             "The port of the HTTPS API. -1 disables the listener."
         )
         .Flag("https-port")
+        .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> Grpc = Keys.Integer(
@@ -38,6 +41,7 @@ internal static class PortsKeys
         )
         .Flag("grpc-port")
         .InDev(8502)
+        .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> GrpcTls = Keys.Integer(
@@ -46,6 +50,7 @@ internal static class PortsKeys
             "The port of the gRPC API with TLS. The default on servers is 8503. -1 disables the listener."
         )
         .Flag("grpc-tls-port")
+        .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> SerfLan = Keys.Integer(
@@ -54,6 +59,7 @@ internal static class PortsKeys
             "The UDP and TCP port for LAN gossip, inside the datacenter."
         )
         .Flag("serf-lan-port")
+        .Explain("The range is from 1 to 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> SerfWan = Keys.Integer(
@@ -63,6 +69,7 @@ internal static class PortsKeys
         )
         .Flag("serf-wan-port")
         .ServerOnly()
+        .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> Server = Keys.Integer(
@@ -72,6 +79,7 @@ internal static class PortsKeys
         )
         .Flag("server-port")
         .ServerOnly()
+        .Explain("The range is from 1 to 65535.")
         .HasEffect();
 
     public static readonly ConfigKey<int> ProxyMin = Keys.Integer(
@@ -89,9 +97,9 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> SidecarMin = Keys.Integer(
             "ports.sidecar_min_port",
             21000,
-            "The lowest port that the agent assigns to a sidecar that is registered without a port. 0 disables "
-                + "the assignment."
+            "The lowest port that the agent assigns to a sidecar that is registered without a port."
         )
+        .StartsAt(0)
         .HasEffect();
 
     public static readonly ConfigKey<int> SidecarMax = Keys.Integer(
@@ -99,6 +107,8 @@ internal static class PortsKeys
             21255,
             "The highest port that the agent assigns to a sidecar that is registered without a port."
         )
+        .AtZero("disables the assignment, and requires a lowest port of 0")
+        .CapsAt(65535)
         .HasEffect();
 
     public static readonly ConfigKey<int> ExposeMin = Keys.Integer(
@@ -106,6 +116,7 @@ internal static class PortsKeys
             21500,
             "The lowest port that the agent assigns to a health check that a proxy exposes."
         )
+        .StartsAt(0)
         .HasEffect();
 
     public static readonly ConfigKey<int> ExposeMax = Keys.Integer(
@@ -113,6 +124,8 @@ internal static class PortsKeys
             21755,
             "The highest port that the agent assigns to a health check that a proxy exposes."
         )
+        .AtZero("disables the assignment, and requires a lowest port of 0")
+        .CapsAt(65535)
         .HasEffect();
 
     public static KeyGroup Group => Keys;

@@ -44,6 +44,7 @@ internal static class RaftKeys
         )
         .Reloads(ReloadPart.Raft)
         .ServerOnly()
+        .DefaultsUnlessPositive()
         .HasEffect();
 
     public static readonly ConfigKey<bool> PreVoteDisabled = Keys.Bool(
@@ -96,6 +97,7 @@ internal static class RaftKeys
                 + "into memory."
         )
         .ServerOnly()
+        .Explain("The range is from 1 to 1024.")
         .HasEffect();
 
     public static KeyGroup Group => Keys;

@@ -14,6 +14,7 @@ internal static class TelemetryKeys
             "consul",
             "The prefix of the metric names."
         )
+        .Explain("An empty value means no prefix.")
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableHostname = Keys.Bool(

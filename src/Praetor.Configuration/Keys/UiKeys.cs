@@ -31,6 +31,7 @@ internal static class UiKeys
             "The URL path under which the agent serves the web UI."
         )
         .Flag("ui-content-path")
+        .DefaultsIfEmpty()
         .HasEffect();
 
     public static readonly ConfigKey<string> MetricsProvider = Keys.Text(

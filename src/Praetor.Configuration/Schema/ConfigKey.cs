@@ -73,6 +73,9 @@ internal abstract class ConfigKey
     /// <summary>Parses a raw value, and returns the error or null.</summary>
     public abstract string? Validate(object raw);
 
+    /// <summary>Returns the rule that replaces a raw value outside of the key's range, or null.</summary>
+    public abstract string? DescribeReplacement(object raw);
+
     /// <summary>
     /// Whether two raw values are equivalent. Null means an unset key, which has the default for the mode.
     /// </summary>
@@ -83,7 +86,7 @@ internal abstract class ConfigKey
 internal sealed class ConfigKey<T> : ConfigKey
 {
     private readonly ValueKind<T> _kind;
-    private Func<T, T> _adjust = static value => value;
+    private readonly List<(Func<T, T> Apply, string? Warning)> _adjustments = [];
 
     public ConfigKey(string path, ValueKind<T> kind, T fallback, string defaultText, string help)
         : base(path, kind.Name, defaultText, help)
@@ -121,10 +124,15 @@ internal sealed class ConfigKey<T> : ConfigKey
     }
 
     /// <summary>Replaces some values when they are read. See <see cref="KeyRanges"/>.</summary>
-    public ConfigKey<T> Adjust(Func<T, T> adjust, string explanation)
+    public ConfigKey<T> Adjust(Func<T, T> adjust, string explanation, bool warns = false)
     {
-        var earlier = _adjust;
-        _adjust = value => adjust(earlier(value));
+        _adjustments.Add((adjust, warns ? explanation : null));
+        return Explain(explanation);
+    }
+
+    /// <summary>Documents a range or a special value that validation or the key's component implements.</summary>
+    public ConfigKey<T> Explain(string explanation)
+    {
         RangeText += " " + explanation;
         return this;
     }
@@ -191,7 +199,22 @@ internal sealed class ConfigKey<T> : ConfigKey
     }
 
     /// <summary>Converts a raw value to the key's type.</summary>
-    public T Parse(object raw, out string? error) => _adjust(_kind.Parse(raw, out error));
+    public T Parse(object raw, out string? error) =>
+        _adjustments.Aggregate(_kind.Parse(raw, out error), static (value, it) => it.Apply(value));
+
+    public override string? DescribeReplacement(object raw)
+    {
+        var value = _kind.Parse(raw, out _);
+        var reason = raw is long && value is int ? "The agent limits the value to a 32-bit integer." : null;
+        foreach (var (apply, warning) in _adjustments)
+        {
+            var next = apply(value);
+            reason = warning is null || _kind.Same(value, next) ? reason : warning;
+            value = next;
+        }
+
+        return reason;
+    }
 
     public override object? Decode(ValueNode node, string path, DecodeErrors errors) =>
         _kind.Decode(node, path, errors);

@@ -28,7 +28,22 @@ internal sealed class RawConfig
             ? value
             : key.DefaultValue;
 
-    public void Set(ConfigKey key, object value, string source) => _values[key.Path] = new RawValue(value, source);
+    /// <summary>Returns a warning for each value that is outside of its range, also in nested definitions.</summary>
+    public IEnumerable<string> DescribeReplacements() =>
+        _values.Values.SelectMany(static it =>
+        {
+            IEnumerable<RawConfig> nested = it.Value switch
+            {
+                RawConfig one => [one],
+                IReadOnlyDictionary<string, RawConfig> map => map.Values,
+                _ => it.Value as IEnumerable<RawConfig> ?? [],
+            };
+            return it.Key.DescribeReplacement(it.Value) is { } rule
+                ? [$"{it.Key.Path} is not used as written. {rule}"]
+                : nested.SelectMany(static raw => raw.DescribeReplacements()).Select(text => $"{it.Key.Path}.{text}");
+        });
+
+    public void Set(ConfigKey key, object value, string source) => _values[key.Path] = new RawValue(key, value, source);
 
     /// <summary>Merges a value into the existing value, following the key's rules.</summary>
     public void Add(ConfigKey key, object value, string source) =>
@@ -49,4 +64,4 @@ internal sealed class RawConfig
 }
 
 /// <summary>A raw value, and its source: the file with position, or the flag, that set it last.</summary>
-internal readonly record struct RawValue(object Value, string Source);
+internal readonly record struct RawValue(ConfigKey Key, object Value, string Source);

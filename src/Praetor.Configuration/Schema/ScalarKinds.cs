@@ -20,6 +20,7 @@ internal sealed class BoolKind : ValueKind<bool>
         node is TruthNode truth ? truth.Value : Unconvertible(node, "bool", path, errors);
 }
 
+/// <summary>Consul accepts 64 bits. The raw value is a long only if it does not fit into an int.</summary>
 internal sealed class IntegerKind : ValueKind<int>
 {
     public override string Name => "int";
@@ -27,18 +28,19 @@ internal sealed class IntegerKind : ValueKind<int>
     public override object? DecodeFlag(string text, DecodeErrors errors)
     {
         var fault = GoNumber.ParseDecimal(text, out var value);
-        return fault == GoNumberFault.None && value is >= int.MinValue and <= int.MaxValue
-            ? (int)value
-            : ValueKinds.Rejected(
-                GoNumber.Describe("Atoi", text, fault == GoNumberFault.None ? GoNumberFault.Range : fault),
-                errors
-            );
+        return fault == GoNumberFault.None
+            ? Narrow(value)
+            : ValueKinds.Rejected(GoNumber.Describe("Atoi", text, fault), errors);
     }
 
+    public override int Parse(object raw, out string? error) =>
+        base.Parse(raw is long wide ? int.CreateSaturating(wide) : raw, out error);
+
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>
-        node is not NumberNode number ? Unconvertible(node, "int", path, errors)
-        : ValueKinds.Whole(number) is >= int.MinValue and <= int.MaxValue ? (int)ValueKinds.Whole(number)
-        : ValueKinds.Overflow(number, "int", path, errors);
+        node is NumberNode number ? Narrow(ValueKinds.Whole(number)) : Unconvertible(node, "int", path, errors);
+
+    private static object Narrow(long value) =>
+        value is >= int.MinValue and <= int.MaxValue ? (object)(int)value : value;
 }
 
 internal sealed class LongKind : ValueKind<long>

@@ -36,10 +36,27 @@ internal static class ConfigReference
 
             The agent reads its sources in the following order. A later value replaces an earlier value, but lists and maps are combined.
 
-            1. Flags that take lists or maps
+            1. Flags that take lists
             2. Configuration files, in the order of the command line
             3. All other flags
             4. The `-hcl` flags
+
+            ## Empty, zero and extreme values
+
+            The type of a setting determines its range, unless its description says otherwise. A value outside of a stated minimum or maximum is an error.
+            If the description says that the agent limits a value, or that a value counts as another one, the agent starts with the replacement.
+
+            | Type | Range | Empty or zero value |
+            | --- | --- | --- |
+            | bool | `true` or `false` | An empty value is an error. |
+            | int | A 64-bit integer. Most settings limit the value to 2147483647, with a warning. | The description gives the meaning of 0. A negative value counts as 0. |
+            | uint | An integer that is not negative | The description gives the meaning of 0. |
+            | float | Any number | The description gives the meaning of 0. A negative rate means no limit. |
+            | duration | Up to 2562047h | The description gives the meaning of `"0s"`. A negative value counts as 0. An empty string is an error. |
+            | string | Any text | An empty string clears the value of an earlier source. If the setting has a default, the description gives the meaning. |
+            | list, map or object | Any size | An empty value adds nothing to the earlier sources. In a list or a map of strings, `null` is an empty string. |
+
+            A setting whose value is `null` is not set. In the definition of a service or a check, 0 and negative numbers mean what they mean in the HTTP API.
 
             """.ReplaceLineEndings("\n")
         );
