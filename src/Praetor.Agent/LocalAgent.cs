@@ -56,11 +56,7 @@ public sealed class LocalAgent
         _config = config;
         _seams = seams;
         NodeId = nodeId;
-        TokenStore = new AgentTokenStore(
-            seams.Tokens.AgentTokens,
-            config.Acl.PersistsTokens ? seams.Disk : null,
-            Logger<AgentTokenStore>()
-        );
+        TokenStore = new AgentTokenStore(seams.Tokens.AgentTokens, seams.Disk, Logger<AgentTokenStore>());
         TokenStore.Load(config.Acl);
         TokenStore.Changed += OnTokensChanged;
         _runner = new CheckRunner(
@@ -156,7 +152,8 @@ public sealed class LocalAgent
     public Member OwnMember => Member.From(Pools.Lan.View.Find(Pools.Lan.Name)!); // A member never forgets itself.
 
     /// <summary>The agent's network coordinate; the origin before the first round trip.</summary>
-    public NetworkCoordinate Coordinate => Pools.Coordinate ?? NetworkCoordinate.Origin;
+    public NetworkCoordinate Coordinate =>
+        (_config.Node.DisableCoordinates ? null : Pools.Coordinate) ?? NetworkCoordinate.Origin;
 
     /// <summary>The numbers of TTL checks and of checks that use a probe.</summary>
     public (int Ttls, int Probes) CheckCounts => _runner.Counts;
@@ -364,7 +361,7 @@ public sealed class LocalAgent
             {
                 NodeName = config.Node.Name,
                 AllowRemoteScripts = config.Checks.EnableScripts,
-                AllowLocalScripts = config.Checks.EnableScripts || config.Checks.EnableLocalScripts,
+                AllowLocalScripts = config.Checks.EnableLocalScripts,
                 MergesCentralConfig = config.Connect.MergesServiceConfig,
                 SidecarPortMin = config.Ports.SidecarMin,
                 SidecarPortMax = config.Ports.SidecarMax,

@@ -44,6 +44,7 @@ public static class AgentConfigLoader
             }
         }
 
+        DeprecatedKeys.ApplyToMerged(raw);
         if (input.FromServers is { } values)
         {
             ServerValues.AddTo(raw, values);

@@ -44,7 +44,9 @@ public sealed record UiConfig
     internal static UiConfig Read(ConfigReader read) =>
         new()
         {
-            Enabled = read.Get(UiKeys.Enabled),
+            // A directory replaces the built-in web UI that -dev enables.
+            Enabled =
+                read.Get(UiKeys.Enabled) && (read.IsSet(UiKeys.Enabled) || read.Get(UiKeys.Directory).Length == 0),
             Directory = read.Get(UiKeys.Directory),
             ContentPath = read.Get(UiKeys.ContentPath),
             MetricsProviderOptions = read.Get(UiKeys.MetricsProviderOptions),

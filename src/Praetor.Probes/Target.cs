@@ -36,7 +36,7 @@ internal readonly record struct Target(string Host, int Port)
             return false;
         }
 
-        if (!ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port))
+        if (!PortNames.TryParse(text[(colon + 1)..], out var port))
         {
             fault = $"address {text}: invalid port";
             return false;

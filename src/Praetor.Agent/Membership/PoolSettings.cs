@@ -38,7 +38,8 @@ internal static class PoolSettings
                 ReconnectTimeout = OrDefault(config.Join.ReconnectTimeout),
                 ReconnectTimeoutOf = ReconnectTimeoutOf,
                 ResolvesNameConflicts = false,
-                HasCoordinates = !config.Node.DisableCoordinates,
+                // Client agents compute their own coordinates from those of the servers.
+                HasCoordinates = config.Node.Server || !config.Node.DisableCoordinates,
                 Admits = admission.Admits,
                 IdOf = LanAdmission.IdOf,
                 ValidateMerge = admission.Validate,

@@ -12,14 +12,15 @@ namespace Praetor.Agent.Tokens;
 /// or permanently with <c>acl.enable_token_persistence</c>. Thread-safe.
 /// </summary>
 /// <param name="tokens">Where the other parts of the process read the tokens.</param>
-/// <param name="disk">Where tokens are persisted. Null disables persistence.</param>
+/// <param name="disk">Where tokens are persisted if the configuration asks for it. Null in dev mode.</param>
 /// <param name="logger">Gets the kinds of tokens, never their secrets.</param>
 public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILogger<AgentTokenStore> logger)
 {
     private readonly SerialQueue _queue = new();
 
-    // Only the queue's jobs change this field once the queue is running.
+    // Only the queue's jobs change these fields once the queue is running.
     private SortedList<AgentTokenKind, string> _fromApi = [];
+    private IDisk? _persistence;
     private volatile string _clusterDns = "";
 
     /// <summary>Raised after a token has changed, by one thread at a time. Handlers must not wait.</summary>
@@ -42,11 +43,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
     /// <summary>Reads <see cref="OwnToken"/> for the requests that an agent sends before its store exists.</summary>
     internal static string OwnTokenAtStart(AclConfig config, IDisk disk)
     {
-        var store = new AgentTokenStore(
-            new AgentTokens(),
-            config.PersistsTokens ? disk : null,
-            NullLogger<AgentTokenStore>.Instance
-        );
+        var store = new AgentTokenStore(new AgentTokens(), disk, NullLogger<AgentTokenStore>.Instance);
         store.Load(config);
         return store.OwnToken;
     }
@@ -55,14 +52,8 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
     /// <exception cref="StorageException">The disk fails.</exception>
     internal void Load(AclConfig config)
     {
-        var persisted = disk is null ? [] : TokenFile.Read(disk);
-        if (persisted is null)
-        {
-            LogDamaged(logger, TokenFile.Name);
-        }
-
-        _fromApi = persisted ?? [];
-        Configure(config);
+        _persistence = config.PersistsTokens ? disk : null;
+        Configure(config, _persistence is null ? [] : TokenFile.Read(_persistence));
     }
 
     /// <summary>Applies the tokens of a reloaded configuration.</summary>
@@ -70,7 +61,16 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         await _queue.EnqueueAsync(
             () =>
             {
-                Configure(config);
+                try
+                {
+                    Load(config);
+                }
+                catch (StorageException)
+                {
+                    // A failing disk must not take away the tokens that are in use. Configure logs the failure.
+                    Configure(config, persisted: null);
+                }
+
                 return ValueTask.FromResult(true);
             },
             CancellationToken.None
@@ -113,7 +113,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         var changed = new SortedList<AgentTokenKind, string>(_fromApi) { [kind] = secret };
         try
         {
-            await (disk is null ? ValueTask.CompletedTask : TokenFile.WriteAsync(disk, changed));
+            await (_persistence is null ? ValueTask.CompletedTask : TokenFile.WriteAsync(_persistence, changed));
         }
         catch (StorageException broken)
         {
@@ -126,19 +126,26 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         return null;
     }
 
-    private void Configure(AclConfig config)
+    private void Configure(AclConfig config, SortedList<AgentTokenKind, string>? persisted)
     {
-        Configure(AgentTokenKind.Default, config.DefaultToken);
-        Configure(AgentTokenKind.Agent, config.Agent);
-        Configure(AgentTokenKind.AgentRecovery, config.AgentRecovery);
-        Configure(AgentTokenKind.Replication, config.Replication);
-        Configure(AgentTokenKind.ConfigFileRegistration, config.ConfigFileRegistration);
-        Configure(AgentTokenKind.Dns, config.Dns);
+        if (persisted is null)
+        {
+            LogDamaged(logger, TokenFile.Name);
+        }
+
+        var before = _fromApi;
+        _fromApi = persisted ?? before;
+        Configure(AgentTokenKind.Default, config.DefaultToken, before);
+        Configure(AgentTokenKind.Agent, config.Agent, before);
+        Configure(AgentTokenKind.AgentRecovery, config.AgentRecovery, before);
+        Configure(AgentTokenKind.Replication, config.Replication, before);
+        Configure(AgentTokenKind.ConfigFileRegistration, config.ConfigFileRegistration, before);
+        Configure(AgentTokenKind.Dns, config.Dns, before);
     }
 
-    private void Configure(AgentTokenKind kind, string configured)
+    private void Configure(AgentTokenKind kind, string configured, SortedList<AgentTokenKind, string> before)
     {
-        if (disk is null && _fromApi.Remove(kind) && tokens[kind] != configured)
+        if (before.GetValueOrDefault(kind, "").Length > 0 && !_fromApi.ContainsKey(kind) && tokens[kind] != configured)
         {
             LogDropped(logger, kind);
         }
@@ -174,7 +181,7 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
     [LoggerMessage(
         EventId = 11853,
         Level = LogLevel.Error,
-        Message = "The persisted tokens cannot be read. The agent uses only the ACL tokens in its configuration: file={File}"
+        Message = "The persisted tokens cannot be read. The agent uses its configured ACL tokens and those already in use: file={File}"
     )]
     private static partial void LogDamaged(ILogger logger, string file);
 

@@ -27,7 +27,7 @@ internal sealed class AddressBuild(
     {
         var bind = Single(AddressKeys.Bind) ?? IPAddress.Any;
         var client = Words(read.Get(AddressKeys.Client));
-        if (client.Length == 0)
+        if (client.Length == 0 && !string.IsNullOrWhiteSpace(read.BeforeExpansion(AddressKeys.Client)))
         {
             RejectEmpty(AddressKeys.Client);
         }
@@ -164,7 +164,7 @@ internal sealed class AddressBuild(
         var networks = new List<IPNetwork>();
         foreach (var text in read.Get(key))
         {
-            if (IPText.TryParseNetwork(text, out var parsed))
+            if (IPText.TryParseNetwork(text.Trim(), out var parsed))
             {
                 networks.Add(parsed);
             }

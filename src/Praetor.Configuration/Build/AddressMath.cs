@@ -44,6 +44,13 @@ internal static class AddressMath
     public static IPAddress LastOf(IPAddress address, int prefixLength) =>
         ToAddress(Number(address) | HostMask(address, prefixLength), address);
 
+    /// <summary>Only an IPv4 network with more than two addresses reserves its first and its last address.</summary>
+    public static (IPAddress First, IPAddress Last) FindUsable(InterfaceAddress one)
+    {
+        var reserved = one.Address.IsIPv4() && one.PrefixLength < 31 ? 1 : 0;
+        return (InNetwork(one, reserved).Address, InNetwork(one, -1 - reserved).Address);
+    }
+
     /// <summary>
     /// Adds an offset to the address. The result may leave the network, and wraps around at the end of the address
     /// space.

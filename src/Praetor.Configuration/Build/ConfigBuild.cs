@@ -47,7 +47,9 @@ internal static class ConfigBuild
         }
 
         warnings.AddRange(read.Warnings);
-        warnings.AddRange(ConfigWarnings.All(config).Concat(AutoConfigChecks.Warnings(config)));
+        warnings.AddRange(
+            ConfigWarnings.All(config).Concat(TlsChecks.Warn(config)).Concat(AutoConfigChecks.Warnings(config))
+        );
         warnings.AddRange(DefinitionBuild.Warnings(config));
         warnings.AddRange(IgnoredKeys.OfOtherRole([PerformanceKeys.RpcEnableStreaming], config));
 
@@ -169,6 +171,7 @@ internal static class ConfigBuild
             Name = (node.Name.Length > 0 ? node.Name : network.HostName).Trim(),
             Id = node.Id.ToLowerInvariant(),
             Datacenter = datacenter,
+            Zone = node.Region.Length > 0 ? node.Zone : "",
             PrimaryDatacenter =
                 node.PrimaryDatacenter.Length == 0 ? datacenter : node.PrimaryDatacenter.ToLowerInvariant(),
             LeaveOnTerminate = read.IsSet(NodeKeys.LeaveOnTerminate) ? node.LeaveOnTerminate : !node.Server,

@@ -89,11 +89,6 @@ internal static partial class ConfigChecks
             yield return new($"node_meta invalid: {error}", "node_meta");
         }
 
-        if (node.Zone.Length > 0 && node.Region.Length == 0)
-        {
-            yield return new("locality is invalid: zone cannot be set without region", "locality.zone");
-        }
-
         if (config.Raw.Get(ForeignKeys.Segment).Length > 0 || config.Raw.Get(ForeignKeys.Segments).Count > 0)
         {
             yield return new("Network segments are not supported in this version of Consul", "segment");

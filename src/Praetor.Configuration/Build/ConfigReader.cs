@@ -63,10 +63,11 @@ internal sealed class ConfigReader
             IReadOnlyList<string> list => (IReadOnlyList<string>)
                 [
                     .. list.SelectMany(text =>
-                        text.Contains("{{", StringComparison.Ordinal)
-                            ? Expand(path, text, templates).Split(' ', StringSplitOptions.RemoveEmptyEntries)
-                            : [text]
-                    ),
+                            text.Contains("{{", StringComparison.Ordinal)
+                                ? Expand(path, text, templates).Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                                : [text]
+                        )
+                        .Where(static text => text.Length > 0),
                 ],
             _ => value,
         };

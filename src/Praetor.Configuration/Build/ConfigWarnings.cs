@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Configuration.Keys;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
@@ -22,7 +23,7 @@ internal static class ConfigWarnings
             yield return $"Node name {GoQuote.Quote(name)} will not be discoverable via DNS due to it being too long. Valid lengths are between 1 and 63 bytes.";
         }
 
-        foreach (var warning in Mode(config.Node))
+        foreach (var warning in Mode(config.Node).Concat(DescribeGaps(config)))
         {
             yield return warning;
         }
@@ -73,6 +74,19 @@ internal static class ConfigWarnings
         if (config.AutoEncrypt.AllowTls && !config.Tls.Rpc.VerifiesIncoming)
         {
             yield return "if auto_encrypt.allow_tls is turned on, tls.internal_rpc.verify_incoming should be enabled (either explicitly or via tls.defaults.verify_incoming). It is necessary to turn it off during a migration to TLS, but it should definitely be turned on afterwards.";
+        }
+    }
+
+    private static IEnumerable<string> DescribeGaps(AgentConfig config)
+    {
+        if (config.Addresses.Client.Count == 0)
+        {
+            yield return "client_addr is empty, so DNS, HTTP and gRPC listen only where the addresses block sets an address";
+        }
+
+        if (config.Raw.Get(NodeKeys.Zone) != config.Node.Zone)
+        {
+            yield return "locality.zone has no effect without locality.region";
         }
     }
 

@@ -54,4 +54,22 @@ internal static class TlsChecks
             }
         }
     }
+
+    public static IEnumerable<string> Warn(AgentConfig config)
+    {
+        var tls = config.Tls;
+        foreach (var (name, it) in new[] { ("internal_rpc", tls.Rpc), ("https", tls.Https), ("grpc", tls.Grpc) })
+        {
+            if (!it.HasCertificate && it.CertificateFile.Length + it.KeyFile.Length > 0)
+            {
+                yield return $"tls.{name} loads no certificate, because only one of cert_file and key_file is set";
+            }
+        }
+
+        // Older releases of Consul served TLS on ports.grpc if the agent had a certificate.
+        if (tls.Grpc.HasCertificate && config.Raw.Get(PortsKeys.Grpc) > 0 && !config.Raw.Has(PortsKeys.GrpcTls))
+        {
+            yield return "ports.grpc does not use TLS, although the agent has a certificate. Set ports.grpc_tls to a port for TLS, or to -1";
+        }
+    }
 }

@@ -61,7 +61,10 @@ internal static partial class UiChecks
                 ? []
                 : ConfigChecks.BasicName("ui_config.metrics_provider", ui.MetricsProvider),
             .. from path in ui.MetricsProxyPaths
-            where !path.StartsWith('/') || path.AsSpan().ContainsAny('?', '#')
+            where
+                !path.StartsWith('/')
+                || path.AsSpan().ContainsAny('?', '#')
+                || path.Contains("%2f", StringComparison.OrdinalIgnoreCase)
             select new ConfigProblem(
                 $"ui_config.metrics_proxy.path_allowlist: path {GoQuote.Quote(path)} is not an absolute path",
                 "ui_config.metrics_proxy.path_allowlist"

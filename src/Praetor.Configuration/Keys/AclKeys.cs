@@ -69,6 +69,7 @@ internal static class AclKeys
             false,
             "Saves tokens that are set through the API in data_dir, so that the agent keeps them after a restart."
         )
+        .Reloads(ReloadPart.Tokens)
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableTokenReplication = Keys.Bool(

@@ -47,7 +47,10 @@ internal static class DeprecatedKeys
         Ignored("acl_enforce_version_8", "config key \"acl_enforce_version_8\" is deprecated and should be removed"),
         List("start_join", JoinKeys.RetryJoin),
         List("start_join_wan", JoinKeys.RetryJoinWan),
-        Truth("ui", UiKeys.Enabled),
+        Truth("ui", UiKeys.Enabled) with
+        {
+            AppliesAfterMerge = true,
+        },
         Text("ui_dir", UiKeys.Directory),
         Text("ui_content_path", UiKeys.ContentPath),
         Truth("raft_boltdb.NoFreelistSync", RaftKeys.NoFreelistSync),
@@ -74,10 +77,25 @@ internal static class DeprecatedKeys
             }
 
             warnings.Add(deprecation.Warning);
-            HandOver(raw, deprecation, value);
+            if (!deprecation.AppliesAfterMerge)
+            {
+                HandOver(raw, deprecation, value);
+            }
         }
 
         return warnings;
+    }
+
+    /// <summary>Copies the remaining deprecated values after all sources have been merged.</summary>
+    public static void ApplyToMerged(RawConfig raw)
+    {
+        foreach (var deprecation in All)
+        {
+            if (deprecation.AppliesAfterMerge && raw.Find(deprecation.Key) is { } value)
+            {
+                HandOver(raw, deprecation, value);
+            }
+        }
     }
 
     private static void HandOver(RawConfig raw, Deprecation deprecation, RawValue value)
@@ -137,6 +155,9 @@ internal static class DeprecatedKeys
 
         /// <summary>Another key that is turned on with it.</summary>
         public ConfigKey<bool>? TurnsOn { get; init; }
+
+        /// <summary>Whether the replacement wins even if an earlier source sets it.</summary>
+        public bool AppliesAfterMerge { get; init; }
 
         /// <summary>Whether the key does not apply to gRPC.</summary>
         public bool SparesGrpc { get; init; }

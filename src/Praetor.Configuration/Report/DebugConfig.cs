@@ -235,7 +235,7 @@ public sealed partial class DebugConfig
             ("CheckReapInterval", _config.Checks.ReapInterval),
             ("DiscardCheckOutput", _config.Checks.DiscardOutput),
             ("EnableRemoteScriptChecks", _config.Checks.EnableScripts),
-            ("EnableLocalScriptChecks", _config.Checks.EnableScripts || _config.Checks.EnableLocalScripts),
+            ("EnableLocalScriptChecks", _config.Checks.EnableLocalScripts),
             ("EnableCentralServiceConfig", _config.Connect.MergesServiceConfig),
             ("Services", _config.Services.Select(static it => DebugJson.TreeOf(it.WriteJson))),
             ("Checks", _config.CheckDefinitions.Select(static it => DebugJson.TreeOf(it.WriteJson))),

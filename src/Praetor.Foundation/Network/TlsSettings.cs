@@ -82,7 +82,7 @@ public sealed record TlsProtocolSettings
     public bool HasCACertificates => CAFile.Length > 0 || CADirectory.Length > 0;
 
     /// <summary>Whether a certificate file is configured. Without one, a server accepts no TLS connections.</summary>
-    public bool HasCertificate => CertificateFile.Length > 0;
+    public bool HasCertificate => CertificateFile.Length > 0 && KeyFile.Length > 0;
 }
 
 /// <summary>Whether a protocol uses the certificate of <c>auto_encrypt</c> or <c>auto_config</c>.</summary>

@@ -35,6 +35,12 @@ public sealed class GrpcServer(
     /// <summary>How long a connection without a call stays open. Null selects Kestrel's default.</summary>
     public TimeSpan? IdleTimeout { get; init; }
 
+    /// <summary>How long a client may be silent before it is pinged. The minimum is one second.</summary>
+    public TimeSpan KeepAliveInterval { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long the response to a ping may take. The minimum is one second.</summary>
+    public TimeSpan KeepAliveTimeout { get; init; } = TimeSpan.FromSeconds(20);
+
     /// <summary>Serves a connection, and completes when the connection has closed.</summary>
     public async Task ServeAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
@@ -90,8 +96,8 @@ public sealed class GrpcServer(
         // A client agent has one stream for each service that its clients watch. The limit is the same as for a yamux
         // session.
         options.Limits.Http2.MaxStreamsPerConnection = 8192;
-        options.Limits.Http2.KeepAlivePingDelay = TimeSpan.FromSeconds(30);
-        options.Limits.Http2.KeepAlivePingTimeout = TimeSpan.FromSeconds(20);
+        options.Limits.Http2.KeepAlivePingDelay = KeepAliveInterval;
+        options.Limits.Http2.KeepAlivePingTimeout = KeepAliveTimeout;
 
         // A stream can last for days, so its total size is unlimited. RequestReader limits each message.
         options.Limits.MaxRequestBodySize = null;

@@ -294,17 +294,12 @@ public sealed class TlsProfile
 
     private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files)
     {
-        if (settings.CertificateFile.Length == 0 && settings.KeyFile.Length == 0)
+        if (!settings.HasCertificate)
         {
             return null;
         }
 
         const string Doing = "Failed to load cert/key pair";
-        if (settings.CertificateFile.Length == 0 || settings.KeyFile.Length == 0)
-        {
-            throw new TlsFileException($"{Doing}: cert_file and key_file must be set together");
-        }
-
         try
         {
             return OwnCertificate.FromPem(

@@ -85,9 +85,13 @@ internal static class DnsInterface
         }
 
         var colon = text.LastIndexOf(':');
-        return colon >= 0 && ushort.TryParse(text.AsSpan(colon + 1), out var port)
-            ? new DnsEndPoint(colon > 0 ? text[..colon] : "localhost", port)
-            : new DnsEndPoint(text, DnsPort);
+        if (colon < 0 || !PortNames.TryParse(text[(colon + 1)..], out var port))
+        {
+            return new DnsEndPoint(text, DnsPort);
+        }
+
+        var host = colon > 0 ? text[..colon] : "localhost";
+        return IPText.TryParseHost(host, out var ip) ? new IPEndPoint(ip, port) : new DnsEndPoint(host, port);
     }
 
     private static uint Seconds(GoDuration duration) =>

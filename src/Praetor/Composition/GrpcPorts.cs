@@ -34,6 +34,7 @@ internal sealed class GrpcPorts : IDisposable
     private readonly ServerLeaf? _serverLeaf;
     private readonly string? _peeringPrefix;
     private readonly FairQueue _queue;
+    private readonly PerformanceConfig _performance;
     private readonly GrpcServer _server;
     private readonly GrpcServer _peerServer;
     private readonly PortListener _plain;
@@ -66,6 +67,7 @@ internal sealed class GrpcPorts : IDisposable
                 ? PeeringToken.ServerNameOf(agent.Config.Node.Datacenter, trustDomain: "")
                 : null;
         _queue = role.Queue;
+        _performance = agent.Config.Performance;
         _server = ServerOf(Services(server, dns), loggers, agent.Telemetry);
         _peerServer = ServerOf(server is null ? [] : [server.PeerService], loggers, meters: null);
         (_plain, _secured) = (ListenerOf(_addresses.Grpc, loggers), ListenerOf(_addresses.GrpcTls, loggers));
@@ -108,7 +110,12 @@ internal sealed class GrpcPorts : IDisposable
     }
 
     private GrpcServer ServerOf(IEnumerable<IGrpcService> services, ILoggerFactory loggers, IMeterFactory? meters) =>
-        new(services, _queue, TimeProvider.System, loggers, meters) { IdleTimeout = HandshakeTimeout };
+        new(services, _queue, TimeProvider.System, loggers, meters)
+        {
+            IdleTimeout = HandshakeTimeout,
+            KeepAliveInterval = _performance.GrpcKeepaliveInterval.ToTimeSpan(),
+            KeepAliveTimeout = _performance.GrpcKeepaliveTimeout.ToTimeSpan(),
+        };
 
     /// <summary>Lists the gRPC services. The list is enumerated at the first connection.</summary>
     private IEnumerable<IGrpcService> Services(ServerRole? server, DnsRelay dns)

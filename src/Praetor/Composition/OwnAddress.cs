@@ -35,8 +35,8 @@ internal static class OwnAddress
     private static ClientTlsSettings TlsOf(TlsProtocolSettings tls) =>
         new()
         {
-            CertificateFile = tls.CertificateFile,
-            KeyFile = tls.KeyFile,
+            CertificateFile = tls.HasCertificate ? tls.CertificateFile : "",
+            KeyFile = tls.HasCertificate ? tls.KeyFile : "",
             Verify = false,
         };
 }

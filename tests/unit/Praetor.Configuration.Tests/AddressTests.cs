@@ -285,7 +285,6 @@ public sealed class AddressTests
     [InlineData("""{"bind_addr": ""}""", "bind_addr cannot be empty")]
     [InlineData("""{"bind_addr": "1.2.3.4 1.2.3.5"}""", "bind_addr cannot contain multiple addresses")]
     [InlineData("""{"bind_addr": "unix:///x"}""", "bind_addr cannot be a unix socket")]
-    [InlineData("""{"client_addr": ""}""", "client_addr cannot be empty")]
     [InlineData("""{"advertise_addr": "0.0.0.0"}""", "Advertise address cannot be 0.0.0.0, :: or [::]")]
     [InlineData("""{"advertise_addr_wan": "::"}""", "Advertise WAN address cannot be 0.0.0.0, :: or [::]")]
     [InlineData("""{"addresses": {"dns": "unix:///x"}}""", "DNS address cannot be a unix socket")]

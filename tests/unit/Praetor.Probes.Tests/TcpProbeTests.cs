@@ -9,6 +9,13 @@ public sealed class TcpProbeTests
     private readonly TcpProbe _probe = new(TimeProvider.System, static () => null);
 
     [Fact]
+    public void Port_can_be_a_name()
+    {
+        Assert.True(Target.TryParse("127.0.0.1:http", out var target, out _));
+        Assert.Equal(80, target.Port);
+    }
+
+    [Fact]
     public async Task A_connection_that_is_accepted_passes()
     {
         await using var server = new LocalServer(static _ => "");

@@ -26,6 +26,7 @@ DISABLING |= {
     ("bootstrap_expect", "huge"),
     ("http_config.block_endpoints", "empty"),
     ("domain", "empty"),
+    ("client_addr", "empty"),
 }
 # The errors for these keys and blocks describe the key instead of quoting its path. Most of the texts are Consul's.
 DESCRIPTIONS = {

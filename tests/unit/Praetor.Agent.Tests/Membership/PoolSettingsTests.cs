@@ -143,7 +143,8 @@ public sealed class PoolSettingsTests
     {
         var (lan, wan) = Of("disable_coordinates = true", "-rejoin");
         Assert.True(lan.RejoinsAfterLeave && wan.RejoinsAfterLeave);
-        Assert.False(lan.Member.HasCoordinates);
+        Assert.True(Of("disable_coordinates = true", "-server").Item1.Member.HasCoordinates);
+        Assert.False(Of("disable_coordinates = true", "-server=false").Item1.Member.HasCoordinates);
 
         (lan, wan) = Of("", "-dev");
         Assert.Null(lan.SnapshotPath ?? wan.SnapshotPath);
