@@ -18,11 +18,9 @@ public sealed class LogFile : IDisposable
     private readonly LogFileSettings _settings;
     private readonly TimeProvider _time;
     private readonly string _current;
-    private readonly string _directory;
-    private readonly string _stem;
-    private readonly string _extension;
     private FileStream _file;
     private bool _endsInsideLine;
+    private bool _canRotate = true;
 
     // The age that the file had at a timestamp of the monotonic clock.
     private (TimeSpan Value, long At) _age;
@@ -33,12 +31,9 @@ public sealed class LogFile : IDisposable
     {
         _settings = settings;
         _time = time;
-        var path = _current = HostPath.MakeAbsoluteAsText(
+        _current = HostPath.MakeAbsoluteAsText(
             settings.Path.EndsWith('/') ? settings.Path + DefaultName : settings.Path
         );
-        _directory = Path.GetDirectoryName(path) ?? "/"; // Only the root has no parent.
-        _stem = Path.GetFileNameWithoutExtension(path);
-        _extension = Path.GetExtension(path) is { Length: > 0 } extension ? extension : settings.DefaultExtension;
         _file = Open();
         if (_file is { CanSeek: true, Length: > 0 })
         {
@@ -84,7 +79,7 @@ public sealed class LogFile : IDisposable
         {
             if (_settings.CreatesDirectory)
             {
-                Directory.CreateDirectory(_directory);
+                Directory.CreateDirectory(GetParent(_current));
             }
 
             var options = new FileStreamOptions
@@ -143,9 +138,9 @@ public sealed class LogFile : IDisposable
         // A device such as /dev/null has no length.
         var length = _file.CanSeek ? _file.Seek(0, SeekOrigin.End) : 0;
         var isOld = _age.Value + _time.GetElapsedTime(_age.At) >= _settings.AgeMax;
-        if (length > 0 && (isOld || (_settings.SizeMax > 0 && length >= _settings.SizeMax)))
+        if (_canRotate && length > 0 && (isOld || (_settings.SizeMax > 0 && length >= _settings.SizeMax)))
         {
-            Replace();
+            Replace(named.FullName);
         }
     }
 
@@ -161,36 +156,57 @@ public sealed class LogFile : IDisposable
         }
     }
 
-    private void Replace()
+    /// <summary>Rotates the current file, which is the target if the configured path is a symbolic link.</summary>
+    private void Replace(string file)
     {
-        var times = Directory.EnumerateFiles(_directory).Select(TimeOf).OfType<long>().Order().ToList();
+        var name = (
+            Prefix: Path.Combine(GetParent(file), Path.GetFileNameWithoutExtension(file)),
+            Extension: Path.GetExtension(file) is { Length: > 0 } own ? own : _settings.DefaultExtension
+        );
+        var times = Directory
+            .EnumerateFiles(GetParent(file))
+            .Select(it => ParseTime(it, name))
+            .OfType<long>()
+            .Order()
+            .ToList();
         // The timestamp must be the latest even after the clock was set back. Otherwise the newest file would be
         // deleted first.
         times.Add(Math.Max((_time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100, times.LastOrDefault() + 1));
-        File.Move(_current, OldPath(times[^1]));
+        var rotated = OldPath(times[^1], name);
+        File.Move(file, rotated);
+        if (HostPath.ResolveIfPossible(_current) == rotated)
+        {
+            // A link to a descriptor, such as /dev/stdout, follows the renamed file.
+            _canRotate = false;
+            File.Move(rotated, file);
+            return;
+        }
+
         Reopen();
         if (_settings.OldFilesMax != 0)
         {
             foreach (var time in times.SkipLast(_settings.OldFilesMax))
             {
-                File.Delete(OldPath(time));
+                File.Delete(OldPath(time, name));
             }
         }
     }
 
-    private string OldPath(long nanoseconds) =>
-        Path.Combine(_directory, string.Create(CultureInfo.InvariantCulture, $"{_stem}-{nanoseconds:D19}{_extension}"));
+    private static string GetParent(string path) => Path.GetDirectoryName(path) ?? "/"; // Only the root has no parent.
+
+    private static string OldPath(long nanoseconds, (string Prefix, string Extension) name) =>
+        string.Create(CultureInfo.InvariantCulture, $"{name.Prefix}-{nanoseconds:D19}{name.Extension}");
 
     /// <summary>The time in the name of a rotated file; null for other files, such as <c>consul-2.log</c>.</summary>
-    private long? TimeOf(string path) =>
-        path.Length > TimeDigits + _extension.Length
+    private static long? ParseTime(string path, (string Prefix, string Extension) name) =>
+        path.Length > TimeDigits + name.Extension.Length
         && long.TryParse(
-            path.AsSpan(..^_extension.Length)[^TimeDigits..],
+            path.AsSpan(..^name.Extension.Length)[^TimeDigits..],
             NumberStyles.None,
             CultureInfo.InvariantCulture,
             out var nanoseconds
         )
-        && path == OldPath(nanoseconds)
+        && path == OldPath(nanoseconds, name)
             ? nanoseconds
             : null;
 }

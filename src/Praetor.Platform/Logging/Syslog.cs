@@ -61,10 +61,32 @@ public sealed class Syslog(int facility, TimeProvider time, string? socketPath =
             $"<{facility * 8 + (int)severity}>{now:MMM} {now.Day, 2} {now:HH:mm:ss} {Tag}[{Environment.ProcessId}]: "
         );
         var message = Encoding.UTF8.GetBytes(header + line.TrimEnd('\n'));
+        var limited = message.AsSpan(0, Math.Min(message.Length, LengthMax));
+        var wasConnected = _socket is not null;
         try
         {
-            _socket ??= Connect();
-            _socket.Send(message.AsSpan(0, Math.Min(message.Length, LengthMax)));
+            Transmit(limited);
+        }
+        catch (SocketException failure) when (wasConnected && failure.SocketErrorCode != SocketError.WouldBlock)
+        {
+            // Only this failure has revealed that the old connection is dead.
+            Transmit(limited);
+        }
+    }
+
+    public void Dispose() => _socket?.Dispose();
+
+    private void Transmit(ReadOnlySpan<byte> message)
+    {
+        try
+        {
+            _socket ??= Connect(SocketType.Dgram);
+            ReadOnlySpan<byte> framed = _socket.SocketType == SocketType.Stream ? [.. message, (byte)'\n'] : message;
+            if (_socket.Send(framed) < framed.Length)
+            {
+                // On this connection, the next message would continue the incomplete line.
+                throw new SocketException((int)SocketError.NoBufferSpaceAvailable);
+            }
         }
         catch (SocketException failure) when (failure.SocketErrorCode != SocketError.WouldBlock)
         {
@@ -75,17 +97,22 @@ public sealed class Syslog(int facility, TimeProvider time, string? socketPath =
         }
     }
 
-    public void Dispose() => _socket?.Dispose();
-
-    private Socket Connect()
+    private Socket Connect(SocketType type)
     {
-        var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified) { Blocking = false };
+        var socket = new Socket(AddressFamily.Unix, type, ProtocolType.Unspecified) { Blocking = false };
         try
         {
 #pragma warning disable RS0030 // A Unix socket needs no lookup, and this call does not block.
             socket.Connect(new UnixDomainSocketEndPoint(socketPath ?? DefaultSocket));
 #pragma warning restore RS0030
             return socket;
+        }
+        catch (SocketException failure)
+            when (type == SocketType.Dgram && failure.SocketErrorCode == SocketError.ProtocolType)
+        {
+            // Some daemons listen on a stream socket.
+            socket.Dispose();
+            return Connect(SocketType.Stream);
         }
         catch
         {

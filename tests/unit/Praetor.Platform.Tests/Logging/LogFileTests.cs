@@ -11,6 +11,20 @@ public sealed class LogFileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
+    [Fact]
+    public void Rotation_renames_the_target_of_a_symbolic_link()
+    {
+        var disk = Directory.CreateDirectory(PathOf("disk"));
+        File.CreateSymbolicLink(PathOf("consul.log"), PathOf("disk/real.log"));
+        using var file = Open("", sizeMax: 1, kept: 1);
+        file.Write("1");
+        file.Write("2");
+        file.Write("3");
+
+        Assert.Equal("3", Content("disk/real.log"));
+        Assert.Equal("2", File.ReadAllText(Assert.Single(disk.GetFiles("real-*.log")).FullName));
+    }
+
     [Theory]
     [InlineData("", "consul.log")]
     [InlineData("agent", "agent")]

@@ -16,6 +16,38 @@ public sealed class SyslogTests : IDisposable
     public void Dispose() => File.Delete(_path);
 
     [Fact]
+    public void First_message_after_a_restart_of_the_daemon_is_delivered()
+    {
+        using var syslog = new Syslog(3, _clock, _path);
+        using (var old = Daemon())
+        {
+            syslog.Send(SyslogSeverity.Error, "first");
+            // A process that another test has just forked could keep a closed socket alive.
+            old.Connect(new UnixDomainSocketEndPoint(_path));
+            old.Shutdown(SocketShutdown.Receive);
+        }
+
+        File.Delete(_path);
+        using var next = Daemon();
+        syslog.Send(SyslogSeverity.Error, "second");
+
+        Assert.EndsWith("second", Receive(next), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Daemon_with_a_stream_socket_gets_lines()
+    {
+        using var daemon = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        daemon.Bind(new UnixDomainSocketEndPoint(_path));
+        daemon.Listen();
+        using var syslog = new Syslog(3, _clock, _path);
+        syslog.Send(SyslogSeverity.Error, "first");
+
+        using var connection = daemon.Accept();
+        Assert.EndsWith("first\n", Receive(connection), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_message_has_facility_severity_time_and_process()
     {
         using var daemon = Daemon();
