@@ -36,6 +36,9 @@ DESCRIPTIONS = {
     "http_config.allow_write_http_from": "invalid CIDR address",
     "journal.": "journal: ",
     "log_level": "log level",
+    "ports.expose_": "expose_min_port must be less than expose_max_port",
+    "ports.proxy_": "proxy_min_port must be less than proxy_max_port",
+    "ports.sidecar_": "sidecar_min_port must be less than sidecar_max_port",
     "protocol": "Protocol version",
 }
 
