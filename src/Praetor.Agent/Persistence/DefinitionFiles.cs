@@ -137,6 +137,10 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         DeleteState(id);
     }
 
+    /// <summary>Deletes a check's file, and keeps its last report for the check that replaces it.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public void DeleteCheckDefinition(string id) => Delete(CheckDirectory, id);
+
     /// <summary>Deletes the last report of a check.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public void DeleteState(string id) => disk.Delete(GetPath(StateDirectory, id));

@@ -17,10 +17,21 @@ internal sealed class CheckRegistrations(
     TimeProvider time
 )
 {
+    private const string NoServiceManager =
+        "This check cannot run, because the agent found no service manager when it started. "
+        + "Restart the agent when the service manager is running, or deregister the check.";
+
     private long _registrations;
 
     /// <summary>Why the agent cannot run a check, or is not allowed to; null if it can.</summary>
-    public RegistrationFault? Validate(CheckType type, EntrySource source)
+    public RegistrationFault? Validate(CheckType type, EntrySource source) =>
+        // A probe is missing only on a host without a service manager. Consul returns this text for such checks outside
+        // of Windows.
+        ValidateScript(type, source)
+        ?? (runner.Supports(CheckKinds.Get(type)) ? null : RegistrationFault.Rejected("not implemented"));
+
+    /// <summary>Why the agent's configuration forbids a check's command; null if it does not.</summary>
+    public RegistrationFault? ValidateScript(CheckType type, EntrySource source)
     {
         if (CheckKinds.RunsCommand(type) && source == EntrySource.Api && !settings.AllowRemoteScripts)
         {
@@ -36,9 +47,7 @@ internal sealed class CheckRegistrations(
             );
         }
 
-        // A probe is missing only on a host without a service manager. Consul returns this text for such checks outside
-        // of Windows.
-        return runner.Supports(CheckKinds.Get(type)) ? null : RegistrationFault.Rejected("not implemented");
+        return null;
     }
 
     /// <summary>Why a standalone check cannot be added to the services and checks of a view; null if it can.</summary>
@@ -160,7 +169,15 @@ internal sealed class CheckRegistrations(
             Node = settings.NodeName,
             Status = HealthStatus.Critical,
         };
-        Start(CreateEntry(check, type, token, EntrySource.Api, previous: null));
+        var entry = CreateEntry(check, type, token, EntrySource.Api, previous: null);
+        if (type is null || runner.Supports(CheckKinds.Get(type)))
+        {
+            Start(entry);
+            return;
+        }
+
+        // The check gets no result, so DeregisterCriticalServiceAfter does not delete its service.
+        local.Change(view => view.With(entry with { Check = check with { Output = NoServiceManager } }));
     }
 
     private void Start(CheckEntry entry)

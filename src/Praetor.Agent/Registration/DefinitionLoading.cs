@@ -25,7 +25,8 @@ internal sealed partial class DefinitionLoading(
     public async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)
     {
         files?.Open();
-        var persisted = files is null ? [] : LoadServices(files);
+        LoadServices();
+        var saved = local.View;
         if (await AddDefinedAsync(defined, LocalView.Empty) is { } fault)
         {
             return fault;
@@ -33,10 +34,11 @@ internal sealed partial class DefinitionLoading(
 
         if (files is not null)
         {
-            persisted.FindAll(id => local.View.Service(id)?.Source == EntrySource.File).ForEach(files.DeleteService);
+            DeleteOverridden(saved);
             LoadChecks(files);
         }
 
+        local.Change(CopyServicesToChecks);
         return null;
     }
 
@@ -80,12 +82,53 @@ internal sealed partial class DefinitionLoading(
         }
 
         var rejection = await AddDefinedAsync(defined, before);
+        local.Change(CopyServicesToChecks);
         foreach (var id in goneChecks.Where(id => local.View.Check(id) is null))
         {
             files?.DeleteCheck(id);
         }
 
+        DeleteOverridden(before);
         return rejection;
+    }
+
+    /// <summary>
+    /// Deletes the saved definitions that a file has replaced. They would return once the file is removed.
+    /// </summary>
+    private void DeleteOverridden(LocalView before)
+    {
+        foreach (var entry in before.LiveServices.Where(static it => it.Source == EntrySource.Api))
+        {
+            if (local.View.Service(entry.Service.ID)?.Source == EntrySource.File)
+            {
+                files?.DeleteService(entry.Service.ID);
+            }
+        }
+
+        foreach (var entry in before.LiveChecks.Where(static it => it.Source == EntrySource.Api))
+        {
+            if (local.View.Check(entry.Check.CheckID)?.Source == EntrySource.File)
+            {
+                files?.DeleteCheckDefinition(entry.Check.CheckID);
+            }
+        }
+    }
+
+    /// <summary>Gives the checks that clients have registered the current name and tags of their services.</summary>
+    private static LocalView CopyServicesToChecks(LocalView view)
+    {
+        foreach (var entry in view.LiveChecks)
+        {
+            if (view.Service(entry.Check.ServiceID)?.Service is { } service)
+            {
+                var check = entry.Check with { ServiceName = service.Service, ServiceTags = service.Tags };
+                view = check.SameContent(entry.Check)
+                    ? view
+                    : view.With(entry with { Check = check, IsInSync = false });
+            }
+        }
+
+        return view;
     }
 
     /// <summary>The ID of a service, and that of its sidecar if it has one.</summary>
@@ -160,29 +203,33 @@ internal sealed partial class DefinitionLoading(
         return null;
     }
 
-    /// <returns>The IDs of the loaded services.</returns>
-    private List<string> LoadServices(DefinitionFiles persisted)
+    private void LoadServices()
     {
-        var ids = new List<string>();
-        foreach (var file in persisted.Services().ToList())
+        foreach (var file in files?.Services().ToList() ?? [])
         {
             if (file.Service is not { ID.Length: > 0 } service)
             {
                 continue;
             }
 
-            ids.Add(service.ID);
             services.AddPersisted(
                 new ServiceEntry
                 {
-                    Service = service with { LocallyRegisteredAsSidecar = file.LocallyRegisteredAsSidecar },
+                    Service = service with
+                    {
+                        LocallyRegisteredAsSidecar = file.LocallyRegisteredAsSidecar,
+                        // Consul saves proxies and gateways without these addresses.
+                        TaggedAddresses = ServiceDefinitions.AddFamilyTags(
+                            service.TaggedAddresses,
+                            service.Address,
+                            service.Port
+                        ),
+                    },
                     Token = file.Token,
                     Source = EntrySource.Api,
                 }
             );
         }
-
-        return ids;
     }
 
     private void LoadChecks(DefinitionFiles persisted)
@@ -194,15 +241,20 @@ internal sealed partial class DefinitionLoading(
                 continue;
             }
 
-            var isOrphan = check.ServiceID.Length > 0 && local.View.Service(check.ServiceID) is null;
-            if (isOrphan || local.View.Check(check.CheckID) is not null)
+            if (local.View.Check(check.CheckID) is not null)
+            {
+                persisted.DeleteCheckDefinition(check.CheckID);
+                continue;
+            }
+
+            if (check.ServiceID.Length > 0 && local.View.Service(check.ServiceID) is null)
             {
                 persisted.DeleteCheck(check.CheckID);
                 continue;
             }
 
             // The operator may have disabled scripts since the registration.
-            if (file.ChkType is { } type && checks.Validate(type, EntrySource.Api) is { } fault)
+            if (file.ChkType is { } type && checks.ValidateScript(type, EntrySource.Api) is { } fault)
             {
                 LogDropped(logger, check.CheckID, fault.Text);
                 persisted.DeleteCheck(check.CheckID);

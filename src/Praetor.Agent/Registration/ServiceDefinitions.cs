@@ -18,7 +18,7 @@ internal static class ServiceDefinitions
             Service = definition.Name,
             Tags = definition.Tags,
             Address = definition.Address,
-            TaggedAddresses = TaggedAddresses(definition),
+            TaggedAddresses = AddFamilyTags(definition.TaggedAddresses, definition.Address, GetPort(definition)),
             Meta = definition.Meta,
             Port = GetPort(definition),
             Ports = definition.Ports is [] ? null : definition.Ports,
@@ -47,21 +47,25 @@ internal static class ServiceDefinitions
         ];
 
     /// <summary>The tagged addresses, with those for IPv4 or IPv6 added if the service has an IP address.</summary>
-    private static IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses(ServiceDefinition definition)
+    public static IReadOnlyDictionary<string, ServiceAddress>? AddFamilyTags(
+        IReadOnlyDictionary<string, ServiceAddress>? registered,
+        string host,
+        int port
+    )
     {
-        if (!IPText.TryParse(definition.Address, out var address))
+        if (!IPText.TryParse(host, out var address))
         {
-            return definition.TaggedAddresses;
+            return registered;
         }
 
         var family = address.Unmap().IsIPv4() ? "ipv4" : "ipv6";
-        var own = new ServiceAddress { Address = definition.Address, Port = GetPort(definition) };
+        var own = new ServiceAddress { Address = host, Port = port };
         var tagged = new SortedList<string, ServiceAddress>(StringComparer.Ordinal)
         {
             ["lan_" + family] = own,
             ["wan_" + family] = own,
         };
-        foreach (var (name, given) in definition.TaggedAddresses ?? WireMap<ServiceAddress>.Empty)
+        foreach (var (name, given) in registered ?? WireMap<ServiceAddress>.Empty)
         {
             tagged[name] = given;
         }
