@@ -110,12 +110,22 @@ internal sealed class ServiceRegistrations(
             return RegistrationFault.UnknownService(id);
         }
 
-        RemoveAlone(id);
-        if (local.View.Service(Sidecars.GetId(id)) is { Service.LocallyRegisteredAsSidecar: true })
+        var sidecar = Sidecars.GetId(id);
+        List<string> ids = local.View.Service(sidecar) is { Service.LocallyRegisteredAsSidecar: true }
+            ? [id, sidecar]
+            : [id];
+        var checkIds = ids.SelectMany(local.View.GetChecks).Select(static it => it.Check.CheckID).ToList();
+        if (files is not null)
         {
-            RemoveAlone(Sidecars.GetId(id));
+            // Delete the services first, so that a crash cannot leave a service that passes because it has no checks.
+            ids.ForEach(files.DeleteService);
+            checkIds.ForEach(files.DeleteCheck);
         }
 
+        // Remove both services in one change. Otherwise the sidecar's alias check could fail in between, and its update
+        // would allocate the virtual IP again.
+        checkIds.ForEach(runner.Stop);
+        local.Change(view => ids.Aggregate(view, static (rest, removed) => rest.WithoutService(removed)));
         return null;
     }
 
@@ -285,19 +295,6 @@ internal sealed class ServiceRegistrations(
         }
 
         return entries;
-    }
-
-    private void RemoveAlone(string id)
-    {
-        // Delete the service first, so that a crash cannot leave a service that passes because it has no checks.
-        files?.DeleteService(id);
-        foreach (var check in local.View.GetChecks(id))
-        {
-            files?.DeleteCheck(check.Check.CheckID);
-            runner.Stop(check.Check.CheckID);
-        }
-
-        local.Change(view => view.WithoutService(id));
     }
 
     private RegistrationFault? ValidateChecks(ServiceDefinition definition, EntrySource source) =>

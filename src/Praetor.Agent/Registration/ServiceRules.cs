@@ -32,6 +32,14 @@ internal static class ServiceRules
             return RegistrationFault.Invalid($"Invalid Service Meta: {meta}");
         }
 
+        if (
+            MetadataRules.ValidateService(ServiceKinds.ConnectProxy, definition.Connect?.SidecarService?.Meta) is
+            { } sidecarMeta
+        )
+        {
+            return RegistrationFault.Invalid($"Invalid SidecarService: {sidecarMeta}");
+        }
+
         var service = ServiceDefinitions.ToService(definition) with
         {
             Connect = definition.Connect ?? ServiceConnect.Empty,

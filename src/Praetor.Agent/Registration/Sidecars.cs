@@ -57,6 +57,7 @@ internal static class Sidecars
             Tags = sidecar.Tags is { Count: > 0 } ? sidecar.Tags : owner.Tags ?? sidecar.Tags,
             Meta = sidecar.Meta is { Count: > 0 } ? sidecar.Meta : owner.Meta ?? sidecar.Meta,
             Token = sidecar.Token.Length > 0 ? sidecar.Token : owner.Token,
+            Weights = sidecar.Weights is { Passing: < 1 } weights ? weights with { Passing = 1 } : sidecar.Weights,
             Locality = sidecar.Locality ?? owner.Locality,
             Proxy = proxy with
             {

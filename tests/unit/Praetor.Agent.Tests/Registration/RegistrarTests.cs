@@ -251,6 +251,44 @@ public sealed class RegistrarTests
     }
 
     [Fact]
+    public void Sidecar_with_invalid_metadata_is_rejected()
+    {
+        ServiceDefinition sidecar = new() { Meta = new SortedList<string, string> { ["a b"] = "c" } };
+
+        var fault = ServiceRules.Validate(
+            new ServiceDefinition
+            {
+                Name = "web",
+                Connect = new() { SidecarService = sidecar },
+            }
+        );
+
+        Assert.StartsWith("Invalid SidecarService: Couldn't load metadata", fault?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Service_and_its_sidecar_are_removed_in_one_change()
+    {
+        var agent = new RegistrarWorld();
+        List<int> counts = [];
+
+        agent.Live(
+            async registrar =>
+            {
+                agent.Local.Changed += () => counts.Add(agent.Local.View.LiveServices.Count());
+                Assert.Null(await registrar.DeregisterServiceAsync("web", CancellationToken.None));
+            },
+            new ServiceDefinition
+            {
+                Name = "web",
+                Connect = new() { SidecarService = new() },
+            }
+        );
+
+        Assert.Equal([0], counts);
+    }
+
+    [Fact]
     public void The_begin_and_the_end_of_maintenance_are_logged_once() =>
         _world.Live(async registrar =>
         {

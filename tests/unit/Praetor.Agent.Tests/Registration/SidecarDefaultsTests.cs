@@ -34,6 +34,24 @@ public sealed class SidecarDefaultsTests
         Assert.Equal(("/run/web", ""), (proxy?.LocalServiceSocketPath, proxy?.LocalServiceAddress));
     }
 
+    [Theory]
+    [InlineData(-1, 1)]
+    [InlineData(0, 1)]
+    [InlineData(7, 7)]
+    public void Passing_weight_is_at_least_1(int registered, int expected)
+    {
+        var sidecar = Sidecars.DefinitionOf(
+            Web,
+            new()
+            {
+                Weights = new() { Passing = registered, Warning = 4 },
+            },
+            21000
+        );
+
+        Assert.Equal(new() { Passing = expected, Warning = 4 }, sidecar.Weights);
+    }
+
     [Fact]
     public void Empty_tags_and_metadata_are_inherited_but_the_tag_override_is_not()
     {
