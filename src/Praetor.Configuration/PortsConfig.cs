@@ -53,11 +53,11 @@ public sealed record PortsConfig
     internal static PortsConfig Read(ConfigReader read) =>
         new()
         {
-            Dns = read.Get(PortsKeys.Dns),
-            Http = read.Get(PortsKeys.Http),
-            Https = read.Get(PortsKeys.Https),
-            Grpc = read.Get(PortsKeys.Grpc),
-            GrpcTls = read.Get(PortsKeys.GrpcTls),
+            Dns = NormalizeDisabled(read.Get(PortsKeys.Dns)),
+            Http = NormalizeDisabled(read.Get(PortsKeys.Http)),
+            Https = NormalizeDisabled(read.Get(PortsKeys.Https)),
+            Grpc = NormalizeDisabled(read.Get(PortsKeys.Grpc)),
+            GrpcTls = NormalizeDisabled(read.Get(PortsKeys.GrpcTls)),
             SerfLan = read.Get(PortsKeys.SerfLan),
             SerfWan = read.Get(PortsKeys.SerfWan),
             Server = read.Get(PortsKeys.Server),
@@ -68,4 +68,6 @@ public sealed record PortsConfig
             ExposeMin = read.Get(PortsKeys.ExposeMin),
             ExposeMax = read.Get(PortsKeys.ExposeMax),
         };
+
+    private static int NormalizeDisabled(int port) => port > 0 ? port : -1;
 }

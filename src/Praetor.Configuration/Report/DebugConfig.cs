@@ -176,7 +176,7 @@ public sealed partial class DebugConfig
             ("DisableHTTPUnprintableCharFilter", _config.Node.DisableHttpCharacterFilter),
             ("UIConfig.Enabled", _config.Ui.Enabled),
             ("UIConfig.Dir", _config.Ui.Directory),
-            ("UIConfig.ContentPath", _config.Ui.ContentPath),
+            ("UIConfig.ContentPath", _config.Ui.ContentPath.Trim('/') is { Length: > 0 } path ? $"/{path}/" : "/"),
             ("UIConfig.DashboardURLTemplates", _config.Ui.DashboardUrlTemplates),
             ("UIConfig.MetricsProvider", _config.Ui.MetricsProvider),
             ("UIConfig.MetricsProviderFiles", _config.Ui.MetricsProviderFiles),

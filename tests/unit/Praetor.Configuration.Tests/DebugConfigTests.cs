@@ -66,6 +66,14 @@ public sealed class DebugConfigTests
     }
 
     [Fact]
+    public void Disabled_ports_and_the_path_of_the_web_UI_are_normalized()
+    {
+        var shown = Shown("""ports { grpc = 0, dns = -5 }, ui_config { content_path = "other" }""");
+
+        Assert.Equal("-1 -1 /other/", $"{shown["GRPCPort"]} {shown["DNSPort"]} {shown["UIConfig"]?["ContentPath"]}");
+    }
+
+    [Fact]
     public void No_secret_is_shown()
     {
         var shown = Shown(
