@@ -23,10 +23,9 @@ internal static class DefinitionBuild
             }
         }
 
-        foreach (var service in raw.Get(DefinitionKeys.Services))
+        foreach (var (name, service) in ListServices(raw))
         {
-            var name = service.Get(ServiceDefinitionKeys.Name);
-            foreach (var error in ChecksOf(service).SelectMany(Durations))
+            foreach (var error in ServiceConversion.ChecksOf(service).SelectMany(Durations))
             {
                 yield return error;
             }
@@ -89,19 +88,37 @@ internal static class DefinitionBuild
         }
     }
 
-    /// <summary>
-    /// Warns about an unknown check status. It is not an error, because Consul accepts any status in a file.
-    /// </summary>
+    /// <summary>Warns about unknown values. They are not errors, because Consul accepts them in a file.</summary>
     public static IEnumerable<string> Warnings(AgentConfig config) =>
-        from check in config.RawChecks.Concat(config.Raw.Get(DefinitionKeys.Services).SelectMany(ChecksOf))
+        WarnAboutStatuses(config).Concat(WarnAboutKinds(config));
+
+    private static IEnumerable<string> WarnAboutKinds(AgentConfig config) =>
+        from service in config.Raw.Get(DefinitionKeys.Services)
+        let kind = service.Get(ServiceDefinitionKeys.Kind)
+        where kind != "typical" && kind != ServiceConversion.ReadKind(service)
+        select $"kind = {GoQuote.Quote(kind)} of a service has no effect: it is not a kind of proxy or gateway";
+
+    private static IEnumerable<string> WarnAboutStatuses(AgentConfig config) =>
+        from check in config.RawChecks.Concat(
+            ListServices(config.Raw).SelectMany(static it => ServiceConversion.ChecksOf(it.Service))
+        )
         let status = check.Get(CheckDefinitionKeys.Status)
         where status.Length > 0 && CheckConversion.StatusOf(check).Length == 0
         select $"status = {GoQuote.Quote(status)} of a check has no effect: it is not passing, warning or critical, so the check begins as critical";
 
-    private static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
-        ServiceConversion
-            .ChecksOf(service)
-            .Concat(ServiceConversion.ChecksOf(service.Get(ServiceDefinitionKeys.Sidecar)));
+    /// <summary>Lists the services and their sidecars, each with a name for messages.</summary>
+    private static IEnumerable<(string Name, RawConfig Service)> ListServices(RawConfig raw)
+    {
+        foreach (var service in raw.Get(DefinitionKeys.Services))
+        {
+            var name = service.Get(ServiceDefinitionKeys.Name);
+            yield return (name, service);
+            if (service.Has(ServiceDefinitionKeys.Sidecar))
+            {
+                yield return ($"{name} (sidecar_service)", service.Get(ServiceDefinitionKeys.Sidecar));
+            }
+        }
+    }
 
     private static IEnumerable<string> Rejections(ServiceDefinition service)
     {
@@ -110,7 +127,7 @@ internal static class DefinitionBuild
             yield return "service name cannot be empty";
         }
 
-        foreach (var check in service.Checks ?? [])
+        foreach (var check in (service.Checks ?? []).Concat(service.Connect?.SidecarService?.Checks ?? []))
         {
             if (CheckRules.Validate(check) is { } error)
             {

@@ -77,6 +77,12 @@ internal static class ProxyConversion
         {
             Name = node.Find("name") is TextNode name ? name.Text : "",
             Required = node.Find("required") is TruthNode { Value: true },
+            ConsulVersion = (node.Find("consul_version") ?? node.Find("ConsulVersion")) is TextNode consul
+                ? consul.Text
+                : "",
+            EnvoyVersion = (node.Find("envoy_version") ?? node.Find("EnvoyVersion")) is TextNode envoy
+                ? envoy.Text
+                : "",
             Arguments = UntypedValue.From(node.Find("arguments")) as IReadOnlyDictionary<string, object?>,
         };
 

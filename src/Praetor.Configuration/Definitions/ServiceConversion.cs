@@ -18,7 +18,7 @@ internal static class ServiceConversion
     public static ServiceDefinition ToDefinition(RawConfig raw) =>
         new()
         {
-            Kind = raw.Get(ServiceDefinitionKeys.Kind) is not "typical" and var kind ? kind : "",
+            Kind = ReadKind(raw),
             ID = raw.Get(ServiceDefinitionKeys.Id),
             Name = raw.Get(ServiceDefinitionKeys.Name),
             Tags = raw.Has(ServiceDefinitionKeys.Tags) ? raw.Get(ServiceDefinitionKeys.Tags) : null,
@@ -58,6 +58,18 @@ internal static class ServiceConversion
                     }
                     : null,
         };
+
+    /// <summary>As in Consul, a service of an unknown kind is an ordinary service.</summary>
+    public static string ReadKind(RawConfig service) =>
+        service.Get(ServiceDefinitionKeys.Kind) is var kind
+        && kind
+            is ServiceKinds.ConnectProxy
+                or ServiceKinds.MeshGateway
+                or ServiceKinds.TerminatingGateway
+                or ServiceKinds.IngressGateway
+                or ServiceKinds.ApiGateway
+            ? kind
+            : ServiceKinds.Typical;
 
     public static IReadOnlyList<NamedPort>? PortsOf(RawConfig service) =>
         service.Get(ServiceDefinitionKeys.Ports) is { Count: > 0 } ports ? [.. ports.Select(ToPort)] : null;

@@ -52,6 +52,12 @@ internal sealed class SourceReader(
             return null;
         }
 
+        // Consul reads `services` before `service`, and `checks` before `check`. The order decides the ports of
+        // sidecars, and which of two definitions with the same ID wins.
+        node = node with
+        {
+            Entries = [.. node.Entries.OrderBy(static it => it.Key.ToUpperInvariant() is "SERVICE" or "CHECK")],
+        };
         var errors = new DecodeErrors();
         var raw = AgentKeys.Schema.Decode(node, "", source, errors);
         if (errors.WrongValuesText is { Length: > 0 } wrong)

@@ -54,7 +54,7 @@ public sealed class DefinitionTests
 
         var config = machine.Load("-data-dir", "/d", "-config-dir", "/c").Config!;
 
-        Assert.Equal(["a", "b", "c", "d"], config.Services.Select(service => service.Name));
+        Assert.Equal(["b", "a", "c", "d"], config.Services.Select(service => service.Name));
         Assert.Equal(["x", "y"], config.CheckDefinitions.Select(check => check.Type.Name));
     }
 
@@ -174,6 +174,44 @@ public sealed class DefinitionTests
             "c",
             Assert.Single(ScriptedMachine.Accept("a.hcl", """check { id = "c", ttl = "1h" }""").CheckDefinitions).ID
         );
+
+    [Theory]
+    [InlineData("weights { passing = 0 }", "Invalid weight definition for service web (sidecar_service)")]
+    [InlineData("""meta { "a b" = "c" }""", "invalid meta for service web (sidecar_service)")]
+    [InlineData("""check { tcp = "a:1" }""", "Interval must be > 0")]
+    public void Sidecar_is_validated_like_a_service(string sidecar, string error)
+    {
+        var text = $$"""service { name = "web", connect { sidecar_service { {{sidecar}} } } }""";
+
+        Assert.Contains(error, new ScriptedMachine().Load("-dev", "-hcl", text).ErrorText, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("api-gateway", "api-gateway", 0)]
+    [InlineData("typical", "", 0)]
+    [InlineData("database", "", 1)]
+    public void Service_of_an_unknown_kind_is_an_ordinary_service(string written, string kind, int warnings)
+    {
+        var config = ScriptedMachine.Accept("a.hcl", $$"""service { name = "web", kind = "{{written}}" }""");
+
+        Assert.Equal((kind, warnings), (config.Services[0].Kind, config.Warnings.Count));
+    }
+
+    [Theory]
+    [InlineData("consul_version", "envoy_version")]
+    [InlineData("ConsulVersion", "EnvoyVersion")]
+    public void Envoy_extension_keeps_its_version_constraints(string consul, string envoy)
+    {
+        var config = ScriptedMachine.Accept(
+            "a.hcl",
+            $$"""service { name = "p", proxy { envoy_extensions = [{ {{consul}} = "> 1", {{envoy}} = "> 2" }] } }"""
+        );
+
+        Assert.Equal(
+            [new EnvoyExtension { ConsulVersion = "> 1", EnvoyVersion = "> 2" }],
+            config.Services[0].Proxy?.EnvoyExtensions
+        );
+    }
 
     [Theory]
     [InlineData("Passing", "passing", 0)]

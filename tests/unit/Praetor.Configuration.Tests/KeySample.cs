@@ -14,6 +14,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["advertise_addr_wan_ipv6"] = "\"fd00::2\"",
         ["config_entries.bootstrap"] = """[{"Kind": "service-defaults", "Name": "web"}]""",
         ["raft_protocol"] = "3",
+        ["services[].kind"] = "\"mesh-gateway\"",
         ["watches"] = """[{"type": "key", "key": "k", "args": ["x"]}]""",
         ["tls.defaults.tls_cipher_suites"] = "\"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256\"",
         ["tls.internal_rpc.tls_cipher_suites"] = "\"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256\"",
