@@ -73,6 +73,9 @@ public sealed class WatchReader(
             {
                 failed($"{failure.Message}, retry in {RetryAfter.TotalSeconds:0}s");
                 await Task.Delay(RetryAfter, time, cancellationToken);
+                // As in Consul, the next read does not block, because the servers may have returned with a lower index.
+                // An event watch keeps its index, or its handler would run without a new event.
+                known = query.Type == "event" ? known : null;
             }
         }
     }

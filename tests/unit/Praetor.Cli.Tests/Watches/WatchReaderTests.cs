@@ -58,6 +58,20 @@ public sealed class WatchReaderTests
     }
 
     [Fact]
+    public async Task Read_after_an_error_does_not_wait_for_the_old_index()
+    {
+        var changes = await ChangesAsync(
+            Query("services"),
+            2,
+            Services("GET /v1/catalog/services", 50, "a"),
+            new Exchange("GET /v1/catalog/services?index=50", HttpStatusCode.InternalServerError, "failed"),
+            Services("GET /v1/catalog/services", 51, "b")
+        );
+
+        Assert.Equal(["""50 {"a":[]}""", """51 {"b":[]}"""], changes);
+    }
+
+    [Fact]
     public async Task Watch_of_an_agent_service_blocks_on_its_content_hash()
     {
         static Exchange Service(string request, string port, string hash) =>
@@ -100,7 +114,13 @@ public sealed class WatchReaderTests
     {
         using var agent = new FakeAgent(script);
         using var client = new ApiClient(new ClientSettings(), agent);
-        var reader = new WatchReader(client, query, new ReadOptions(), TimeProvider.System, Assert.Fail);
+        var reader = new WatchReader(
+            client,
+            query,
+            new ReadOptions(),
+            new ClockWithoutDelays(),
+            static error => Assert.Contains("(failed)", error, StringComparison.Ordinal)
+        );
         var changes = new List<string>();
         await foreach (var change in reader.ChangesAsync(null, TestContext.Current.CancellationToken))
         {
@@ -114,5 +134,11 @@ public sealed class WatchReaderTests
         Assert.Empty(agent.Surprises);
         Assert.Empty(agent.Missing);
         return changes;
+    }
+
+    private sealed class ClockWithoutDelays : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, TimeSpan.Zero, period);
     }
 }
