@@ -13,6 +13,9 @@ namespace Praetor.Probes.Docker;
 /// <remarks>https://docs.docker.com/reference/api/engine/ ("Exec")</remarks>
 internal sealed class DockerEngine(DockerHost host) : IDisposable
 {
+    // A proxy in front of the engine may send a whole page as its error.
+    private const int ShownBodyMax = 300;
+
     private readonly DockerClient _client = DockerTransport.ClientOf(host);
 
     /// <summary>
@@ -49,11 +52,15 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         }
         catch (DockerApiException failure)
         {
-            throw GetRejection(failure.ResponseBody ?? "");
+            var body = failure.ResponseBody ?? "";
+            throw new IOException(
+                FindMessage(body)
+                    ?? $"the container engine returned status {failure.StatusCode:D}: {body[..Math.Min(body.Length, ShownBodyMax)]}"
+            );
         }
         catch (JsonException)
         {
-            throw NotJson();
+            throw new IOException("the container engine's response is not JSON");
         }
     }
 
@@ -78,7 +85,7 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         }
     }
 
-    private static IOException GetRejection(string body)
+    private static string? FindMessage(string body)
     {
         try
         {
@@ -87,16 +94,15 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
                 rejection.RootElement.ValueKind == JsonValueKind.Object
                 && rejection.RootElement.TryGetProperty("message", out var message)
                 && message.ValueKind == JsonValueKind.String
-                ? new IOException(message.GetString())
-                : Missing("message");
+                ? message.GetString()
+                : null;
         }
         catch (JsonException)
         {
-            return NotJson();
+            // The caller shows the body instead.
+            return null;
         }
     }
-
-    private static IOException NotJson() => new("the container engine's response is not JSON");
 
     private static IOException Missing(string member) =>
         new($"the container engine's response has no {GoQuote.Quote(member)}");

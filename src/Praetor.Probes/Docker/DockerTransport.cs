@@ -49,6 +49,8 @@ internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
         )
         {
             var response = await base.SendAsync(request, cancellationToken);
+            // Read all text as UTF-8, because .NET throws for a character set that it does not know.
+            response.Content.Headers.ContentType?.CharSet = null;
             if (request.Headers.Upgrade.Count == 0 || response.StatusCode >= HttpStatusCode.BadRequest)
             {
                 await response.Content.LoadIntoBufferAsync(ResponseLengthMax, cancellationToken);

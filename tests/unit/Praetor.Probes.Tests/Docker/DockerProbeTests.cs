@@ -159,15 +159,26 @@ public sealed class DockerProbeTests
     [InlineData("/exec ", "201 Created", "<html>", "the container engine's response is not JSON")]
     [InlineData("/exec ", "201 Created", "null", "the container engine's response has no \"Id\"")]
     [InlineData("/exec ", "201 Created", "{}", "the container engine's response has no \"Id\"")]
-    [InlineData("/exec ", "502 Bad Gateway", "<html>", "the container engine's response is not JSON")]
+    [InlineData("/exec ", "502 Bad Gateway", "<html>", "the container engine returned status 502: <html>")]
     [InlineData("/start ", "409 Conflict", """{"message":"paused"}""", "paused")]
-    [InlineData("/start ", "409 Conflict", "[]", "the container engine's response has no \"message\"")]
+    [InlineData("/start ", "409 Conflict", "[]", "the container engine returned status 409: []")]
     [InlineData("/start ", "200 OK", "\u0001\0\0", "EOF")]
     [InlineData("/json ", "200 OK", """{"ExitCode":null}""", "the container engine's response has no \"ExitCode\"")]
     public async Task Unexpected_response_is_critical(string request, string status, string body, string output)
     {
         await using var engine = new FakeEngine(Output, 0) { Replaced = (request, status, body) };
         Assert.Equal((HealthStatus.Critical, output), await RunAsync(engine));
+    }
+
+    [Fact]
+    public async Task Error_in_an_unknown_character_set_is_shown()
+    {
+        await using var engine = new FakeEngine(Output, 0)
+        {
+            ContentType = "application/json; charset=unknown",
+            Replaced = ("/exec ", "409 Conflict", """{"message":"paused"}"""),
+        };
+        Assert.Equal((HealthStatus.Critical, "paused"), await RunAsync(engine));
     }
 
     [Theory]

@@ -36,6 +36,8 @@ internal sealed class FakeEngine : IAsyncDisposable
     /// <summary>Each request's first line and body.</summary>
     public List<string> Requests { get; } = [];
 
+    public string ContentType { get; init; } = "application/json";
+
     /// <summary>Whether commands never end.</summary>
     public bool Hangs { get; init; }
 
@@ -156,7 +158,7 @@ internal sealed class FakeEngine : IAsyncDisposable
         SendAsync(
             connection,
             Encoding.UTF8.GetBytes(
-                $"HTTP/1.1 {status}\r\nApi-Version: 1.47\r\nContent-Type: application/json\r\n"
+                $"HTTP/1.1 {status}\r\nApi-Version: 1.47\r\nContent-Type: {ContentType}\r\n"
                     + $"Content-Length: {body.Length}\r\n\r\n{body}"
             )
         );
