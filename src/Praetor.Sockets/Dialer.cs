@@ -49,8 +49,16 @@ public sealed record Dialer
 
     /// <summary>Connects to a host name, which is resolved each time, or to an IP address.</summary>
     /// <exception cref="SocketException">The name is unknown, or no address accepts the connection.</exception>
-    public async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancellationToken) =>
-        await ConnectAsync(await NameLookups.Shared.ResolveAsync(host, cancellationToken), port, cancellationToken);
+    public async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancellationToken)
+    {
+        var addresses = await NameLookups.Shared.ResolveAsync(host, cancellationToken);
+        // As in Go, "::" also reaches a local listener that has only IPv4.
+        return await ConnectAsync(
+            addresses is [var only] && only.Equals(IPAddress.IPv6Any) ? [only, IPAddress.Any] : addresses,
+            port,
+            cancellationToken
+        );
+    }
 
     /// <summary>Connects to one of the addresses of a host. The list must not be empty.</summary>
     /// <exception cref="SocketException">All addresses have failed. This is the error of the first attempt.</exception>

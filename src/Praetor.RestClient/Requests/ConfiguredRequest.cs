@@ -21,6 +21,7 @@ public static class ConfiguredRequest
             // The body determines these headers.
             "CONTENT-LENGTH" or "TRANSFER-ENCODING" or "TRAILER" => [],
             "HOST" or "USER-AGENT" => values.Take(1).Where(static it => it.Length > 0),
+            "ACCEPT" when values is ["", ..] => [],
             _ => values,
         };
         foreach (var value in sent.Select(static it => it.Trim(' ', '\t')))
@@ -31,6 +32,12 @@ public static class ConfiguredRequest
                 request.Content ??= new ByteArrayContent([]);
                 request.Content.Headers.TryAddWithoutValidation(name, value);
             }
+        }
+
+        // .NET would send a value that it cannot parse as a second Host line.
+        if (request.Headers.NonValidated.Contains("Host") && request.Headers.Host is null)
+        {
+            throw new UnsentRequestException("http: invalid Host header. Write it as HOST or HOST:PORT.");
         }
     }
 

@@ -166,6 +166,21 @@ public sealed class HttpCheckRequestTests
     public Task A_URL_that_is_not_HTTP_is_critical_with_a_plain_reason(string url, string reason) =>
         AssertRejected(new CheckType { Http = url }, $"Get \"{url}\": {reason}");
 
+    [Fact]
+    public async Task Empty_Accept_header_selects_the_default()
+    {
+        await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
+        await Probing.RunAsync(_probe, new() { Http = $"http://{server.Address}/", Header = Headers(("Accept", "")) });
+        Assert.Contains("Accept: text/plain, text/*, */*\r\n", server.Request, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public Task Malformed_Host_header_is_not_sent() =>
+        AssertRejected(
+            new() { Http = "http://127.0.0.1:1/", Header = Headers(("Host", "http://web/")) },
+            "Get \"http://127.0.0.1:1/\": http: invalid Host header. Write it as HOST or HOST:PORT."
+        );
+
     /// <summary>It was shown as <c>[[::1]]:1</c>.</summary>
     [Fact]
     public async Task An_IPv6_address_is_shown_in_one_pair_of_brackets()

@@ -43,6 +43,14 @@ public sealed class TcpProbeTests
         Assert.Equal((HealthStatus.Critical, output), await Probing.RunAsync(_probe, new CheckType { Tcp = address }));
 
     [Fact]
+    public async Task Unspecified_IPv6_address_reaches_an_IPv4_listener()
+    {
+        await using var server = new LocalServer(static _ => "");
+        var type = new CheckType { Tcp = $"[::]:{server.Address.Split(':')[1]}" };
+        Assert.Equal(HealthStatus.Passing, (await Probing.RunAsync(_probe, type)).Status);
+    }
+
+    [Fact]
     public async Task A_peer_that_does_not_speak_TLS_is_critical_where_the_check_asks_for_it()
     {
         await using var server = new LocalServer(static _ => "this is no TLS\r\n");
