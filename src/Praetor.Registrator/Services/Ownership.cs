@@ -10,7 +10,7 @@ namespace Praetor.Registrator.Services;
 /// </summary>
 internal sealed partial class Ownership(Machine machine, KnownContainers containers)
 {
-    private const string OfEngine = "engine:";
+    public const string OfEngine = "engine:";
 
     /// <summary>
     /// Returns the default for <c>-owner</c>. The engine's ID is unsuitable: cloned hosts share Docker's ID, and

@@ -39,8 +39,26 @@ internal sealed class ContainerReader(
     /// <exception cref="IOException">The request to the engine fails.</exception>
     public async Task<Machine> MachineAsync(Machine? known, CancellationToken stopping)
     {
-        var about = await engine.GetAsync("/info", stopping) ?? throw new IOException("GET /info: not found");
         var hostName = Dns.GetHostName();
+        EngineJson about;
+        try
+        {
+            about = await engine.GetAsync("/info", stopping) ?? throw new IOException("GET /info: not found");
+        }
+        catch (IOException denied)
+            when (denied.InnerException is HttpRequestException { StatusCode: HttpStatusCode.Forbidden })
+        {
+            // A socket proxy that was set up for gliderlabs/registrator need not allow this path.
+            return known
+                ?? new Machine
+                {
+                    HostName = hostName,
+                    EngineName = "",
+                    Owner =
+                        settings.Owner.Length > 0 ? settings.Owner : $"{Ownership.OfEngine}{hostName}:{engine.Address}",
+                };
+        }
+
         return new Machine
         {
             HostName = hostName,

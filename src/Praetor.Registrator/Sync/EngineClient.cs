@@ -42,6 +42,8 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         MaxResponseContentBufferSize = ResponseLengthMax,
     };
 
+    public string Address => host.SocketPath ?? host.Url.Authority;
+
     /// <summary>Sends a GET request and returns the JSON response, or null for status 404.</summary>
     public async Task<EngineJson?> GetAsync(string path, CancellationToken cancellationToken)
     {
@@ -54,7 +56,11 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
             {
                 HttpStatusCode.OK => EngineJson.Of(body),
                 HttpStatusCode.NotFound => null,
-                var status => throw new HttpRequestException($"status {(int)status}: {BeginningOf(body)}"),
+                var status => throw new HttpRequestException(
+                    $"status {(int)status}: {BeginningOf(body)}",
+                    inner: null,
+                    status
+                ),
             };
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonFormatException || limit.IsOver)
