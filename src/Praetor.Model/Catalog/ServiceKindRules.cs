@@ -157,7 +157,7 @@ public static class ServiceKindRules
                 yield return "duplicate listener ports exposed";
             }
 
-            if (path.Protocol is not ("" or "http" or "http2"))
+            if (NameCase.Lower(path.Protocol) is not ("" or "http" or "http2"))
             {
                 yield return $"protocol '{path.Protocol}' not supported for path: {path.Path}, must be http or http2";
             }

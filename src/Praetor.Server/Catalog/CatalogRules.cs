@@ -173,7 +173,8 @@ internal static class CatalogRules
 
             var completed = WithId(check) with
             {
-                Node = check.Node.Length > 0 ? check.Node : request.Node,
+                // Log the request's spelling, because ACL rules and older Consul servers compare names exactly.
+                Node = check.Node.Length == 0 || NameCase.Same(check.Node, request.Node) ? request.Node : check.Node,
                 // Derive the type only here, because checks in a transaction do not get a derived type.
                 Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Of(check.Definition),
             };

@@ -110,7 +110,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
             );
         }
 
-        var protocol = path.Protocol == "http2" ? path.Protocol : "http";
+        var protocol = path.Protocol.Equals("http2", StringComparison.OrdinalIgnoreCase) ? "http2" : "http";
         var cluster = LocalCluster;
         if (path.LocalPathPort != Config.LocalServicePort)
         {

@@ -108,6 +108,33 @@ public sealed class ServiceKindRulesTests
         );
 
     [Fact]
+    public void Protocol_of_an_exposed_path_may_be_in_upper_case()
+    {
+        ExposePath path = new()
+        {
+            Path = "/",
+            ListenerPort = 1,
+            Protocol = "HTTP2",
+        };
+        ConnectProxyConfig proxy = new()
+        {
+            DestinationServiceName = "web",
+            Expose = new() { Paths = [path] },
+        };
+
+        Assert.Empty(
+            ServiceKindRules.FaultsOf(
+                new()
+                {
+                    Kind = ServiceKinds.ConnectProxy,
+                    Port = 2,
+                    Proxy = proxy,
+                }
+            )
+        );
+    }
+
+    [Fact]
     public void A_native_service_needs_a_port_and_a_zone_needs_a_region() =>
         Assert.Equal(
             ["Port or SocketPath must be set for a Connect native service.", "zone cannot be set without region"],

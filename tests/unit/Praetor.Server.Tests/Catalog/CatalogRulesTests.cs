@@ -215,6 +215,23 @@ public sealed class CatalogRulesTests
     }
 
     [Theory]
+    [InlineData("DB", "db")]
+    [InlineData("other", null)]
+    public void Node_of_a_check_may_differ_only_in_case(string node, string? logged)
+    {
+        var result = CatalogRules.Apply(
+            new RegisterRequest
+            {
+                Node = "db",
+                Address = "10.0.0.1",
+                Check = new() { Node = node, Name = "c" },
+            }
+        );
+
+        Assert.Equal(logged, result.Error is null ? result.Value.Checks?[0].Node : null);
+    }
+
+    [Theory]
     [InlineData(5, "tcp")]
     [InlineData(0, "")]
     public async Task Check_of_a_registration_has_the_type_of_its_definition(int seconds, string type)
