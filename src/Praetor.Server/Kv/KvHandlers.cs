@@ -119,7 +119,8 @@ internal sealed class KvHandlers(
                     return new IndexedDirEntries
                     {
                         Index = index,
-                        Entries = readable,
+                        // A Go client that reuses its reply keeps its old entries unless it receives nil.
+                        Entries = readable.Count > 0 ? readable : null,
                         ResultsFilteredByAcls = readable.Count < entries.Count,
                     };
                 },
@@ -161,7 +162,7 @@ internal sealed class KvHandlers(
                 return new IndexedKeyList
                 {
                     Index = index,
-                    Keys = keys,
+                    Keys = keys.Count > 0 ? keys : null,
                     ResultsFilteredByAcls = isFiltered,
                 };
 

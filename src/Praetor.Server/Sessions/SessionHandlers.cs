@@ -202,7 +202,7 @@ internal sealed class SessionHandlers(
                 return new IndexedSessions
                 {
                     Index = index,
-                    Sessions = readable,
+                    Sessions = readable.Count > 0 ? readable : null,
                     ResultsFilteredByAcls = readable.Count < sessions.Count,
                 };
             },

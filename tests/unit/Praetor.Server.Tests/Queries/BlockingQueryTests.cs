@@ -1,6 +1,7 @@
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Kv;
+using Praetor.Model.Sessions;
 using Praetor.Model.Snapshots;
 using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Logging;
@@ -112,6 +113,16 @@ public sealed class BlockingQueryTests
             log.Lines,
             line => line.Text.Contains("reason=Changed changed=the whole store", StringComparison.Ordinal)
         );
+    }
+
+    [Fact]
+    public async Task Reply_without_results_has_nil_instead_of_an_empty_list()
+    {
+        await using var server = await RunningServer.StartAsync();
+
+        Assert.Null((await server.CallAsync(KvMethods.List, new())).Entries);
+        Assert.Null((await server.CallAsync(KvMethods.ListKeys, new())).Keys);
+        Assert.Null((await server.CallAsync(SessionMethods.List, new())).Sessions);
     }
 
     /// <summary>
