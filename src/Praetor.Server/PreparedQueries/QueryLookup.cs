@@ -160,7 +160,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         var source = SourceOf(view, query, request);
         var sorted = (found.Nodes ?? []).NearestFirst(source, settings, view, NodeOf).ToList();
         var own = sorted.FindIndex(instance => source.Node.Length > 0 && NodeOf(instance) == source.Node);
-        if (own is > 0 and < OwnPlaceMax)
+        if (own is > 0 and < OwnPlaceMax && !settings.IsOtherDatacenter(source.Datacenter))
         {
             var instance = sorted[own];
             sorted.RemoveAt(own);

@@ -13,6 +13,24 @@ public sealed class QueryLookupTests
     private readonly StateStore _store = new();
     private readonly QueryLookup _lookup = new(RunningServer.Settings, new Random(1));
 
+    [Theory]
+    [InlineData("dc1", "b")]
+    [InlineData("dc2", "a")]
+    public void Source_node_comes_first_only_in_its_own_datacenter(string datacenter, string first)
+    {
+        var sorted = _lookup.NearestFirst(
+            _store.View(),
+            new() { Nodes = [new() { Node = new() { Name = "a" } }, new() { Node = new() { Name = "b" } }] },
+            new(),
+            new()
+            {
+                Source = new() { Datacenter = datacenter, Node = "b" },
+            }
+        );
+
+        Assert.Equal(first, sorted.Nodes?[0].Node?.Name);
+    }
+
     /// <summary>Bug: each template of 500 bytes that had been executed kept half a megabyte.</summary>
     [Fact]
     public void Cache_of_compiled_templates_has_a_size_limit()
