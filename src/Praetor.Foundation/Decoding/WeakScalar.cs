@@ -59,6 +59,7 @@ internal static class WeakScalar
         node switch
         {
             TruthNode truth => truth.Value ? "1" : "0",
+            NumberNode { Whole: null, Value: var real } when double.IsFinite(real) => JsonNumber.TextOf(real),
             TextNode or NumberNode => GoValue.Show(node),
             _ => null,
         };

@@ -143,6 +143,10 @@ public sealed class ConfigEntryTextTests
         );
     }
 
+    [Fact]
+    public void Number_in_a_string_field_keeps_its_digits() =>
+        Assert.Equal("1234567890123456", Read("""{"Kind":"service-defaults","Name":1234567890123456}""").Entry?.Name);
+
     [Theory]
     [InlineData(
         "service-router",
