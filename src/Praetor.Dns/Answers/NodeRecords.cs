@@ -39,7 +39,9 @@ internal sealed class NodeRecords
     /// </summary>
     private static byte[] Encode(string key, string value)
     {
-        var text = key.StartsWith(PlainPrefix, StringComparison.OrdinalIgnoreCase) ? value : $"{Escape(key)}={value}";
+        var text = key.StartsWith(PlainPrefix, StringComparison.OrdinalIgnoreCase)
+            ? value
+            : $"{Escape(key)}={value.Replace("`", "``", StringComparison.Ordinal)}";
         var bytes = Encoding.UTF8.GetBytes(text);
         var data = new List<byte>(bytes.Length + 1);
         var position = 0;

@@ -120,6 +120,8 @@ public sealed class ResponderTests
     [InlineData("a=b", "v", "a`=b=v")]
     [InlineData(" a ", "v", "` a` =v")]
     [InlineData("a`", "v", "a``=v")]
+    [InlineData("a", "x`y", "a=x``y")]
+    [InlineData("rfc1035-a", "x`y", "x`y")]
     [InlineData("RFC1035-a", "a=b", "a=b")]
     public void Node_metadata_is_encoded_as_in_RFC_1464(string key, string value, string text)
     {
