@@ -140,7 +140,8 @@ public sealed class AgentCache(
             return new CachedReply<TReply>(await link.CallAsync(method, request, cancellationToken), Age: null);
         }
 
-        return reply.Backend == StreamedHealth.Streaming
+        // Requests of all consistency levels share the entry.
+        return reply.ConsistencyLevel != request.ConsistencyLevel
             ? cached with
             {
                 Result = (TReply)(reply with { ConsistencyLevel = request.ConsistencyLevel }),

@@ -85,7 +85,7 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
     /// </summary>
     public override string ToString()
     {
-        var isUtc = OffsetMinutes == Utc;
+        var isUtc = OffsetMinutes is Utc or 0;
         var offset = TimeSpan.FromMinutes(isUtc ? 0 : OffsetMinutes);
         // Another node may send the minimum or maximum time with any offset.
         var ticks = (this with { Nanoseconds = 0 }).ToDateTimeOffset().UtcTicks + offset.Ticks;

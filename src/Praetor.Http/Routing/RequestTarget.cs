@@ -65,14 +65,17 @@ internal readonly struct RequestTarget
     /// <summary>A proxy sends the whole URL (RFC 9112, section 3.2.2): only its path and query count here.</summary>
     private static string WithoutAuthority(string rawTarget)
     {
-        const string Scheme = "http://";
-        if (!rawTarget.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+        if (
+            !rawTarget.StartsWith("http://", StringComparison.OrdinalIgnoreCase)
+            && !rawTarget.StartsWith("https://", StringComparison.OrdinalIgnoreCase)
+        )
         {
             return rawTarget;
         }
 
-        var path = rawTarget.IndexOf('/', Scheme.Length);
-        return path < 0 ? "/" : rawTarget[path..];
+        var end = rawTarget.IndexOfAny(['/', '?'], rawTarget.IndexOf("//", StringComparison.Ordinal) + 2);
+        var rest = end < 0 ? "" : rawTarget[end..];
+        return rest.StartsWith('/') ? rest : $"/{rest}";
     }
 
     private static bool TryDecode(ReadOnlySpan<char> raw, out ByteString path)

@@ -219,6 +219,22 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Null((await FillAsync("a", Services(6))).Age);
     }
 
+    [Fact]
+    public async Task Cached_reply_has_the_consistency_level_of_its_request()
+    {
+        var first = RequestAsync("web");
+        (await _servers.NextAsync()).Answer(Services(5) with { ConsistencyLevel = "leader" });
+        await first;
+
+        var stale = await _cache.ReadAsync(
+            CatalogMethods.ServiceNodes,
+            new ServiceSpecificRequest { ServiceName = "web", AllowStale = true },
+            _stop.Token
+        );
+
+        Assert.Equal("stale", stale.Result.Value.ConsistencyLevel);
+    }
+
     /// <summary>Bug: the disposed entry stayed, and every later request for it was an internal error.</summary>
     [Fact]
     public async Task Reply_is_fetched_again_after_an_unexpected_exception()

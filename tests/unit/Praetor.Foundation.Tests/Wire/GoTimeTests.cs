@@ -49,6 +49,10 @@ public sealed class GoTimeTests
     }
 
     [Fact]
+    public void Zone_without_an_offset_is_printed_as_Z() =>
+        Assert.Equal("0001-01-01T00:00:01Z", new GoTime(1, 0, 0).ToString());
+
+    [Fact]
     public void Times_compare_by_instant_regardless_of_their_zone()
     {
         var earlier = new GoTime(1, 5, 60);

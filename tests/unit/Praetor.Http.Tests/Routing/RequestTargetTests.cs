@@ -12,6 +12,8 @@ public sealed class RequestTargetTests
     [InlineData("/?", "/", "")]
     [InlineData("http://agent:8500/v1/status/leader?dc=dc1", "/v1/status/leader", "dc=dc1")]
     [InlineData("http://agent:8500", "/", "")]
+    [InlineData("http://agent?x=/v1/status/leader", "/", "x=/v1/status/leader")]
+    [InlineData("https://agent/v1/status/leader", "/v1/status/leader", "")]
     public void Path_is_decoded_and_the_query_is_not(string raw, string path, string query)
     {
         Assert.True(RequestTarget.TryParse(raw, out var target));
