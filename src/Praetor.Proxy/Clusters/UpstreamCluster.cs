@@ -36,9 +36,10 @@ internal sealed class UpstreamCluster
     {
         (_settings, _context, _began) = (settings, context, context.Services.Time.GetTimestamp());
         Destination = new ClusterName(settings.Name);
+        var previous = context.ClusterOf(settings.Name)?.Dialer.Tls?.Identity;
         Dialer = new HostDialer(
             settings,
-            settings.TransportSocket is { } tls ? new UpstreamTls(tls, context.Tls) : null,
+            settings.TransportSocket is { } tls ? new UpstreamTls(tls, context.Tls, previous) : null,
             context.Services.Time
         );
         Breaker = new CircuitBreaker(settings.CircuitBreakers);

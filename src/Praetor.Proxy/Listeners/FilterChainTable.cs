@@ -29,14 +29,16 @@ internal sealed class FilterChainTable
     private readonly List<ConnectionAuthorizer> _authorizers = [];
 
     /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
-    public FilterChainTable(FilterChain chain, TableContext context)
+    public FilterChainTable(FilterChain chain, TableContext context, ListenerTable? previous)
     {
         var match = chain.FilterChainMatch ?? new FilterChainMatch();
         (Port, Networks) = (match.DestinationPort, [.. match.PrefixRanges.Select(NetworkOf)]);
         ServerNames = [.. match.ServerNames.Select(static it => it.ToLowerInvariant())];
         Sources = [.. match.SourcePrefixRanges.Select(NetworkOf)];
         Transports = match.TransportProtocol.Length > 0 ? [match.TransportProtocol] : [];
-        Tls = chain.TransportSocket is { } socket ? new DownstreamTls(socket, context.Tls) : null;
+        Tls = chain.TransportSocket is { } socket
+            ? new DownstreamTls(socket, context.Tls, previous?.FindIdentity(ServerNames))
+            : null;
         var dialsServerName = false;
         foreach (var filter in chain.Filters.Select(static it => ResourceReader.Unpack(it.TypedConfig)))
         {

@@ -5,6 +5,7 @@ using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
 using Envoy.Extensions.Filters.Listener.TlsInspector.V3;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Listeners;
 
@@ -20,10 +21,11 @@ internal sealed class ListenerTable
 
     private readonly List<FilterChainTable> _chains;
     private readonly FilterChainTable? _default;
+    private readonly Dictionary<string, OwnIdentity> _identitiesByServerName = [];
     private readonly bool _inspectsTls;
 
     /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
-    public ListenerTable(Listener listener, TableContext context)
+    public ListenerTable(Listener listener, TableContext context, ListenerTable? previous)
     {
         Address = EnvoyValues.EndPointOf(listener.Address) is not DnsEndPoint and var address
             ? address
@@ -40,10 +42,20 @@ internal sealed class ListenerTable
 
         RestoresDestination = filters.Exists(static it => it is OriginalDst);
         _inspectsTls = filters.Exists(static it => it is TlsInspector);
-        _chains = [.. listener.FilterChains.Select(it => new FilterChainTable(it, context))];
-        _default = listener.DefaultFilterChain is { } other ? new FilterChainTable(other, context) : null;
+        _chains = [.. listener.FilterChains.Select(it => new FilterChainTable(it, context, previous))];
+        _default = listener.DefaultFilterChain is { } other ? new FilterChainTable(other, context, previous) : null;
         IsInbound = listener.TrafficDirection == Envoy.Config.Core.V3.TrafficDirection.Inbound;
         Logs = AccessLogFormat.AllOf(listener.AccessLog);
+        foreach (var chain in _chains.Append(_default))
+        {
+            if (chain?.Tls is { } tls)
+            {
+                foreach (var name in chain.ServerNames.DefaultIfEmpty(""))
+                {
+                    _identitiesByServerName.TryAdd(name, tls.Identity);
+                }
+            }
+        }
     }
 
     public EndPoint Address { get; }
@@ -62,6 +74,16 @@ internal sealed class ListenerTable
 
     public IEnumerable<string> RouteNames =>
         _chains.Append(_default).Select(static it => it?.Http?.RoutesName).OfType<string>();
+
+    /// <summary>
+    /// Returns the usable certificate of a chain that has one of these SNI values, or null. An empty list finds a chain
+    /// without SNI values.
+    /// </summary>
+    public OwnIdentity? FindIdentity(IReadOnlyList<string> serverNames) =>
+        serverNames
+            .DefaultIfEmpty("")
+            .Select(it => _identitiesByServerName.GetValueOrDefault(it))
+            .FirstOrDefault(static it => it is { Certificate.Fault: null });
 
     /// <summary>
     /// Whether the SNI must be read first. It is skipped if no chain uses it, so that protocols in which the server

@@ -159,7 +159,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
                 Assign(name, assignment);
                 break;
             case (TypeUrls.Listeners, Listener listener):
-                var table = new ListenerTable(listener, context);
+                var table = new ListenerTable(listener, context, _listeners.GetValueOrDefault(name));
                 _listeners.Remove(name);
                 _listeners.Add(name, table);
                 break;

@@ -20,7 +20,7 @@ internal sealed class DownstreamTls
     private readonly List<SslApplicationProtocol>? _protocols;
 
     /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
-    public DownstreamTls(TransportSocket socket, TlsMaterials materials)
+    public DownstreamTls(TransportSocket socket, TlsMaterials materials, OwnIdentity? previous)
     {
         if (
             ResourceReader.Unpack(socket.TypedConfig)
@@ -36,7 +36,8 @@ internal sealed class DownstreamTls
         }
 
         var own =
-            materials.IdentityOf(common) ?? throw new RejectedResourceException("a TLS listener has no certificate");
+            materials.ChooseIdentity(common, previous)
+            ?? throw new RejectedResourceException("a TLS listener has no certificate");
         var domains = materials.DomainsOf(common);
         var trust =
             context.RequireClientCertificate != true
@@ -50,7 +51,8 @@ internal sealed class DownstreamTls
             ClientTrust = trust,
             TrustFor = domains is null ? null : shown => DomainTrustOf(domains, shown),
         };
-        (OwnUri, (OwnService, OwnDomain)) = (own.Uri, DownstreamIdentity.NamesOf(own.Uri));
+        Identity = own;
+        (OwnService, OwnDomain) = DownstreamIdentity.NamesOf(own.Uri);
         _origins =
         [
             .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(own.Uri, out var id, out _) ? [id.Host] : [])).Select(
@@ -64,8 +66,10 @@ internal sealed class DownstreamTls
         _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ProtocolsOf(common);
     }
 
+    public OwnIdentity Identity { get; }
+
     /// <summary>The SPIFFE ID that clients see; empty for a certificate from outside the mesh.</summary>
-    public string OwnUri { get; }
+    public string OwnUri => Identity.Uri;
 
     public string OwnService { get; }
 

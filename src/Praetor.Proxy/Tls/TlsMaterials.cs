@@ -22,8 +22,33 @@ internal sealed class TlsMaterials(Action<string> warn)
     private readonly Dictionary<(string Chain, string Key), OwnIdentity> _identities = [];
     private readonly Dictionary<string, CertificateTrust> _trusts = [];
 
-    /// <summary>Null if the context has no certificate.</summary>
-    public OwnIdentity? IdentityOf(CommonTlsContext context)
+    /// <summary>Returns the certificate to present, or null if the context has none.</summary>
+    /// <param name="context">The new settings.</param>
+    /// <param name="previous">The certificate that has served the same connections until now, or null.</param>
+    /// <remarks>
+    /// If handshakes would fail, only the certificate is rejected. Rejecting its listener would also stop the hosts with
+    /// other certificates, and keeping the old listener would keep the old intentions.
+    /// </remarks>
+    public OwnIdentity? ChooseIdentity(CommonTlsContext context, OwnIdentity? previous)
+    {
+        var offered = ParseIdentity(context);
+        if (offered?.Certificate.Fault is not { } fault)
+        {
+            return offered;
+        }
+
+        // A certificate with another URI would make the proxy act as another service.
+        if (previous is { Certificate.Fault: null } && previous.Uri == offered.Uri)
+        {
+            warn($"Rejected a new certificate, and kept the old one: {fault}");
+            return previous;
+        }
+
+        warn($"TLS handshakes will fail: {fault}");
+        return offered;
+    }
+
+    private OwnIdentity? ParseIdentity(CommonTlsContext context)
     {
         if (context.TlsCertificates is not [var only])
         {
@@ -38,7 +63,7 @@ internal sealed class TlsMaterials(Action<string> warn)
             if (!_identities.TryGetValue(pem, out var identity))
             {
                 var own = OwnCertificate.Parse(pem.Chain, pem.Key, trust: null);
-                Report(own);
+                ReportOmitted(own);
                 _identities[pem] = identity = new(own, own.Uris is [var uri] ? uri : "");
             }
 
@@ -50,14 +75,8 @@ internal sealed class TlsMaterials(Action<string> warn)
         }
     }
 
-    // A fault does not reject the listener, because that would also stop the hosts with other certificates.
-    private void Report(OwnCertificate own)
+    private void ReportOmitted(OwnCertificate own)
     {
-        if (own.Fault is { } fault)
-        {
-            warn($"TLS handshakes will fail: {fault}");
-        }
-
         foreach (var subject in own.Omitted)
         {
             warn($"Omitted a certificate from the TLS chain, because OpenSSL rejects it as too weak. Remove {subject}");

@@ -20,7 +20,7 @@ internal sealed class UpstreamTls
     private readonly List<SslApplicationProtocol>? _protocols;
 
     /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
-    public UpstreamTls(TransportSocket socket, TlsMaterials materials)
+    public UpstreamTls(TransportSocket socket, TlsMaterials materials, OwnIdentity? previous)
     {
         if (ResourceReader.Unpack(socket.TypedConfig) is not UpstreamTlsContext context)
         {
@@ -34,10 +34,11 @@ internal sealed class UpstreamTls
             throw RejectedResourceException.Unsupported("custom_validator_config in a cluster");
         }
 
+        Identity = materials.ChooseIdentity(common, previous);
         _client = new TlsClient
         {
             Trust = materials.TrustOf(common),
-            Certificate = materials.IdentityOf(common)?.Certificate,
+            Certificate = Identity?.Certificate,
             VerifiesHost = false,
         };
         _expected =
@@ -68,6 +69,9 @@ internal sealed class UpstreamTls
         (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
         _protocols = TlsMaterials.ProtocolsOf(common);
     }
+
+    /// <summary>The client certificate, or null.</summary>
+    public OwnIdentity? Identity { get; }
 
     /// <summary>The root certificates in PEM; empty if the upstream is not verified.</summary>
     public string CACertificates => string.Concat(_client.Trust?.Pems ?? []);

@@ -134,6 +134,20 @@ def test_unusable_file_does_not_replace_a_working_one(weak_certificates):
     wait_until(agent.start(wait=False).popen.poll, "the agent does not start with such a file")
 
 
+def test_gateway_keeps_its_working_certificate(weak_certificates):
+    install("app")
+    agent = start_agent()
+    gateway = start_gateway(agent, app=["app"])
+    connect(agent, GATEWAY_PORT, build_context()).close()
+
+    chain, key = read_pems("below-small", "small"), Path("below-small.key").read_text()
+    write_config_entry(agent, "inline-certificate", "app", Certificate=chain, PrivateKey=key)
+
+    wait_until(lambda: "CN=small, which peers need" in gateway.read_log(), "the gateway reports the new certificate")
+    connect(agent, GATEWAY_PORT, build_context()).close()
+    assert "kept the old one" in gateway.read_log()
+
+
 def test_old_cipher_suites_are_rejected():
     os.environ["OPENSSL_CONF"] = os.devnull
     install("app")

@@ -80,7 +80,8 @@ public sealed class TrustDomainTests
                     new DownstreamTlsContext { CommonTlsContext = common, RequireClientCertificate = true }
                 ),
             },
-            new TlsMaterials(Assert.Fail)
+            new TlsMaterials(Assert.Fail),
+            previous: null
         );
     }
 }
