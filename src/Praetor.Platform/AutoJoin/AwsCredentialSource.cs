@@ -52,9 +52,13 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         slow.CancelAfter(SearchTimeMax);
         try
         {
-            // The SDK's calls for container, instance and process credentials take no cancellation token.
-            var source = WebIdentity() ?? Profile() ?? Container() ?? await MachineAsync().WaitAsync(slow.Token);
-            var keys = await (await ResolveAsync(source, slow.Token)).GetCredentialsAsync().WaitAsync(slow.Token);
+            string? process = null;
+            // The SDK's calls for container and instance credentials take no cancellation token.
+            var source =
+                WebIdentity() ?? Profile(out process) ?? Container() ?? await MachineAsync().WaitAsync(slow.Token);
+            var keys = await (await ResolveAsync(source, process, slow.Token))
+                .GetCredentialsAsync()
+                .WaitAsync(slow.Token);
             return new(keys.AccessKey, keys.SecretKey, keys.Token);
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
@@ -114,8 +118,10 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     /// <summary>
     /// Null if the profile has only settings, such as a region, or if none is named and there is no default one.
     /// </summary>
-    private AWSCredentials? Profile()
+    /// <param name="process">The command line that supplies the keys, or null.</param>
+    private AWSCredentials? Profile(out string? process)
     {
+        process = null;
         // Without HOME, as in a service of root, the SDK would look in the working directory.
         var home =
             Variable("HOME")
@@ -149,6 +155,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         // An incomplete profile is an error, because continuing would use the instance's role instead.
         if (profile.CanCreateAWSCredentials)
         {
+            process = files.FindProcess(profile);
             return AWSCredentialsFactory.GetAWSCredentials(profile, files, nonCallbackOnly: true);
         }
 
@@ -169,15 +176,21 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     /// Assumes the roles that a source names, so that the SDK needs no STS client of its own. The SDK has already
     /// rejected cycles.
     /// </summary>
-    private async Task<AWSCredentials> ResolveAsync(AWSCredentials source, CancellationToken cancellationToken)
+    private async Task<AWSCredentials> ResolveAsync(
+        AWSCredentials source,
+        string? process,
+        CancellationToken cancellationToken
+    )
     {
         switch (source)
         {
             case AssumeRoleWithWebIdentityCredentials identity:
                 return await tokens.AssumeAsync(identity, cancellationToken);
             case AssumeRoleAWSCredentials role:
-                var caller = await ResolveAsync(role.SourceCredentials, cancellationToken);
+                var caller = await ResolveAsync(role.SourceCredentials, process, cancellationToken);
                 return await tokens.AssumeAsync(role, caller, cancellationToken);
+            case ProcessAWSCredentials when process is not null:
+                return await AwsCredentialProcess.RunAsync(process, cancellationToken);
             case GenericContainerCredentials:
                 RejectHttps(Variable("AWS_CONTAINER_CREDENTIALS_FULL_URI"));
                 return source;

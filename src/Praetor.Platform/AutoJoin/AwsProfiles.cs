@@ -44,6 +44,20 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     }
 
     /// <summary>
+    /// Returns the <c>credential_process</c> of a profile or of its source profiles, or null.
+    /// </summary>
+    public string? FindProcess(CredentialProfile profile)
+    {
+        HashSet<string> seen = [];
+        while (profile.Options.SourceProfile is { } name && seen.Add(name) && TryGetProfile(name, out var source))
+        {
+            profile = source;
+        }
+
+        return profile.Options.CredentialProcess;
+    }
+
+    /// <summary>
     /// Returns the settings of only one credential source, because the SDK infers a profile's type from its exact set
     /// of settings.
     /// </summary>

@@ -59,6 +59,15 @@ def test_sources_of_aws_credentials():
         config="""[default]\ncredential_process = echo '{"Version":1,"AccessKeyId":"PROGRAM","SecretAccessKey":"s"}'\n""",
     )
     aws.assert_login_key(
+        None, "a program that prints no keys is an error", config="[default]\ncredential_process = true"
+    )
+    aws.assert_login_key(
+        "ROLE",
+        "a role can have a program as its source",
+        """[p]\ncredential_process = echo '{"Version":1,"AccessKeyId":"A","SecretAccessKey":"s","SessionToken":"t"}'""",
+        f"[default]\nrole_arn = {ROLE}\nsource_profile = p\n",
+    )
+    aws.assert_login_key(
         "ROLE",
         "#1029: a role can have the instance as its source",
         config=f"[default]\nrole_arn = {ROLE}\ncredential_source = Ec2InstanceMetadata\n",
