@@ -430,9 +430,11 @@ internal static class ClusterFindings
             .Where(static it => it.Report.BackupInterval.Nanoseconds > 0)
             .MaxBy(static it => (it.Report.LastBackup, it.Agent.Leader))
             ?.Report;
+
+        // The age is an absolute value, because a date in the future would otherwise silence the warning.
         return newest is null ? null
             : newest.LastBackup.IsZero ? Warning("backup", "Backups are configured, but none has succeeded", Remedy)
-            : newest.Ended.ToDateTimeOffset() - newest.LastBackup.ToDateTimeOffset()
+            : (newest.Ended.ToDateTimeOffset() - newest.LastBackup.ToDateTimeOffset()).Duration()
             > 2 * newest.BackupInterval.ToTimeSpan()
                 ? Warning(
                     "backup",

@@ -79,6 +79,12 @@ internal sealed partial class BackupPlanHandlers(
             return RpcError.Invalid(fault);
         }
 
+        // A plan accepts the paths of all operating systems. On Linux, C:\backups would be a relative path.
+        if (request.Plan.ToPlan()?.Place is { Bucket: "" } place && !Path.IsPathRooted(place.DirectoryPath))
+        {
+            return RpcError.Invalid("the location must be an absolute path on the servers' operating system");
+        }
+
         return await StoreAsync(BackupPlans.CommandOf(request.Plan), caller, cancellationToken);
     }
 

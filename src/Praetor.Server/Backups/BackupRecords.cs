@@ -21,16 +21,28 @@ internal static class BackupRecords
     public static GoodBackup? Last(ServerSettings settings, StateView state)
     {
         var record = BackupPlans.Find(settings, state, watch: null) is null
-            ? OfSnapshotAgent(state)
-            : GoodBackup.FromJson(Encoding.UTF8.GetBytes(state.SystemMetadata(null, MetadataKey).Value?.Value ?? ""));
+            ? ReadKvRecords(state).MaxBy(static it => it.Time)
+            : ReadLeaderRecord(state);
         return record is { IsPending: false } ? record : null;
     }
 
-    /// <summary>The newest record in the KV store, which can be pending. Null if there is none.</summary>
-    public static GoodBackup? OfSnapshotAgent(StateView state) =>
+    /// <summary>
+    /// The newest record of a snapshot agent, which can be pending. Null if there is none. The copy of the leader's own
+    /// record does not count, because it remains in the KV store after the leader's backups were turned off.
+    /// </summary>
+    public static GoodBackup? OfSnapshotAgent(StateView state)
+    {
+        var own = ReadLeaderRecord(state);
+        return ReadKvRecords(state).Where(it => it.Time != own?.Time).MaxBy(static it => it.Time);
+    }
+
+    private static GoodBackup? ReadLeaderRecord(StateView state) =>
+        GoodBackup.FromJson(Encoding.UTF8.GetBytes(state.SystemMetadata(null, MetadataKey).Value?.Value ?? ""));
+
+    private static IEnumerable<GoodBackup> ReadKvRecords(StateView state) =>
         new[] { GoodBackup.Key, GoodBackup.LockKey }
             .Select(key => GoodBackup.FromJson(state.KvGet(null, key).Value?.Value ?? default))
-            .MaxBy(static it => it?.Time);
+            .OfType<GoodBackup>();
 
     public static SystemMetadataRequest CreateCommand(GoodBackup backup) =>
         new()

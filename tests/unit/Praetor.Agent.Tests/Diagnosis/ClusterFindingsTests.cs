@@ -169,6 +169,8 @@ public sealed class ClusterFindingsTests
     [Theory]
     [InlineData(120, "")]
     [InlineData(121, "warning backup")]
+    [InlineData(-1, "")]
+    [InlineData(-121, "warning backup")]
     public void Backup_is_overdue_after_two_intervals(int minutesAgo, string kinds)
     {
         var report = new AgentReport

@@ -41,6 +41,38 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     private int _policies;
 
     [Fact]
+    public async Task Windows_path_is_rejected_on_other_systems()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The path is absolute on Windows.");
+
+        var error = await SetPlanAsync(new() { Location = @"C:\backups", Interval = "1h" });
+
+        Assert.Contains("absolute path", error?.Text, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: the leader's record in the KV store was mistaken for that of a snapshot agent.</summary>
+    [Fact]
+    public async Task After_backups_are_turned_off_only_a_snapshot_agent_makes_them_due()
+    {
+        await ClaimBackupAsync();
+        var read = new KeyRequest { Token = Management, Key = GoodBackup.Key };
+        var claimed = await _server.CallAsync(KvMethods.Get, read);
+        Assert.Null(await SetPlanAsync(PlanAt("a")));
+        await _server.CallAsync(KvMethods.Get, read with { MinQueryIndex = claimed.Index });
+
+        Assert.Null(await SetPlanAsync(StoredBackupPlan.Empty));
+
+        Assert.Equal(TimeSpan.Zero, await ReadIntervalAsync());
+        await ClaimBackupAsync();
+        Assert.Equal(TimeSpan.FromHours(1), await ReadIntervalAsync());
+
+        async Task<TimeSpan> ReadIntervalAsync() =>
+            (
+                await _server.CallAsync(StatusMethods.AgentReport, new() { Token = Management })
+            ).BackupInterval.ToTimeSpan();
+    }
+
+    [Fact]
     public async Task Only_an_agent_gets_the_DNS_token()
     {
         var dns = await TokenAsync(ReadsServices, DnsAccess.Accessor);
