@@ -1,4 +1,3 @@
-using System.IO.Enumeration;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Settings;
 
@@ -29,7 +28,9 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
         foreach (
             var name in variables
                 .Keys.Where(name =>
-                    isPristine || (allowed.Length > 0 && !Matches(allowed, name)) || Matches(denied, name)
+                    isPristine
+                    || (allowed.Length > 0 && !NamePatterns.MatchAny(allowed, name))
+                    || NamePatterns.MatchAny(denied, name)
                 )
                 .ToList()
         )
@@ -47,12 +48,6 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
             variables[pair[0]] = pair.Length > 1 ? pair[1] : "";
         }
     }
-
-    /// <summary>
-    /// Whether a name fits any of the patterns, in which <c>*</c> is any text and <c>?</c> any character.
-    /// </summary>
-    public static bool Matches(IEnumerable<string> patterns, string name) =>
-        patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
 
     /// <summary>The quoted words. Commands with equal texts run once in a pass.</summary>
     public override string ToString() => $"[{string.Join(' ', Words.Select(GoQuote.Quote))}]";

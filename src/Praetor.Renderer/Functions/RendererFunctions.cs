@@ -78,7 +78,7 @@ internal sealed class RendererFunctions
         );
 
         foreach (
-            var denied in functions.All.Where(it => CommandSettings.Matches(template.DeniedFunctions, it.Name)).ToList()
+            var denied in functions.All.Where(it => NamePatterns.MatchAny(template.DeniedFunctions, it.Name)).ToList()
         )
         {
             functions.Add(
