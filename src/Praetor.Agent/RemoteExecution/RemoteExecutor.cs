@@ -100,7 +100,8 @@ internal sealed partial class RemoteExecutor(
             await using var output = new RemoteOutput(request, reports, job.Wait.ToTimeSpan(), time, stopping);
             var exitCode = await RunAsync(job, output, stopping);
             await output.EndAsync();
-            // Without the exit code, the operator's command fails, and so does not pass a part of the output for all.
+            // If output was lost, the agent reports no exit code. `praetor exec` then fails, so the operator does not
+            // mistake the partial output for the complete output.
             if (output.IsLost || !await reports.WriteExitCodeAsync(request, exitCode, stopping))
             {
                 LogNotReported(logger, request.Session);

@@ -5,13 +5,16 @@ using Praetor.Model.RemoteExecution;
 namespace Praetor.Agent.RemoteExecution;
 
 /// <summary>
-/// Buffers the output of one command for half a second or up to 4 KiB, and writes it to numbered KV entries. While
+/// Buffers the output of one command for up to half a second or 4 KiB, and writes it to numbered KV entries. While
 /// there is no output, periodic empty entries show <c>consul exec</c> that the command is still running.
 /// </summary>
 internal sealed class RemoteOutput : IAsyncDisposable
 {
     private const int PieceBytesMax = 4 * 1024;
-    private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan DelayMax = TimeSpan.FromMilliseconds(500);
+
+    // Each entry is a Raft write, so a tiny -wait must not cause more than 20 of them per second.
+    private static readonly TimeSpan DelayMin = TimeSpan.FromMilliseconds(50);
 
     private readonly RemoteExecRequest _request;
     private readonly RemoteReports _reports;
@@ -98,11 +101,16 @@ internal sealed class RemoteOutput : IAsyncDisposable
 
     private async Task FlushRegularlyAsync()
     {
+        // The operator's command gives up after twice the silence, so a heartbeat may be only a little late.
+        var delay =
+            _silenceMax > TimeSpan.Zero
+                ? TimeSpan.FromTicks(Math.Clamp(_silenceMax.Ticks / 4, DelayMin.Ticks, DelayMax.Ticks))
+                : DelayMax;
         try
         {
             while (true)
             {
-                await Task.Delay(Delay, _time, Ended);
+                await Task.Delay(delay, _time, Ended);
                 await _writing.AcquireAsync(Ended);
                 try
                 {

@@ -67,6 +67,27 @@ public sealed class RemoteExecutorTests : IServerLink
         await RunAsync(isEnabled: true, logged.Task, log.CreateLogger<RemoteExecutor>());
     }
 
+    /// <summary>Bug: heartbeats came at most every 500 ms, so a shorter wait gave up on a silent job.</summary>
+    [Theory]
+    [InlineData(0, 500)]
+    [InlineData(1, 50)]
+    [InlineData(400, 100)]
+    [InlineData(60_000, 500)]
+    public async Task Short_wait_makes_the_agent_report_more_often(int waitMilliseconds, int delayMilliseconds)
+    {
+        var clock = new RecordingClock();
+
+        await using var output = new RemoteOutput(
+            new() { Prefix = "_rexec", Session = "s" },
+            new RemoteReports("web-1", "dc1", static () => "", this),
+            TimeSpan.FromMilliseconds(waitMilliseconds),
+            clock,
+            TestContext.Current.CancellationToken
+        );
+
+        Assert.Equal(TimeSpan.FromMilliseconds(delayMilliseconds), clock.Delay);
+    }
+
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -107,5 +128,17 @@ public sealed class RemoteExecutorTests : IServerLink
         await until.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+
+    /// <summary>Records the delay of the last timer, which never fires.</summary>
+    private sealed class RecordingClock : TimeProvider
+    {
+        public TimeSpan Delay { get; private set; }
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Delay = dueTime;
+            return base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
+        }
     }
 }
