@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Hcl;
+using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;
 
@@ -51,9 +52,20 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
         }
 
         var writable = ConfigEntryKinds.Get(kind);
-        return ConfigEntryText.TryRead(writable, WithoutEmptyTenancy(tree), out var entry, out fault)
-            ? (new ConfigEntryFile(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson), WarningOf(entry)), "")
-            : (null, fault);
+        if (!ConfigEntryText.TryRead(writable, WithoutEmptyTenancy(tree), out var entry, out fault))
+        {
+            return (null, fault);
+        }
+
+        try
+        {
+            return (new(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson), WarningOf(entry)), "");
+        }
+        catch (JsonFormatException unwritable)
+        {
+            // For example, a weight of 1e39 is infinite as a 32-bit number.
+            return (null, unwritable.Message);
+        }
     }
 
     /// <summary>

@@ -82,7 +82,7 @@ internal sealed class DebugCommand : ApiCommand
     {
         var targets = DebugTargets.Of(_capture.Value, out var unknown);
         var now = context.Clock.GetUtcNow().ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
-        var directoryPath = _output.Value.Length > 0 ? _output.Value : $"consul-debug-{now}";
+        var directoryPath = _output.IsSet ? _output.Value : $"consul-debug-{now}";
         if (Validate(arguments, unknown, directoryPath) is { } fault)
         {
             return Fail(context, fault);
@@ -100,6 +100,11 @@ internal sealed class DebugCommand : ApiCommand
         if (arguments.Count > 0)
         {
             return "Too many arguments: debug takes none";
+        }
+
+        if (directory.Length == 0)
+        {
+            return "Capture validation failed: -output must not be empty";
         }
 
         if (unknownTarget is not null)

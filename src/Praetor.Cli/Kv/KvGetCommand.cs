@@ -67,7 +67,8 @@ internal sealed class KvGetCommand : ApiCommand
             context,
             "Error querying Consul agent",
             client =>
-                _keys.Value ? ShowKeysAsync(context, client, key, cancellationToken)
+                _keys.Value && !(_recurse.Value && _detailed.Value)
+                    ? ShowKeysAsync(context, client, key, cancellationToken)
                 : _recurse.Value ? ShowAllAsync(context, client, key, cancellationToken)
                 : ShowAsync(context, client, key, cancellationToken)
         );
@@ -100,9 +101,13 @@ internal sealed class KvGetCommand : ApiCommand
         var entries = (await client.Kv.ListAsync(prefix, Reading, cancellationToken)).Value;
         for (var i = 0; i < entries.Count; i++)
         {
-            if (_detailed.Value)
+            context.Output.Write(i > 0 && _detailed.Value ? "\n" : "");
+            if (_keys.Value)
             {
-                context.Output.Write(i == 0 ? "" : "\n");
+                KvText.WriteMetadata(context.Output, entries[i]);
+            }
+            else if (_detailed.Value)
+            {
                 KvText.WriteDetailed(context.Output, entries[i], _base64.Value);
             }
             else

@@ -21,6 +21,15 @@ internal static class KvText
     /// <summary>One line for each of an entry's fields.</summary>
     public static void WriteDetailed(CommandOutput output, DirEntry entry, bool asBase64)
     {
+        WriteMetadata(output, entry);
+        WriteName(output, "Value");
+        output.Write(Shown(entry, asBase64));
+        output.WriteLine("");
+    }
+
+    /// <summary>One line for each of an entry's fields except its value.</summary>
+    public static void WriteMetadata(CommandOutput output, DirEntry entry)
+    {
         WriteName(output, "CreateIndex");
         output.WriteLine(entry.CreateIndex.ToString(CultureInfo.InvariantCulture));
         if (entry.ExpiresAt is { } deadline)
@@ -40,9 +49,6 @@ internal static class KvText
         output.WriteLine(entry.ModifyIndex.ToString(CultureInfo.InvariantCulture));
         WriteName(output, "Session");
         output.WriteLine(entry.Session.Length == 0 ? "-" : entry.Session);
-        WriteName(output, "Value");
-        output.Write(Shown(entry, asBase64));
-        output.WriteLine("");
     }
 
     /// <summary>Prints a message of success, and returns the exit code for it.</summary>

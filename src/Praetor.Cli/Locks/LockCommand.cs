@@ -80,6 +80,11 @@ internal sealed class LockCommand : ApiCommand
             return Fail(context, "Lock holder limit must be positive");
         }
 
+        if (_monitorRetry.Value < 0)
+        {
+            return Fail(context, "Number for 'monitor-retry' must be >= 0");
+        }
+
         if (_timeout.Value < GoDuration.Zero || _try.Value < GoDuration.Zero)
         {
             return Fail(context, "Timeout must be positive");
@@ -106,7 +111,7 @@ internal sealed class LockCommand : ApiCommand
         var settings = new LockSettings
         {
             SessionName = _name.Value.Length > 0 ? _name.Value : $"Consul lock for '{command}' at '{prefix}'",
-            MonitorRetries = (int)Math.Clamp(_monitorRetry.Value, 0, int.MaxValue),
+            MonitorRetries = int.CreateSaturating(_monitorRetry.Value),
         };
         if (_limit.Value > 1)
         {

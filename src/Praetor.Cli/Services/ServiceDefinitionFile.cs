@@ -21,6 +21,15 @@ internal static class ServiceDefinitionFile
             return error;
         }
 
+        foreach (var file in files)
+        {
+            // These keys identify a request body of the HTTP API. An agent's configuration has neither of them.
+            if (file.Root.Entries.FirstOrDefault(static it => IsNamed(it, "name") || IsNamed(it, "id")) is { } stray)
+            {
+                return $"failed to parse {file.Path}: invalid config key {stray.Key}. Put the definition into a \"service\" block";
+            }
+        }
+
         definitions.AddRange(
             files
                 .SelectMany(static file => file.Root.Entries)

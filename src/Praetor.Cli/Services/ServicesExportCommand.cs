@@ -90,6 +90,13 @@ internal sealed class ServicesExportCommand : ApiCommand
             return Fail(context, "Another client changed the exported services at the same time, please try again");
         }
 
+        if (_partitions.Value.Length > 0)
+        {
+            context.Error.WriteLine(
+                "WARNING: Only Consul Enterprise has partitions, so exports to them have no effect."
+            );
+        }
+
         var targets = string.Join(
             " and ",
             ((string[])[Named("cluster peers", _peers.Value), Named("partitions", _partitions.Value)]).Where(

@@ -116,7 +116,10 @@ public static class CallSteps
             target.Subset.OnlyPassing ? InstanceFilter.IsPassing(it) : InstanceFilter.IsNotCritical(it)
         );
         var counted = Invariant($"{GetName(target)}: {healthy}/{instances.Count}");
-        var failing = instances[0].Checks?.FirstOrDefault(static it => it.Status != HealthStatus.Passing);
+        var checks = instances[0].Checks ?? [];
+        var failing =
+            checks.FirstOrDefault(static it => it.Status == HealthStatus.Critical)
+            ?? checks.FirstOrDefault(static it => it.Status != HealthStatus.Passing);
         return healthy > 0
             ? StepKinds.InstancesHealthy.About(target.Service, counted)
             : StepKinds.InstancesUnhealthy.About(target.Service, Join(counted, failing?.Name, failing?.Output));

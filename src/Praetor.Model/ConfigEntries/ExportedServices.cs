@@ -131,7 +131,7 @@ public sealed partial record ExportedService
 public sealed partial record ServiceConsumer
 {
     /// <summary>
-    /// Only <c>default</c> is accepted. That partition is the local cluster, so such a consumer exports nothing.
+    /// Only Consul Enterprise has partitions. The value is stored, but such a consumer exports nothing.
     /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
@@ -148,11 +148,6 @@ public sealed partial record ServiceConsumer
 
     internal string? Fault()
     {
-        if (Partition is not ("" or ExportedServices.Default))
-        {
-            return "partitions are an enterprise-only feature";
-        }
-
         if (new[] { Partition, Peer, SamenessGroup }.Count(static it => it.Length > 0) > 1)
         {
             return "must define at most one of Peer, Partition, or SamenessGroup";

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Praetor.Model.Json;
+using Praetor.Model.Rpc;
 using Praetor.Model.Watches;
 
 namespace Praetor.RestClient.Watches;
@@ -24,9 +25,25 @@ public sealed class WatchReader(
     // The last event that was read; empty before the first.
     private string _lastEvent = "";
 
-    /// <summary>Reads the present state.</summary>
-    /// <exception cref="ApiException">The agent is unreachable, or returns an error.</exception>
-    public Task<WatchedData> ReadAsync(CancellationToken cancellationToken) => ReadAsync(null, cancellationToken);
+    /// <summary>Reads the present state. If the cluster has no leader, it waits for one.</summary>
+    /// <exception cref="ApiException">The agent is unreachable, or returns another error.</exception>
+    public async Task<WatchedData> ReadAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                return await ReadAsync(null, cancellationToken);
+            }
+            catch (ApiException failure)
+                when (failure.Message.Contains(WellKnownErrors.NoLeader, StringComparison.Ordinal)
+                    || failure.Message.Contains(WellKnownErrors.NoServers, StringComparison.Ordinal)
+                )
+            {
+                await ReportAndPauseAsync(failure, cancellationToken);
+            }
+        }
+    }
 
     /// <summary>Yields the current state and then each change, until cancelled. Failed reads are retried.</summary>
     /// <param name="first">The initial state, or null to read it.</param>
@@ -71,13 +88,18 @@ public sealed class WatchReader(
             }
             catch (ApiException failure)
             {
-                failed($"{failure.Message}, retry in {RetryAfter.TotalSeconds:0}s");
-                await Task.Delay(RetryAfter, time, cancellationToken);
+                await ReportAndPauseAsync(failure, cancellationToken);
                 // As in Consul, the next read does not block, because the servers may have returned with a lower index.
                 // An event watch keeps its index, or its handler would run without a new event.
                 known = query.Type == "event" ? known : null;
             }
         }
+    }
+
+    private Task ReportAndPauseAsync(ApiException failure, CancellationToken cancellationToken)
+    {
+        failed($"{failure.Message}, retry in {RetryAfter.TotalSeconds:0}s");
+        return Task.Delay(RetryAfter, time, cancellationToken);
     }
 
     private bool IsNewer(WatchedData next, WatchedData known) =>

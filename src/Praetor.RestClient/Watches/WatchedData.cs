@@ -42,7 +42,7 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
         return new WatchedData(json => WriteEntry(json, entry), index);
     }
 
-    /// <summary>All keys with a prefix.</summary>
+    /// <summary>All keys with a prefix; null if there are none.</summary>
     internal static async Task<WatchedData> KeyPrefixAsync(
         ApiClient client,
         string prefix,
@@ -51,19 +51,7 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
     )
     {
         var (entries, index) = await client.Kv.ListAsync(ByteString.From(prefix), options, cancellationToken);
-        return new WatchedData(
-            json =>
-            {
-                json.WriteStartArray();
-                foreach (var entry in entries)
-                {
-                    WriteEntry(json, entry);
-                }
-
-                json.WriteEndArray();
-            },
-            index
-        );
+        return new WatchedData(json => JsonWrite.List(json, entries.Count > 0 ? entries : null, WriteEntry), index);
     }
 
     /// <summary>The names of all services with their tags.</summary>

@@ -42,7 +42,7 @@ internal sealed class ProxyCommand : ApiCommand
     private readonly List<ApiClient> _clients = [];
 
     public ProxyCommand()
-        : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
         (_proxy, _gateway, _xds, _unregistered) = (new(Flags), new(Flags), new(Flags), new(Flags));
         _tokenFiles = Flags.AddMap(
@@ -85,10 +85,10 @@ internal sealed class ProxyCommand : ApiCommand
             """;
 
     /// <summary>The banner that Consul prints first, even before an error. It is omitted if the log is JSON.</summary>
-    private string Banner =>
+    private string BuildBanner(CommandContext context) =>
         _logsJson.Value
             ? ""
-            : $"==> Consul Connect proxy starting...\n{UnregisteredProxy.BannerOf(_proxy.ServiceAlone)}";
+            : $"==> Consul Connect proxy starting...\n{UnregisteredProxy.BannerOf(_proxy.GetServiceAlone(context))}";
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -114,17 +114,20 @@ internal sealed class ProxyCommand : ApiCommand
             "Error querying the agent",
             async client =>
             {
+                using var late = ProxyHandover.LimitStart(context.Clock);
+                using var planning = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, late.Token);
                 try
                 {
-                    return await RunAsync(
-                        context,
-                        await PlanAsync(context, client, cancellationToken),
-                        cancellationToken
-                    );
+                    var plan = await PlanAsync(context, client, planning.Token);
+                    return await RunAsync(context, plan, late.Token, cancellationToken);
+                }
+                catch (OperationCanceledException) when (late.IsCancellationRequested)
+                {
+                    throw new CommandException("The new process cannot take over, because the agent does not respond");
                 }
                 catch (CommandException failure)
                 {
-                    context.Output.Write(Banner);
+                    context.Output.Write(BuildBanner(context));
                     throw new CommandException($"==> Error preparing configuration: {failure.Message}");
                 }
                 finally
@@ -148,7 +151,10 @@ internal sealed class ProxyCommand : ApiCommand
             context.Error.WriteLine("-pprof-addr has no effect");
         }
 
-        if (await _unregistered.BuildAsync(_proxy.ServiceAlone, _gateway.Registers, cancellationToken) is { } sidecar)
+        if (
+            await _unregistered.BuildAsync(_proxy.GetServiceAlone(context), _gateway.Registers, cancellationToken) is
+            { } sidecar
+        )
         {
             return plan with
             {
@@ -390,7 +396,12 @@ internal sealed class ProxyCommand : ApiCommand
         }
     }
 
-    private async Task<int> RunAsync(CommandContext context, ProxyOptions plan, CancellationToken cancellationToken)
+    private async Task<int> RunAsync(
+        CommandContext context,
+        ProxyOptions plan,
+        CancellationToken late,
+        CancellationToken cancellationToken
+    )
     {
         context.Error.Flush();
 
@@ -399,7 +410,7 @@ internal sealed class ProxyCommand : ApiCommand
         await using var output = new QueuedOutput(standardOutput, context.Clock);
         using var log = new AgentLog(output, LoggingOf(), context.Clock);
         using var loggers = new LoggerFactory([log]);
-        log.Open(Banner);
+        log.Open(BuildBanner(context));
         using var draining = new CancellationTokenSource();
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var signals = context.OnEndSignal(() =>
@@ -409,7 +420,7 @@ internal sealed class ProxyCommand : ApiCommand
         // Ignore SIGHUP as Envoy does, because log rotation scripts send it. On Windows, it means that the console was
         // closed, which terminates the process anyway.
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, static signal => signal.Cancel = true);
-        var handover = new ProxyHandover(draining.Cancel, context.Clock, loggers.CreateLogger<ProxyHandover>());
+        var handover = new ProxyHandover(draining, context.Clock, loggers.CreateLogger<ProxyHandover>(), late);
         plan = plan with { Handover = handover.RunAsync };
         var trimming = new MemoryTrim(context.Clock).RunAsync(stopping.Token);
         var hasDrained = await new ProxyProgram(loggers, context.Clock).RunAsync(plan, draining.Token, stopping.Token);

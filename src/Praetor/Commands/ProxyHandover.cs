@@ -20,8 +20,14 @@ namespace Praetor.Commands;
 /// The new process inherits the sandbox and the credentials of the old process. The two processes can have different
 /// versions, so the environment variable and the content of the pipe must not change.
 /// </remarks>
-/// <param name="drain">Makes this process drain and exit.</param>
-internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILogger<ProxyHandover> logger)
+/// <param name="draining">Makes this process drain and exit. SIGTERM also cancels it.</param>
+/// <param name="late">The token of <see cref="LimitStart"/>.</param>
+internal sealed partial class ProxyHandover(
+    CancellationTokenSource draining,
+    TimeProvider time,
+    ILogger<ProxyHandover> logger,
+    CancellationToken late
+)
 {
     private const string PipeVariable = "PRAETOR_HANDOVER_PIPE";
     private const PosixSignal SigUsr2 = (PosixSignal)12;
@@ -32,6 +38,13 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
 
     private readonly SystemdNotifier _systemd = new();
     private volatile TaskCompletionSource _requested = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>
+    /// Starts the time in which a new process must become ready, including its first requests to the agent. A process
+    /// that replaces no other process has no limit.
+    /// </summary>
+    public static CancellationTokenSource LimitStart(TimeProvider time) =>
+        Environment.GetEnvironmentVariable(PipeVariable) is null ? new() : new(StartTimeMax, time);
 
     /// <param name="findFault">Returns why this process is not ready for traffic, or null if it is ready.</param>
     public async Task RunAsync(Func<string?> findFault, CancellationToken stopping)
@@ -55,10 +68,10 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
             {
                 await _requested.Task.WaitAsync(stopping);
                 _requested = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            } while (!await TryHandOverAsync(stopping));
+            } while (!draining.IsCancellationRequested && !await TryHandOverAsync(stopping));
         }
 
-        drain();
+        draining.Cancel();
 
         // Keep the signal handler registered, because another SIGUSR2 would otherwise kill the draining process.
         await Task.Delay(Timeout.InfiniteTimeSpan, time, stopping);
@@ -76,10 +89,9 @@ internal sealed partial class ProxyHandover(Action drain, TimeProvider time, ILo
         }
 
         await using var pipe = new AnonymousPipeClientStream(PipeDirection.Out, handle);
-        var began = time.GetTimestamp();
         while (findFault() is { } fault)
         {
-            if (time.GetElapsedTime(began) > StartTimeMax)
+            if (late.IsCancellationRequested)
             {
                 LogFailed(logger, fault);
                 return false;

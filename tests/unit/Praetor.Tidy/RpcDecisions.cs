@@ -14,6 +14,7 @@ public sealed partial class RpcDecisions
         // These files read HTTP responses, which have no code if the agent runs Consul.
         "src/Praetor.Cli/Running/RequestAdvice.cs",
         "src/Praetor.RestClient/Acl/AclApi.cs",
+        "src/Praetor.RestClient/Watches/WatchReader.cs",
     ];
 
     [Fact]

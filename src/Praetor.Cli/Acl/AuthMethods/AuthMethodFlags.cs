@@ -59,8 +59,8 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
         {
             DisplayName = _displayName.IsSet ? _displayName.Value : method.DisplayName,
             Description = _description.IsSet ? _description.Value : method.Description,
-            MaxTokenTtl = _ttl.IsSet ? _ttl.Value : method.MaxTokenTtl,
-            TokenLocality = _locality.IsSet ? _locality.Value : method.TokenLocality,
+            MaxTokenTtl = _ttl.Value != GoDuration.Zero ? _ttl.Value : method.MaxTokenTtl,
+            TokenLocality = _locality.Value.Length > 0 ? _locality.Value : method.TokenLocality,
             Config =
                 _config.Value.Length > 0 ? await LoadConfigAsync(call, cancellationToken)
                 : method.Type == "kubernetes" ? await KubernetesConfigAsync(call, method.Config, cancellationToken)

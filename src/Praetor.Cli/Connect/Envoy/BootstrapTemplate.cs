@@ -26,15 +26,16 @@ internal static class BootstrapTemplate
     )
     {
         var fields = FieldsOf(settings, parts).ToList();
-        var type = new GoType("envoy.BootstrapTplArgs", GoKind.Struct)
-        {
-            Fields = [.. fields.Select(static it => new GoField(it.Name, it.Type))],
-        };
+        var grpc = CreateStruct(
+            "envoy.GRPC",
+            fields.FindAll(static it => it.Name is "AgentAddress" or "AgentPort" or "AgentTLS" or "AgentSocket")
+        );
+        fields.Add(("GRPC", grpc.Type, grpc));
         try
         {
             var output = Template
                 .Parse(template, new FunctionSet(), Options)
-                .Execute(new GoStruct(type, [.. fields.Select(static it => it.Value)]), cancellationToken);
+                .Execute(CreateStruct("envoy.BootstrapTplArgs", fields), cancellationToken);
             return ProxyKeys.ParseJson($"the output of {Key}", () => UserJson.ParseObject(output));
         }
         catch (TemplateException wrong)
@@ -42,6 +43,12 @@ internal static class BootstrapTemplate
             throw new CommandException($"Invalid {Key}: {wrong.Message}");
         }
     }
+
+    private static GoStruct CreateStruct(string name, List<(string Name, GoType Type, object Value)> fields) =>
+        new(
+            new GoType(name, GoKind.Struct) { Fields = [.. fields.Select(static it => new GoField(it.Name, it.Type))] },
+            [.. fields.Select(static it => it.Value)]
+        );
 
     private static IEnumerable<(string Name, GoType Type, object Value)> FieldsOf(
         BootstrapSettings settings,
@@ -76,8 +83,8 @@ internal static class BootstrapTemplate
             ("ProxySourceService", settings.Service),
             ("ProxyID", settings.ProxyId),
             ("NodeName", settings.Node),
-            ("Namespace", "default"),
-            ("Partition", "default"),
+            ("Namespace", ""),
+            ("Partition", ""),
             ("Datacenter", settings.Datacenter),
             ("Token", settings.Token),
             ("LocalAgentClusterName", Bootstrap.AgentCluster),

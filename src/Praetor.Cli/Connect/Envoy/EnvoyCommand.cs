@@ -114,6 +114,10 @@ internal sealed class EnvoyCommand : ApiCommand
             _bootstrap.Ready(),
             _bootstrap.Prometheus()
         );
+        var agent =
+            _gateway.Registers && choice.GatewayKind.Length > 0
+                ? await _xds.FindAsync(context, client, cancellationToken)
+                : null;
         var registered = await _gateway.RegisterAsync(context, client, choice, cancellationToken);
         if (registered is not null && !_prints.Value)
         {
@@ -121,7 +125,7 @@ internal sealed class EnvoyCommand : ApiCommand
         }
 
         var id = registered ?? await choice.FindIdAsync(client, cancellationToken);
-        var agent = await _xds.FindAsync(context, client, cancellationToken);
+        agent ??= await _xds.FindAsync(context, client, cancellationToken);
         if (agent.CACertificates is "")
         {
             context.Error.WriteLine(

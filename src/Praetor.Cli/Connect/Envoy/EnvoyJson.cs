@@ -16,6 +16,8 @@ internal static class EnvoyJson
     private static readonly JsonSerializerOptions Indented = new()
     {
         WriteIndented = true,
+        // A user's JSON may have 64 levels, and the bootstrap puts a few levels around it.
+        MaxDepth = 128,
         NewLine = "\n",
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };

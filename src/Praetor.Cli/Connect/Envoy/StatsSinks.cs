@@ -48,7 +48,7 @@ internal sealed class StatsSinks
         var address = Expand(written, settings.Environment).Split("://", 2) switch
         {
             ["udp", var rest]
-                when HostAndPort.Parse(rest) is { Host.Length: > 0 } port
+                when HostAndPort.Parse(rest.Split('/')[0]) is { Host.Length: > 0 } port
                     && !rest.Contains('$', StringComparison.Ordinal) => CreateAddress(port),
             ["unix", { Length: > 0 } path] => PipeOf(path),
             _ => throw new CommandException(

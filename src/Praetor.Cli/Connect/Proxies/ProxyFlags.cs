@@ -47,9 +47,9 @@ public sealed class ProxyFlags(GoFlagSet flags)
             + "\"connect proxy\" does not need the HTTP API."
     );
 
-    /// <summary>The value of <c>-service</c> if no other flag names a proxy; else empty.</summary>
-    public string ServiceAlone =>
-        _id.Value.Length + _sidecarFor.Value.Count + GatewayKind().Length == 0 ? _service.Value : "";
+    /// <summary>The value of <c>-service</c> if no other flag or variable names a proxy; else empty.</summary>
+    public string GetServiceAlone(CommandContext context) =>
+        Read(context) is { Id: "", SidecarFor: "", GatewayKind: "" } ? _service.Value : "";
 
     /// <summary>One choice for each <c>-sidecar-for</c>, for a process that can run several proxies.</summary>
     /// <inheritdoc cref="ChoiceOf"/>
@@ -68,16 +68,7 @@ public sealed class ProxyFlags(GoFlagSet flags)
     /// <exception cref="CommandException">The flags select no proxy, or contradict each other.</exception>
     public ProxyChoice ChoiceOf(CommandContext context)
     {
-        string Text(string flag, string variable) => flag.Length > 0 ? flag : context.Environment(variable) ?? "";
-
-        var choice = new ProxyChoice
-        {
-            Id = Text(_id.Value, "CONNECT_PROXY_ID"),
-            SidecarFor = Text(_sidecarFor.Value is [.., var last] ? last : "", "CONNECT_SIDECAR_FOR"),
-            Node = _node.Value,
-            GatewayKind = GatewayKind(),
-            GatewayName = _service.Value,
-        };
+        var choice = Read(context);
         return choice switch
         {
             { Id: "", SidecarFor: "", GatewayKind: "" } => throw new CommandException(
@@ -88,11 +79,25 @@ public sealed class ProxyFlags(GoFlagSet flags)
         };
     }
 
+    private ProxyChoice Read(CommandContext context)
+    {
+        string Text(string flag, string variable) => flag.Length > 0 ? flag : context.Environment(variable) ?? "";
+
+        return new ProxyChoice
+        {
+            Id = Text(_id.Value, "CONNECT_PROXY_ID"),
+            SidecarFor = Text(_sidecarFor.Value is [.., var last] ? last : "", "CONNECT_SIDECAR_FOR"),
+            Node = _node.Value,
+            GatewayKind = GatewayKind(),
+            GatewayName = _service.Value,
+        };
+    }
+
     private string GatewayKind() =>
         (_gateway.Value, _isMeshGateway.Value) switch
         {
             ("", false) => "",
-            ("" or "mesh", _) => ServiceKinds.MeshGateway,
+            ("", true) or ("mesh", false) => ServiceKinds.MeshGateway,
             (_, true) => throw new CommandException("-mesh-gateway is deprecated and cannot be used with -gateway"),
             ("api", _) => ServiceKinds.ApiGateway,
             ("ingress", _) => ServiceKinds.IngressGateway,

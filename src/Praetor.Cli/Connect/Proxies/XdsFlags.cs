@@ -49,6 +49,8 @@ public sealed class XdsFlags(GoFlagSet flags)
         CancellationToken cancellationToken
     )
     {
+        // As in Consul, an unreadable -ca-file is an error even if no connection uses TLS.
+        _ = CACertificatesOf(client.Tls.CAFile, directory: "");
         var prefersPlainPort = PrefersPlainPortWithoutCA && CAPathsOf(context, client) is ("", "", _);
         var address = GivenAddress(context) is { Length: > 0 } given
             ? given

@@ -1,7 +1,9 @@
+using System.Buffers.Binary;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Connect.Redirection;
@@ -80,9 +82,14 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
             InboundPort = PortOf(_inbound),
             OutboundPort = PortOf(_outbound) is > 0 and var port ? port : DefaultOutboundPort,
             ExcludedUsers = [Checked(_user, _user.Value, User()), .. Checked(_users, User())],
-            ExcludedInboundPorts = Checked(_inboundPorts, Ports()),
-            ExcludedOutboundPorts = Checked(_outboundPorts, Ports()),
-            ExcludedNetworks = Checked(_networks, Network()),
+            ExcludedInboundPorts = ReadPorts(_inboundPorts),
+            ExcludedOutboundPorts = ReadPorts(_outboundPorts),
+            ExcludedNetworks =
+            [
+                .. _networks
+                    .Value.SelectMany(static it => it.Split(',', StringSplitOptions.TrimEntries))
+                    .Select(it => Checked(_networks, NormalizeNetwork(it), Network())),
+            ],
             AgentDnsAddress = _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
             AgentDnsPort = PortOf(_dnsPort),
             RejectsInboundIPv6 = _rejectsIPv6.Value,
@@ -113,6 +120,46 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
         flag.Value is >= 0 and <= ushort.MaxValue
             ? (int)flag.Value
             : throw Invalid(flag, flag.Value.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Completes the open ranges of iptables, such as <c>1024:</c>, which nftables does not accept.</summary>
+    private static List<string> ReadPorts(GoFlag<IReadOnlyList<string>> flag) =>
+        [
+            .. flag
+                .Value.Select(static it =>
+                    it switch
+                    {
+                        [':', _, ..] => $"0{it}",
+                        [_, .., ':'] => $"{it}{ushort.MaxValue}",
+                        _ => it,
+                    }
+                )
+                .Select(it => Checked(flag, it, Ports())),
+        ];
+
+    /// <summary>
+    /// Rewrites <c>10/8</c> and <c>10.0.0.0/255.0.0.0</c>, which only iptables understands, as <c>10.0.0.0/8</c>.
+    /// </summary>
+    private static string NormalizeNetwork(string network)
+    {
+        if (network.Split('/') is not [[>= '0' and <= '9', ..] address, var length])
+        {
+            return network;
+        }
+
+        while (address.AsSpan().Count('.') < 3)
+        {
+            address += ".0";
+        }
+
+        if (Address().IsMatch(length) && IPText.TryParseHost(length, out var mask))
+        {
+            var bits = BinaryPrimitives.ReadUInt32BigEndian(mask.GetAddressBytes());
+            var hasGaps = uint.LeadingZeroCount(~bits) != uint.PopCount(bits);
+            return hasGaps ? network : $"{address}/{uint.PopCount(bits)}";
+        }
+
+        return $"{address}/{length}";
+    }
 
     private static List<string> Checked(GoFlag<IReadOnlyList<string>> flag, Regex form) =>
         [.. flag.Value.Select(value => Checked(flag, value, form))];

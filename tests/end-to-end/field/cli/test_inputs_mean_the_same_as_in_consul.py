@@ -8,6 +8,7 @@ import pytest
 from harness.agents import Agent
 from harness.files import write_file
 from harness.mesh import write_config_entry
+from harness.pki import CA_EXTENSIONS, issue_certificate, run_openssl
 from harness.waiting import run_in_background, wait_until
 
 
@@ -17,6 +18,21 @@ def test_empty_flags_and_prefixes(acl_agent):
     acl_agent.run_cli("tls", "ca", "create")
     result = acl_agent.run_cli("tls", "cert", "create", "-client", "-additional-dnsname=", "-additional-ipaddress= ")
     assert result.returncode == 0, "empty names and addresses are skipped"
+
+
+def test_empty_flags_keep_the_settings_of_an_auth_method(acl_agent):
+    issue_certificate("issuer", "issuer", CA_EXTENSIONS)
+    config = {"JWTValidationPubKeys": [run_openssl("pkey", "-in", "issuer.key", "-pubout")]}
+    kept = {"MaxTokenTTL": "1h0m0s", "TokenLocality": "global"}
+    acl_agent.manage("PUT", "/v1/acl/auth-method", {"Name": "ci", "Type": "jwt", "Config": config, **kept})
+    result = acl_agent.run_root_cli("acl", "auth-method", "update", "-name=ci", "-max-token-ttl=0", "-token-locality=")
+    assert result.returncode == 0 and kept.items() <= acl_agent.manage("GET", "/v1/acl/auth-method/ci").items()
+
+
+@pytest.mark.parametrize("variable", ["CONNECT_PROXY_ID", "CONNECT_SIDECAR_FOR"])
+def test_proxy_variable_overrides_the_service_flag(agent, variable):
+    result = agent.run_cli("connect", "proxy", "-datacenter=dc1", "-service=web", env={variable: "absent"})
+    assert "absent" in result.err, "the command looks for the proxy that the variable names"
 
 
 def test_merged_inputs_lose_nothing():
@@ -49,6 +65,9 @@ def test_unusual_inputs():
         "services deregister -datacenter=dc1 -id=db": 0,
         "snapshot save -append-filename=dc,version backup.snap": 0,
         "tls ca create -days=0": 0,
+        "services export -name=web -consumer-partitions=a": 0,
+        "lock -monitor-retry=-5 job true": 1,
+        "debug -since=1s -output=": 1,
     }.items():
         assert agent.run_cli(*line.split()).returncode == code, line
     assert list(Path().glob("backup-1*-dc1.snap")), "the version comes first"

@@ -8,6 +8,10 @@ namespace Praetor.Cli.Tests.ConfigEntries;
 
 public sealed class ConfigWriteCommandTests
 {
+    [Fact]
+    public async Task Weight_that_is_too_large_for_its_type_is_an_error() =>
+        Assert.Equal(1, (await WriteAsync("Kind = 'service-splitter' Name = 'a' Splits = [{ Weight = 1e39 }]")).Exit);
+
     [Theory]
     [InlineData("Kind = 'service-defaults' Name = 'a' Namespace = '' partition = ''", 0)]
     [InlineData("Kind = 'terminating-gateway' Name = 'a' Services = [{ Name = 'b', Namespace = '' }]", 0)]

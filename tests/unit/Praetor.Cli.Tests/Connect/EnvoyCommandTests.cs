@@ -69,6 +69,37 @@ public sealed class EnvoyCommandTests
     }
 
     [Fact]
+    public async Task Statsd_URL_may_end_with_a_slash() =>
+        Assert.Single(
+            (await BootstrapAsync("""{"envoy_statsd_url":"udp://10.0.0.1:8125/"}"""))["stats_sinks"]!.AsArray()
+        );
+
+    [Theory]
+    [InlineData(63, 0)]
+    [InlineData(64, 1)]
+    public async Task Deeply_nested_cluster_does_not_crash_the_command(int depth, int exit)
+    {
+        var cluster = string.Concat(Enumerable.Repeat("{\"a\":", depth)) + "1" + new string('}', depth);
+
+        var run = await RunAsync(new JsonObject { ["envoy_extra_static_clusters_json"] = cluster }.ToJsonString());
+
+        Assert.Equal(exit, run.Exit);
+    }
+
+    [Theory]
+    [InlineData(
+        "{{.GRPC.AgentAddress}}:{{.GRPC.AgentPort}} {{.GRPC.AgentTLS}}{{.GRPC.AgentSocket}}",
+        "127.0.0.1:8502 false"
+    )]
+    [InlineData("{{.Namespace}}{{.Partition}}", "")]
+    public async Task Template_fields_have_the_values_of_Consul(string fields, string expected)
+    {
+        var config = new JsonObject { ["envoy_bootstrap_json_tpl"] = $$"""{"a":"{{fields}}"}""" };
+
+        Assert.Equal(expected, (string?)(await BootstrapAsync(config.ToJsonString()))["a"]);
+    }
+
+    [Fact]
     public async Task Key_may_be_written_in_any_case() =>
         Assert.NotNull((await BootstrapAsync("""{"Envoy_Tracing_JSON":"{}"}"""))["tracing"]);
 
@@ -113,6 +144,9 @@ public sealed class EnvoyCommandTests
     [Theory]
     [InlineData("-register", "only be used for gateways")]
     [InlineData("-gateway=mesh -expose-servers", "requires -gateway=mesh and -register")]
+    [InlineData("-gateway=mesh -register -grpc-addr=x", "gRPC address")]
+    [InlineData("-ca-file=/none", "Error loading CA")]
+    [InlineData("-gateway=mesh -mesh-gateway", "cannot be used with -gateway")]
     [InlineData("-gateway=api -mesh-gateway", "cannot be used with -gateway")]
     [InlineData("-gateway=mesh -register -address=192.0.2.1:1", "will not be bindable")]
     [InlineData("-gateway=mesh -register -admin-bind=x", "-admin-bind")]

@@ -8,6 +8,25 @@ namespace Praetor.Cli.Tests.Connect;
 /// <summary>What the rules do to traffic is tested in tests/end-to-end/walkthroughs/redirect-traffic.sh.</summary>
 public sealed class RedirectTrafficTests
 {
+    [Theory]
+    [InlineData("-exclude-outbound-cidr=10.0.0.0/255.240.0.0", "10.0.0.0/12")]
+    [InlineData("-exclude-outbound-cidr=10/8,192.168/16,db.example", "10.0.0.0/8 192.168.0.0/16 db.example")]
+    [InlineData("-exclude-outbound-port=1024:", "1024:65535")]
+    [InlineData("-exclude-inbound-port=:1023", "0:1023")]
+    public void Notations_of_iptables_are_rewritten_for_both_firewalls(string flag, string expected)
+    {
+        var set = new GoFlagSet();
+        var flags = new RedirectionFlags(set);
+        set.Parse(["-proxy-uid=1", "-proxy-inbound-port=2", flag]);
+
+        var plan = flags.PlanOf(hasProxy: false);
+
+        Assert.Equal(
+            expected.Split(' '),
+            plan.ExcludedNetworks.Concat(plan.ExcludedOutboundPorts).Concat(plan.ExcludedInboundPorts)
+        );
+    }
+
     [Fact]
     public void Names_of_services_and_hosts_are_passed_to_the_firewall()
     {
@@ -64,6 +83,7 @@ public sealed class RedirectTrafficTests
     [InlineData("-exclude-inbound-port=1\n", "invalid value")]
     [InlineData("-exclude-outbound-port=1 -j ACCEPT", "invalid value")]
     [InlineData("-exclude-outbound-cidr=::/0", "invalid value")]
+    [InlineData("-exclude-outbound-cidr=10.0.0.0/255.0.255.0", "invalid value")]
     [InlineData("-consul-dns-ip=example.com", "invalid value")]
     [InlineData("-firewall=pf", "-firewall must be")]
     public async Task Invalid_value_is_rejected_before_the_firewall_is_changed(string flag, string expected)

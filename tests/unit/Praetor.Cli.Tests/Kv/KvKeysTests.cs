@@ -6,6 +6,18 @@ namespace Praetor.Cli.Tests.Kv;
 
 public sealed class KvKeysTests
 {
+    [Fact]
+    public async Task Detailed_keys_have_their_metadata_but_no_value()
+    {
+        var run = await CliRun.OfAsync(
+            ["kv", "get", "-keys", "-recurse", "-detailed", "a"],
+            [new("GET /v1/kv/a?recurse=", HttpStatusCode.OK, """[{"Key":"a","ModifyIndex":7,"Value":"eA=="}]""")]
+        );
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.EndsWith("ModifyIndex      7\nSession          -\n", run.Output, StringComparison.Ordinal);
+    }
+
     /// <summary>
     /// Bug: -recurse was ignored beside -keys, and scripts that copy a subtree missed all but its first level.
     /// </summary>

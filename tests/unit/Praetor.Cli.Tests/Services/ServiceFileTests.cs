@@ -11,6 +11,17 @@ public sealed class ServiceFileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
+    [Theory]
+    [InlineData("register")]
+    [InlineData("deregister")]
+    public async Task File_in_the_format_of_the_HTTP_API_is_rejected(string command)
+    {
+        var run = await CliRun.OfAsync(["services", command, Write("web.json", """{"Name":"web","Port":80}""")]);
+
+        Assert.Equal(1, run.Exit);
+        Assert.Contains("invalid config key Name", run.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task HCL_blocks_become_objects_and_names_lose_their_underscores()
     {

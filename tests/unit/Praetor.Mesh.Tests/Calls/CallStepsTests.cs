@@ -10,6 +10,17 @@ namespace Praetor.Mesh.Tests.Calls;
 
 public sealed class CallStepsTests
 {
+    [Fact]
+    public void Critical_check_is_named_instead_of_an_earlier_warning()
+    {
+        var instance = Sidecar() with
+        {
+            Checks = [new() { Name = "disk", Status = "warning" }, new() { Name = "port", Status = "critical" }],
+        };
+
+        Assert.Contains("port", CallSteps.OfInstances(new(), [instance]).Detail, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("", "api", "source-declared")]
     [InlineData("", "db", "source-undeclared")]

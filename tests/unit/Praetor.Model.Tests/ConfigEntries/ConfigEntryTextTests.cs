@@ -63,8 +63,8 @@ public sealed class ConfigEntryTextTests
     )]
     [InlineData("""{"Kind":"exported-services","Name":"other"}""", "exported-services Name must be \"default\"")]
     [InlineData(
-        """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"default"},{"Partition":"p"}]}]}""",
-        "Services[0].Consumers[1]: partitions are an enterprise-only feature"
+        """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"p"},{"Peer":"*"}]}]}""",
+        "Services[0].Consumers[1]: exporting to all peers (wildcard) is not supported"
     )]
     [InlineData(
         """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"default","Peer":"p"}]}]}""",
