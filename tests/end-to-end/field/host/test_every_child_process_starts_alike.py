@@ -1,4 +1,9 @@
-"""Every feature that runs a program follows the same rules, even under a parent with unusual settings."""
+"""Every feature that runs a program follows the same rules, even under a parent with unusual settings.
+
+`init`, `demo` and a proxy's handover cannot be rows of the first test, because their child is Praetor's own executable,
+which a test cannot replace with a reporting program. The second test runs them under the same parent.
+`init` and `join` run `systemctl` only with the user and the unit of an installed package. See tests/end-to-end/packages.
+"""
 
 import os
 import signal
@@ -8,10 +13,13 @@ from pathlib import Path
 
 import pytest
 
+from field.host.handovers import start_replaceable_proxy
 from harness.agents import Agent
 from harness.files import get_binary, make_directory, write_file
+from harness.mesh import GRPC_PORT
 from harness.processes import Process
 from harness.waiting import wait_until
+from harness.web import serve_http
 
 # Like some daemons, this parent ignores and blocks signals. It also has systemd's soft limit of open files.
 PARENT = [
@@ -34,8 +42,9 @@ print $out "Files:\\t", `sh -c 'ulimit -Sn'`;
 open(my $status, "<", "/proc/self/status");
 print $out readline($status);
 close($out);
-rename("$ENV{REPORTS}/new$$", "$ENV{REPORTS}/" . ($ARGV[0] =~ s/^-+//r));
+rename("$ENV{REPORTS}/new$$", "$ENV{REPORTS}/" . ($ENV{FEATURE} // $ARGV[0] =~ s/^-+//r));
 """
+PROGRAMS = ("tool", "systemctl", "nft", "xdg-open")
 
 
 def start_agent(config, **options):
@@ -62,15 +71,27 @@ def read_when_written(path):
 def test_programs_come_from_path_and_inherit_no_surprises():
     planted, installed, reports = make_directory(), make_directory(), make_directory()
     for directory in (planted, installed):
-        os.chmod(write_file(f"{directory}/tool", REPORTER), 0o755)
+        for program in PROGRAMS:
+            os.chmod(write_file(f"{directory}/{program}", REPORTER), 0o755)
+    os.symlink("tool", f"{planted}/sh")
+    # Checks of OS services use systemctl only if this directory exists. The sandbox has private mounts.
+    subprocess.run(["mount", "-t", "tmpfs", "none", "/run"], check=True)
+    os.makedirs("/run/systemd/system")
+    oidc_port = serve_http(lambda _: (200, {"AuthURL": "http://login.test/"}), ("127.0.0.1", 0)).server_address[1]
     env = {"PATH": f"{installed}:{os.environ['PATH']}", "REPORTS": reports, "LATIN": b"caf\xe9"}
+    env |= {"BROWSER": None, "AWS_ACCESS_KEY_ID": None}
+    env["AWS_CONFIG_FILE"] = write_file(f"{installed}/aws", "[default]\ncredential_process = exec tool\n")
     config = {
-        "checks": [{"name": "c", "args": ["tool", "check"], "interval": "1s"}],
+        "checks": [
+            {"name": "c", "args": ["tool", "check"], "interval": "1s"},
+            {"name": "os", "os_service": "web", "interval": "1s"},
+        ],
         "watches": [{"type": "nodes", "args": ["tool", "handler"]}],
     }
     agent = start_agent(config, launcher=PARENT, env=env, cwd=planted)
     agent.manage("PUT", "/v1/agent/service/register", {"Name": "web", "Port": 80, "Connect": {"SidecarService": {}}})
     envoy = ["-sidecar-for=web", "-grpc-addr=127.0.0.1:8502", "-envoy-binary=tool"]
+    login = ["login", "-method=method", "-token-sink-file=token"]
     commands = {
         "lock": ["lock", "-shell=false", "job", "tool", "lock"],
         "watch": ["watch", "-type=nodes", "-shell=false", "tool", "watch"],
@@ -81,14 +102,24 @@ def test_programs_come_from_path_and_inherit_no_surprises():
         "template-plugin": render('{{ plugin "tool" "template-plugin" }}'),
         "version": ["connect", "envoy", *envoy],
         "config-path": ["connect", "envoy", *envoy, "-ignore-envoy-compatibility"],
+        "firewall": ["connect", "redirect-traffic", "-proxy-uid=1", "-proxy-inbound-port=2"],
+        "systemd": ["services", "upgrade-proxies"],
+        "browser": [*login, "-type=oidc", f"-http-addr=127.0.0.1:{oidc_port}"],
+        "aws-credentials": [*login, "-aws-auto-bearer-token"],
     }
-    started = {name: start_command(agent, *it, env=env, parent=PARENT, cwd=planted) for name, it in commands.items()}
+    started = {
+        name: start_command(agent, *it, env={**env, "FEATURE": name}, parent=PARENT, cwd=planted)
+        for name, it in commands.items()
+    }
 
-    for feature in ["check", "handler", *commands]:
+    # A child of the agent names its report after its first argument. The check of the OS service runs `systemctl show`.
+    for feature in ["check", "show", "handler", *commands]:
         report = dict(line.split(":\t", 1) for line in read_when_written(f"{reports}/{feature}").splitlines())
-        assert report["Program"] == f"{installed}/tool", f"{feature} ignores the working directory"
+        assert os.path.dirname(report["Program"]) == installed, f"{feature} ignores the working directory"
         assert report["Latin"] == "café", f"{feature} keeps the bytes of a variable"
-        assert (report["OwnGroup"] == "yes") == (feature in ("check", "template-line")), f"{feature} has Consul's group"
+        assert (report["OwnGroup"] == "yes") == (feature in ("check", "show", "template-line")), (
+            f"{feature} has Consul's group"
+        )
         unusable = int(report["SigIgn"], 16) | int(report["SigBlk"], 16)
         for number in (signal.SIGCHLD, signal.SIGTERM, signal.SIGQUIT, signal.SIGPIPE):
             assert not unusable >> (number - 1) & 1, f"{feature} can receive {number.name}"
@@ -100,6 +131,23 @@ def test_programs_come_from_path_and_inherit_no_surprises():
         assert started[feature].popen.wait() == 0, f"{feature} notices that its child has exited"
     wait_until(lambda: agent.get("/v1/agent/checks").json["c"]["Status"] == "passing", "the check passes")
     agent.stop()
+
+
+@pytest.mark.full(reason="each feature starts further agents or proxies")
+@pytest.mark.parametrize("feature", ["init", "demo", "handover"])
+def test_own_executable_runs_under_the_same_parent(feature):
+    if feature == "handover":
+        process = start_replaceable_proxy(Agent(config=GRPC_PORT), PARENT)
+        process.popen.send_signal(signal.SIGUSR2)
+        wait_until(lambda: "has taken over" in process.read_log(), "the new process takes over")
+    elif feature == "demo":
+        process = start_command(Agent(start=False), "demo", env={}, parent=PARENT)
+        wait_until(lambda: "Ctrl-C stops" in process.read_log(), "the demo is ready", seconds=180)
+        process.popen.terminate()
+    else:
+        flags = ("-start=false", "-bind=127.0.0.1", "-config-dir", make_directory(), "-data-dir", make_directory())
+        process = start_command(Agent(start=False), "init", *flags, env={}, parent=PARENT)
+    assert process.popen.wait() == 0, "the command notices that its children have exited"
 
 
 @pytest.mark.parametrize(("variable", "shell"), [("/bin/bash", "/bin/bash"), ("/usr/sbin/nologin", "/bin/sh")])

@@ -11,7 +11,7 @@ import h2.errors
 import h2.events
 import pytest
 
-from field.host.http_clients import ADDRESS, CLIENTS, start_check, start_webhook
+from field.host.http_clients import ADDRESS, CLIENTS, HTTPS_CLIENTS, start_check, start_webhook
 from harness.agents import Agent
 from harness.hosts import run_ip
 from harness.pki import CA_EXTENSIONS, issue_certificate
@@ -19,15 +19,20 @@ from harness.waiting import happens_within, run_in_background, wait_until
 from harness.web import ThreadedServer, serve_http
 
 CHECKS = {"check", "external-check"}
-API_CLIENTS = {"cli", "template-consul", "template-vault", "template-nomad"}
-AWS_CLIENTS = {"aws-join", "s3"}
-HAVE_OWN_AUTHORIZATION = {"kubernetes-login", "kubernetes-join", *AWS_CLIENTS}
-STAY_ON_THEIR_SERVER = {"vault-ca", "kubernetes-login", "metrics-proxy", "s3", *API_CLIENTS} - {"template-vault"}
+API_CLIENTS = {"cli", "template-consul", "template-vault", "template-nomad", "registrator-consul", "envoy-admin"}
+AWS_CLIENTS = {"aws-join", "s3", "aws-auth-method", "aws-login", "aws-web-identity", "aws-metadata"}
+# DOCKER_HOST names only a host and a port.
+DOCKER_CLIENTS = {"docker-check", "registrator-docker"}
+HAVE_OWN_AUTHORIZATION = {"kubernetes-login", "kubernetes-join", "oidc-token", *AWS_CLIENTS}
+STAY_ON_THEIR_SERVER = {"vault-ca", "kubernetes-login", "oidc-token", "metrics-proxy", *AWS_CLIENTS, *API_CLIENTS}
+STAY_ON_THEIR_SERVER -= {"template-vault", "aws-join", "aws-metadata"}
 
 SLOW = pytest.mark.full("each feature starts its own process")
-each_client = pytest.mark.parametrize(
-    "name", [pytest.param(it, marks=() if it in ("check", "webhook", "cli", "s3") else SLOW) for it in CLIENTS]
-)
+
+
+def for_each(clients):
+    rows = [pytest.param(it, marks=() if it in ("check", "webhook", "cli", "s3") else SLOW) for it in clients]
+    return pytest.mark.parametrize("name", rows)
 
 
 @pytest.fixture(autouse=True)
@@ -90,18 +95,20 @@ def create_tls(*protocols):
     return context
 
 
-@each_client
+@for_each(CLIENTS)
 def test_url_proxy_and_redirect(name):
     """One server is also the proxy, which gets absolute URLs. It redirects each request to another host."""
     redirected = record_requests(82, lambda _: (404, ""))
     requests = record_requests(81, lambda _: (307, "", ("Location", "http://127.0.0.1:82/")))
-    user = "" if name in HAVE_OWN_AUTHORIZATION else "u:p%40ss@"
-    # The SDKs of AWS and OpenTelemetry normalize their endpoints.
-    path = "/prefix" if name in {*AWS_CLIENTS, "trace-export"} else "/a/../%7e%41"
+    user = "" if name in HAVE_OWN_AUTHORIZATION | DOCKER_CLIENTS else "u:p%40ss@"
+    # The SDKs of AWS, Azure and OpenTelemetry normalize their endpoints.
+    path = "/prefix" if name in {*AWS_CLIENTS, "azure-join", "trace-export", "proxy-traces"} else "/a/../%7e%41"
+    if name in DOCKER_CLIENTS:
+        path = "/"
     process = CLIENTS[name](f"http://{user}{ADDRESS}:81{path}", {"HTTP_PROXY": "127.0.0.1:81"})
 
     target, headers, _ = wait_until(lambda: requests, "the request arrives")[0]
-    assert target.startswith(path if name in CHECKS else f"http://{ADDRESS}:81{path}")
+    assert target.startswith(path if name in CHECKS | DOCKER_CLIENTS else f"http://{ADDRESS}:81{path}")
     assert not user or headers["Authorization"] == "Basic dTpwQHNz"
     # An external check may not reach the other host.
     if name in STAY_ON_THEIR_SERVER or name == "external-check":
@@ -112,12 +119,12 @@ def test_url_proxy_and_redirect(name):
     assert "p%40ss" not in process.read_log()
 
 
-@each_client
+@for_each(HTTPS_CLIENTS)
 def test_https_version_and_excluded_proxy(name, trust):
     tls = create_tls("h2", "http/1.1")
     requests = (
         record_requests(443, lambda _: (404, ""), tls)
-        if name in {*API_CLIENTS, "metrics-proxy"}
+        if name in {*API_CLIENTS, *DOCKER_CLIENTS, "metrics-proxy"}
         else record_http2_requests(443, tls)
     )
     env = {**trust, "https_proxy": "http://[bad", "no_proxy": "192.0.2.0/24"}
