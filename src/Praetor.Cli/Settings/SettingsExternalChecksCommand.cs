@@ -49,12 +49,19 @@ internal sealed class SettingsExternalChecksCommand : ApiCommand
             $"Error {(isChange ? "changing" : "reading")} the setting for external checks",
             async client =>
             {
+                // Read first, so that a failed read leaves the setting unchanged.
+                var warnings = isOff ? [] : await ExternalCheckWarnings.ReadAsync(client, cancellationToken);
                 if (isChange)
                 {
                     await client.Settings.SetExternalChecksAsync(new() { Networks = _allow.Value }, cancellationToken);
                 }
 
                 Print(context, await client.Settings.GetExternalChecksAsync(cancellationToken));
+                foreach (var line in warnings)
+                {
+                    context.Error.WriteLine(line);
+                }
+
                 return ExitCodes.Success;
             }
         );
