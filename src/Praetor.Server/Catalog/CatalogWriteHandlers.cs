@@ -2,6 +2,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
+using Praetor.Server.ExternalChecks;
 using Praetor.Server.Requests;
 using Praetor.State;
 using Praetor.State.Catalog;
@@ -61,7 +62,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return RpcError.Invalid(unknown);
         }
 
-        return await ProposeAsync(completed, caller);
+        return await ProposeAsync(ExternalCatalog.KeepResults(completed, store.View()), caller);
     }
 
     /// <summary>

@@ -4,6 +4,7 @@ using Praetor.Model.ExternalChecks;
 using Praetor.Model.Operations;
 using Praetor.Model.Services;
 using Praetor.State;
+using Praetor.State.Catalog;
 using Praetor.State.Watches;
 
 namespace Praetor.Server.ExternalChecks;
@@ -33,6 +34,36 @@ internal static class ExternalCatalog
                 .SelectMany(node => view.NodeChecks(watch, node.Name, peer: "").Value)
                 .Where(HasTarget),
         ];
+
+    /// <summary>
+    /// Copies the stored result into each unchanged external check that is registered without a status. The default
+    /// status is critical, which would remove a healthy service from DNS until the next probe.
+    /// </summary>
+    public static RegisterRequest KeepResults(RegisterRequest request, StateView view)
+    {
+        if (request.Checks is not { } checks || !checks.Any(HasTarget) || !IsOn(view))
+        {
+            return request;
+        }
+
+        var staysExternal =
+            ExternalNodes.IsExternal(view.FindNodeByName(request.Node, peer: ""))
+            && (request.SkipNodeUpdate || ExternalNodes.IsExternal(RegisteredNode.From(request)));
+        return staysExternal ? request with { Checks = [.. checks.Select(it => KeepResult(it, view))] } : request;
+    }
+
+    private static HealthCheck KeepResult(HealthCheck check, StateView view) =>
+        check.Status.Length == 0
+        && HasTarget(check)
+        && view.FindCheck(check.Node, check.CheckID, peer: "") is { } stored
+        && stored.ServiceID == check.ServiceID
+        && stored.Definition.SameContent(check.Definition)
+            ? check with
+            {
+                Status = stored.Status,
+                Output = stored.Output,
+            }
+            : check;
 
     public static IEnumerable<DowngradeObstacle> ListDowngradeObstacles(StateView view) =>
         from check in IsOn(view) ? ListChecks(view, watch: null) : []

@@ -34,7 +34,7 @@ internal sealed class ExternalCheckCore(Random random)
             var id = GoQuote.QuoteWhole(check.Node) + check.CheckID;
             if (!before.Remove(id, out var tracked) || !IsSameRegistration(tracked.Check, check))
             {
-                tracked = new Tracked { Check = check };
+                tracked = new Tracked { Check = check, PassKey = PassRecords.DeriveKey(check) };
                 _schedule.Add(id, ++_registrations, ExternalCatalog.ToCheckType(check.Definition), now);
             }
 
@@ -48,8 +48,21 @@ internal sealed class ExternalCheckCore(Random random)
         }
     }
 
+    /// <summary>Lists the keys of the <see cref="PassRecords"/> whose check was removed or redefined.</summary>
+    public IEnumerable<string> ListObsoletePasses(StateView view) =>
+        PassRecords.ListKeys(view).Except(_checks.Values.Select(static it => it.PassKey).OfType<string>());
+
     public ExternalRun? TakeDue(TimeSpan now) =>
         _schedule.TakeProbe(now) is { } due ? new(due, _checks[due.Id].Check) : null;
+
+    /// <summary>Returns the key to add to the <see cref="PassRecords"/> for a result, or null.</summary>
+    public string? FindFirstPass(ExternalRun run, ExternalResult result, StateView view) =>
+        result.Status == HealthStatus.Passing
+        && _checks.GetValueOrDefault(run.Due.Id) is { PassKey: { } key } tracked
+        && IsSameRegistration(run.Check, tracked.Check)
+        && !PassRecords.IsStored(key, view)
+            ? key
+            : null;
 
     /// <summary>
     /// Schedules the next run, and returns the transaction for a result, which is empty if nothing needs to be written.
@@ -64,6 +77,12 @@ internal sealed class ExternalCheckCore(Random random)
         }
 
         var tracked = _checks[due.Id];
+        if (check.Status != HealthStatus.Critical)
+        {
+            // Another program, such as consul-esm, may have found the service healthy since the last run.
+            tracked.FailingSince = null;
+        }
+
         tracked.FailingSince = result is { Status: HealthStatus.Critical, IsDenied: false }
             ? tracked.FailingSince ?? now
             : null;
@@ -73,7 +92,9 @@ internal sealed class ExternalCheckCore(Random random)
         }
 
         if (
-            IsOverdue(check, now - tracked.FailingSince)
+            tracked.PassKey is { } key
+            && IsOverdue(check, now - tracked.FailingSince)
+            && PassRecords.IsStored(key, view)
             && view.FindService(check.Node, check.ServiceID, peer: "") is { } service
         )
         {
@@ -125,13 +146,14 @@ internal sealed class ExternalCheckCore(Random random)
         && ExternalNodes.IsExternal(view.FindNodeByName(check.Node, peer: ""));
 
     private static bool IsOverdue(HealthCheck check, TimeSpan? failingFor) =>
-        check.Definition.DeregisterCriticalServiceAfter is { Nanoseconds: > 0 } limit
-        && failingFor >= limit.ToTimeSpan()
-        && failingFor >= DeregistrationMin;
+        failingFor >= check.Definition.DeregisterCriticalServiceAfter.ToTimeSpan() && failingFor >= DeregistrationMin;
 
     private sealed class Tracked
     {
         public required HealthCheck Check { get; set; }
+
+        /// <summary>Null if the check never deregisters a service.</summary>
+        public required string? PassKey { get; init; }
 
         public TimeSpan? FailingSince { get; set; }
 

@@ -2,6 +2,7 @@ using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Model.Catalog;
 using Praetor.Model.ExternalChecks;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
@@ -23,6 +24,9 @@ internal sealed partial class ExternalCheckLoop(
     ILogger<ExternalCheckLoop> logger
 )
 {
+    // Deletions share a disk sync, but must leave room in Raft's queue for other writes. Further deletions wait.
+    private const int DeletionsMax = 128;
+
     // A fixed pause bounds how often a busy catalog is read. It is short compared with the minimum interval of 1 s.
     private static readonly TimeSpan RoundPause = TimeSpan.FromMilliseconds(200);
 
@@ -40,6 +44,8 @@ internal sealed partial class ExternalCheckLoop(
             }
             else
             {
+                // Firewalls and certificates can change while the checks are off, so each check must pass again.
+                await DeletePassesAsync(PassRecords.ListKeys(store.View()), term);
                 await setting.WaitAsync(term);
             }
 
@@ -87,6 +93,7 @@ internal sealed partial class ExternalCheckLoop(
                     catalog?.Dispose();
                     catalog = new WatchSet();
                     core.Update(ExternalCatalog.ListChecks(store.View(), catalog), now);
+                    await DeletePassesAsync(core.ListObsoletePasses(store.View()), term);
                 }
 
                 ProbeNetworks? networks = null;
@@ -115,6 +122,24 @@ internal sealed partial class ExternalCheckLoop(
         }
     }
 
+    private async Task DeletePassesAsync(IEnumerable<string> keys, CancellationToken term)
+    {
+        foreach (var batch in keys.Chunk(DeletionsMax))
+        {
+            await Task.WhenAll(batch.Select(key => WritePassAsync(key, hasPassed: false, term)));
+        }
+    }
+
+    private async Task WritePassAsync(string key, bool hasPassed, CancellationToken term)
+    {
+        var command = PassRecords.CreateCommand(key, hasPassed);
+        var result = await proposals.ProposeAsync(MessageType.SystemMetadata, command, CommandAuthor.None, term);
+        if (result.Error is { } error)
+        {
+            LogPassNotWritten(logger, key, error.Text);
+        }
+    }
+
     /// <summary>Each result has its own transaction, so that a conflict on one check cannot hold up others.</summary>
     private async Task StoreResultsAsync(
         ExternalCheckCore core,
@@ -127,9 +152,15 @@ internal sealed partial class ExternalCheckLoop(
         var byCompletion = running.ToLookup(static it => it.Result.IsCompleted);
         running.Clear();
         running.AddRange(byCompletion[false]);
-        foreach (var (run, result) in byCompletion[true])
+        foreach (var (run, probe) in byCompletion[true])
         {
-            if (core.Complete(run, await result, store.View(), now) is { Count: > 0 } operations)
+            var result = await probe;
+            if (core.FindFirstPass(run, result, store.View()) is { } key)
+            {
+                writes.Add(WritePassAsync(key, hasPassed: true, term));
+            }
+
+            if (core.Complete(run, result, store.View(), now) is { Count: > 0 } operations)
             {
                 writes.Add(StoreAsync(run.Check, operations, term));
             }
@@ -160,6 +191,12 @@ internal sealed partial class ExternalCheckLoop(
         {
             LogDeregistered(logger, check.Node, check.ServiceID, check.CheckID);
         }
+        else if (operations is [{ Check.Check.Status: var status }] && status != check.Status)
+        {
+            // The output is not logged, because its URL can contain a secret.
+            var level = status == HealthStatus.Passing ? LogLevel.Information : LogLevel.Warning;
+            LogStatusChanged(logger, level, check.Node, check.CheckID, status);
+        }
     }
 
     [LoggerMessage(
@@ -175,6 +212,25 @@ internal sealed partial class ExternalCheckLoop(
         Message = "Deregistered an external service whose check was critical for too long: node={Node} service={Service} check={Check}"
     )]
     private static partial void LogDeregistered(ILogger logger, string node, string service, string check);
+
+    [LoggerMessage(
+        EventId = 5873,
+        Message = "An external check changed its status: node={Node} check={Check} status={Status}"
+    )]
+    private static partial void LogStatusChanged(
+        ILogger logger,
+        LogLevel level,
+        string node,
+        string check,
+        string status
+    );
+
+    [LoggerMessage(
+        EventId = 5874,
+        Level = LogLevel.Debug,
+        Message = "The record that an external check has passed was not updated. A leader will try again: key={Key} error={Error}"
+    )]
+    private static partial void LogPassNotWritten(ILogger logger, string key, string error);
 
     private sealed record Probe(ExternalRun Run, Task<ExternalResult> Result);
 }

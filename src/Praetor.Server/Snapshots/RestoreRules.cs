@@ -2,6 +2,7 @@ using Praetor.Model.ExternalChecks;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
 using Praetor.Server.Backups;
+using Praetor.Server.ExternalChecks;
 using Praetor.Server.Journal;
 using Praetor.Server.Machines;
 using Praetor.Server.Subscriptions;
@@ -51,6 +52,7 @@ internal static class RestoreRules
         (Revocations.KeyPrefix, RestoreRule.Merged),
         (KeptKeys.MetadataKey, RestoreRule.Restored),
         (ExternalCheckSetting.MetadataKey, RestoreRule.Restored),
+        (PassRecords.KeyPrefix, RestoreRule.Restored),
         (HistoryEpochs.MetadataKey, RestoreRule.Renewed),
     ];
 

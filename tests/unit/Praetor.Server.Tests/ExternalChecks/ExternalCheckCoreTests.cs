@@ -28,10 +28,16 @@ public sealed class ExternalCheckCoreTests
         Check = Check,
     };
 
+    internal static readonly HealthCheck Expiring = Check with
+    {
+        Definition = Check.Definition with { DeregisterCriticalServiceAfter = GoDuration.FromSeconds(30) },
+    };
+
+    private static readonly ExternalResult Passed = new(HealthStatus.Passing, "");
     private static readonly ExternalResult Rejected = new(HealthStatus.Critical, "refused");
 
     private readonly StateStore _store = new();
-    private readonly ExternalCheckCore _core = new(new Random(1));
+    private ExternalCheckCore _core = new(new Random(1));
     private TimeSpan _now;
     private ulong _index;
 
@@ -104,6 +110,7 @@ public sealed class ExternalCheckCoreTests
     [InlineData(HealthStatus.Critical, true, false)]
     [InlineData(HealthStatus.Passing, false, false)]
     [InlineData(HealthStatus.Critical, false, false, 3600)]
+    [InlineData(HealthStatus.Critical, false, false, 0)]
     public void Service_is_deregistered_only_after_its_probes_fail_for_the_configured_time_and_at_least_a_minute(
         string status,
         bool isDenied,
@@ -116,6 +123,7 @@ public sealed class ExternalCheckCoreTests
             DeregisterCriticalServiceAfter = GoDuration.FromSeconds(limitSeconds),
         };
         Register(Registration with { Check = Check with { Definition = definition } });
+        Run(Passed);
         Run(Rejected);
         Run(new(status, "") { IsDenied = isDenied });
         _now += TimeSpan.FromMinutes(1);
@@ -125,10 +133,75 @@ public sealed class ExternalCheckCoreTests
         Assert.Equal(isRemoved, _store.View().FindService("ext", "db", peer: "") is null);
     }
 
-    /// <summary>Runs the check once, and returns whether the result caused a write.</summary>
+    [Theory]
+    [InlineData(HealthStatus.Passing, true)]
+    [InlineData(HealthStatus.Warning, false)]
+    [InlineData(HealthStatus.Critical, false)]
+    public void New_leader_deregisters_a_service_only_if_a_probe_has_passed(string first, bool isRemoved)
+    {
+        Register(Registration with { Check = Expiring });
+        Run(new(first, ""));
+        Run(Rejected);
+
+        _core = new(new Random(2));
+        FailForAnHour();
+
+        Assert.Equal(isRemoved, Stored is null);
+    }
+
+    [Fact]
+    public void Pass_of_an_earlier_definition_does_not_count()
+    {
+        Register(Registration with { Check = Expiring });
+        Run(Passed);
+        Assert.Empty(_core.ListObsoletePasses(_store.View()));
+        var earlier = Assert.IsType<ExternalRun>(TakeNext());
+        Assert.Null(_core.FindFirstPass(earlier, Passed, _store.View()));
+
+        Register(
+            Registration with
+            {
+                Check = Expiring with { Definition = Expiring.Definition with { TcpUseTls = true } },
+            }
+        );
+        FailForAnHour();
+
+        Assert.NotNull(Stored);
+        Assert.Null(_core.FindFirstPass(earlier, Passed, _store.View()));
+        Assert.Single(_core.ListObsoletePasses(_store.View()));
+    }
+
+    [Fact]
+    public void Passing_status_from_another_program_restarts_the_deregistration_time()
+    {
+        Register(Registration with { Check = Expiring });
+        Run(Passed);
+        Run(Rejected);
+        _now += TimeSpan.FromHours(1);
+
+        Register(Registration with { Check = Expiring });
+        Run(Rejected);
+
+        Assert.NotNull(Stored);
+    }
+
+    private void FailForAnHour()
+    {
+        Run(Rejected);
+        _now += TimeSpan.FromHours(1);
+        Run(Rejected);
+    }
+
+    /// <summary>Runs the check once, and returns whether the result changed the catalog.</summary>
     private bool Run(ExternalResult result)
     {
-        var operations = _core.Complete(Assert.IsType<ExternalRun>(TakeNext()), result, _store.View(), _now);
+        var run = Assert.IsType<ExternalRun>(TakeNext());
+        if (_core.FindFirstPass(run, result, _store.View()) is { } key)
+        {
+            Write(it => it.SetSystemMetadata(new() { Key = key, Value = "true" }));
+        }
+
+        var operations = _core.Complete(run, result, _store.View(), _now);
         Apply(operations);
         return operations.Count > 0;
     }

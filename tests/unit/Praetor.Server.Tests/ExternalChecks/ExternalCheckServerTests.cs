@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Threading.Channels;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
@@ -8,6 +9,7 @@ using Praetor.Model.Services;
 using Praetor.Model.Settings;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
+using Praetor.Server.ExternalChecks;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
@@ -133,6 +135,56 @@ public sealed class ExternalCheckServerTests : IAsyncLifetime
         Assert.Equal(HealthStatus.Critical, await GetStatusAsync());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task First_pass_is_stored_until_the_check_changes_or_the_feature_is_turned_off(bool isTurnedOff)
+    {
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        await _server.CallAsync(CatalogMethods.Register, Registration with { Check = ExternalCheckCoreTests.Expiring });
+        await AllowAsync("10.1.0.0/16");
+        (await _prober.Probes.Reader.ReadAsync(timeout.Token)).Result.SetResult(new(HealthStatus.Passing, ""));
+        await _prober.Probes.Reader.ReadAsync(timeout.Token);
+        Assert.True(await HasPassRecordAsync());
+
+        await (isTurnedOff ? AllowAsync() : _server.CallAsync(CatalogMethods.Register, Registration));
+
+        while (await HasPassRecordAsync())
+        {
+            Assert.False(timeout.IsCancellationRequested, "The leader did not delete the record.");
+        }
+    }
+
+    [Theory]
+    [InlineData("nothing", HealthStatus.Passing)]
+    [InlineData("status", HealthStatus.Warning)]
+    [InlineData("definition", HealthStatus.Critical)]
+    [InlineData("metadata", HealthStatus.Critical)]
+    [InlineData("off", HealthStatus.Critical)]
+    public async Task Unchanged_check_that_is_registered_without_a_status_keeps_its_result(
+        string change,
+        string expected
+    )
+    {
+        await AllowAsync(change == "off" ? [] : ["10.1.0.0/16"]);
+        var check = Check with
+        {
+            Status = change == "status" ? HealthStatus.Warning : "",
+            Definition = Check.Definition with { TcpUseTls = change == "definition" },
+        };
+
+        await _server.CallAsync(
+            CatalogMethods.Register,
+            Registration with
+            {
+                Check = check,
+                NodeMeta = change == "metadata" ? null : Registration.NodeMeta,
+            }
+        );
+
+        Assert.Equal(expected, await GetStatusAsync());
+    }
+
     [Fact]
     public async Task External_checks_and_a_cluster_version_held_for_Consul_are_mutually_exclusive()
     {
@@ -186,6 +238,14 @@ public sealed class ExternalCheckServerTests : IAsyncLifetime
 
     private async Task<ExternalCheckReport> GetReportAsync(string token) =>
         (await _server.CallAsync(SettingsMethods.GetExternalChecks, new() { Token = token })).Report;
+
+    private async Task<bool> HasPassRecordAsync()
+    {
+        using var archive = new MemoryStream(await _server.SaveAsync(Management));
+        using var reader = new StreamReader(new GZipStream(archive, CompressionMode.Decompress));
+        var state = await reader.ReadToEndAsync(TestContext.Current.CancellationToken);
+        return state.Contains(PassRecords.KeyPrefix, StringComparison.Ordinal);
+    }
 
     private async Task<string?> GetStatusAsync() =>
         (await _server.CallAsync(HealthMethods.NodeChecks, new() { Token = Management, Node = "ext" }))
