@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
+using Praetor.Consensus.Conversion;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Transport;
 using Praetor.Foundation.Aws;
@@ -22,6 +23,7 @@ using Praetor.Model.ExternalChecks;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Server.AutoConfig;
+using Praetor.Server.Commands;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Federation;
 using Praetor.Server.Leadership;
@@ -142,6 +144,17 @@ public sealed partial class PraetorServer : IAsyncDisposable
 
     /// <summary>Saves this server's state, and restores a snapshot into the cluster.</summary>
     public ISnapshotLink Snapshots => _features.Snapshots;
+
+    /// <summary>Runs a conversion with this server's state quota. Call this before <see cref="StartAsync"/>.</summary>
+    /// <exception cref="StorageException">The conversion has failed.</exception>
+    public async ValueTask ConvertAsync(ConsulConversion conversion, CancellationToken cancellationToken)
+    {
+        using var unreported = new ServerMetrics(meters: null, _core.Settings.Datacenter, _core.Time);
+        await conversion.RunAsync(
+            () => new ScratchState(_core.Quota.OwnBytesMax, unreported.Commands, _core.Time),
+            cancellationToken
+        );
+    }
 
     /// <summary>Opens the log and restores the newest snapshot.</summary>
     /// <exception cref="StorageException">The disk fails, is corrupt, or holds a Consul raft.db.</exception>

@@ -65,33 +65,6 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         }
     }
 
-    /// <summary>
-    /// Opens the LAN pool as a member that has another name and no tags. Other agents treat such a member neither as a
-    /// server nor as a node of the catalog.
-    /// </summary>
-    public static async ValueTask<AgentPools> OpenObserverAsync(AgentConfig config, string name, PoolWorld world)
-    {
-        var options = PoolSettings.Lan(config, nodeId: "", await KeysAsync(config, world, LanKeyring));
-
-        // The observer works on a copy of the snapshot, because its leave would erase the members that the agent knows.
-        var copy = new MemoryDisk();
-        if (options.SnapshotPath is { } path && world.Disk.FileExists(path))
-        {
-            using var snapshot = world.Disk.OpenRead(path);
-            var bytes = new byte[snapshot.Length];
-            copy.CreateDirectory(path[..path.LastIndexOf('/')]);
-            await ReplacedFile.WriteAsync(copy, path, bytes.AsMemory(0, snapshot.ReadAt(0, bytes)));
-        }
-
-        options = options with
-        {
-            Member = options.Member with { Name = name, Tags = new SortedList<string, string>(StringComparer.Ordinal) },
-            KeepKeys = Keep(config, world, LanKeyring),
-        };
-        var address = new IPEndPoint(config.Addresses.SerfLanBind, config.Ports.SerfLan);
-        return new AgentPools(Open(options, address, world with { Disk = copy }), Wan: null);
-    }
-
     /// <summary>Replaces the keyring files of an agent whose pools are not open.</summary>
     /// <param name="keys">The keys in base64, with the primary key first.</param>
     /// <exception cref="StorageException">The disk fails.</exception>

@@ -461,6 +461,7 @@ internal sealed partial class CoreLoop
             LastContact = null,
             Configuration = _core.Configuration,
             ConfigurationIndex = _core.Configurations.LatestIndex,
+            HasMatchedLeader = _core.Role is FollowerRole { KeptUpAt: not null },
             ContradictedIndex = (_core.Role as FollowerRole)?.ContradictedIndex ?? default,
         };
     }

@@ -317,7 +317,14 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         }
 
         var directory = $"{seams.Disk.Description}/{options.DirectoryPath}";
-        if (group.Servers is [var only] && only.Address == options.LocalAddress)
+        RejectChangedId(group, options, directory);
+        var servers = string.Join(", ", group.Servers.Select(server => $"{server.Id} at {server.Address}"));
+        LogNotInGroup(logger, options.LocalId, directory, servers);
+    }
+
+    internal static void RejectChangedId(ServerConfiguration group, RaftOptions options, string directory)
+    {
+        if (group.Servers is [var only] && only.Id != options.LocalId && only.Address == options.LocalAddress)
         {
             throw new StorageException(
                 $"{directory} contains the data of server {only.Id} at {only.Address}, "
@@ -325,9 +332,6 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
                     + $"Start this server with -node-id {only.Id}"
             );
         }
-
-        var servers = string.Join(", ", group.Servers.Select(server => $"{server.Id} at {server.Address}"));
-        LogNotInGroup(logger, options.LocalId, directory, servers);
     }
 
     private RaftTransport NewTransport(MessageCodec codec, SnapshotStore snapshots, ILogger logger)

@@ -62,6 +62,9 @@ public sealed record RaftView
     /// </summary>
     public LogIndex ContradictedIndex { get; init; }
 
+    /// <summary>Whether this follower knows a leader, and has reached a commit index that a leader has sent.</summary>
+    public bool HasMatchedLeader { get; init; }
+
     public bool IsLeader => Role == RaftRole.Leader;
 }
 

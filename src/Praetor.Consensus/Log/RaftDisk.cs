@@ -1,3 +1,4 @@
+using Praetor.Consensus.Conversion;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Snapshots;
 using Praetor.Foundation.Storage;
@@ -35,8 +36,7 @@ internal sealed class RaftDisk : IDisposable
     public string? AcceptedLoss { get; init; }
 
     /// <remarks>
-    /// 1. A directory with Consul's log store is rejected. This server does not read that store, and must not
-    ///    contradict the votes in it.
+    /// 1. A directory with Consul's log store is rejected. <see cref="ConsulConversion"/> must run first.
     /// 2. The newest intact snapshot, the segments, the term and the durable index are read. If the log continues a
     ///    restore that the snapshot has replaced (<see cref="StateRestoration"/>), the log is reset.
     /// 3. If durable data is lost, the start fails, unless this is a single server and the operator has accepted the
@@ -78,11 +78,10 @@ internal sealed class RaftDisk : IDisposable
 
     private static void RejectConsulStore(IDisk disk, string directory)
     {
-        // An agent takes over before it gets here, and leaves a directory named raft.db, which is not a log.
-        if (disk.FileExists($"{directory}/raft.db") || disk.List(directory).Contains("wal"))
+        if (new ConversionFiles(disk, directory).HasConsulStore)
         {
             throw new StorageException(
-                $"{disk.Description}/{directory} has the Raft log of a Consul server, which Praetor does not read. "
+                $"{disk.Description}/{directory} has the Raft log of a Consul server, which has not been converted. "
                     + "See docs/howto/move-from-consul.md"
             );
         }

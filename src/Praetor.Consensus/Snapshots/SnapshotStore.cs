@@ -66,6 +66,38 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
         return null;
     }
 
+    /// <summary>
+    /// Returns the newest snapshot, or null. Unlike <see cref="FindNewest"/>, this never falls back to an older one,
+    /// because Consul has no durable index that would reveal a loss.
+    /// </summary>
+    /// <exception cref="InvalidDataException">A snapshot is damaged, or has an unknown format.</exception>
+    public SnapshotMeta? RequireNewest()
+    {
+        var all = List();
+        var known = all.Where(static it =>
+            it is { Version: 1, Checksum: not null }
+            && it.Id.StartsWith($"{it.Term}-{it.Index}-", StringComparison.Ordinal)
+        );
+        var damaged = disk.List(_directory)
+            .Where(name => !name.EndsWith(Unfinished, StringComparison.Ordinal))
+            .Where(name => char.IsAsciiDigit(name[0]) || HasMeta(name))
+            .Except(known.Select(static it => it.Id))
+            .FirstOrDefault();
+        if (damaged is not null)
+        {
+            throw new InvalidDataException($"{MetaPath(damaged)} is missing, is damaged or has an unknown format");
+        }
+
+        if (all is not [var newest, ..])
+        {
+            return null;
+        }
+
+        return IsWhole(newest)
+            ? newest
+            : throw new InvalidDataException($"{StatePath(newest)} does not match the size and checksum in meta.json");
+    }
+
     /// <summary>The complete snapshots, the newest first.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public IReadOnlyList<SnapshotMeta> List() =>

@@ -63,9 +63,6 @@ public sealed class GossipPool : IAsyncDisposable
 
     public string Name => _options.Member.Name;
 
-    /// <summary>The addresses of the other members that the snapshot had when this member started.</summary>
-    public IEnumerable<string> RememberedAddresses => _rejoin.Addresses;
-
     /// <summary>
     /// The current primary key in base64, or null if the pool has no keyring. Any thread may read it.
     /// </summary>

@@ -39,8 +39,6 @@ internal sealed partial class Rejoin(
     private int _tried;
     private volatile bool _hasJoined;
 
-    public IEnumerable<string> Addresses => _addresses.Select(static it => it.Address);
-
     public async Task RunAsync(CancellationToken stopping)
     {
         var member = options.Member;

@@ -39,6 +39,9 @@ internal sealed partial class ServerStateMachine(
     /// <summary>Receives the index of the last entry of each batch, once readers can see the batch.</summary>
     public Action<ulong>? Published { get; init; }
 
+    /// <summary>Sees each whole command before it is applied. Only <see cref="ScratchState"/> sets this.</summary>
+    public Action<ReadOnlySpan<byte>>? Inspect { get; init; }
+
     /// <summary>
     /// The index at which the cluster version was last lowered. Earlier entries may use features of a higher version.
     /// </summary>
@@ -92,7 +95,7 @@ internal sealed partial class ServerStateMachine(
     }
 
     /// <exception cref="StorageException">This executable is too old for the state. The process then exits.</exception>
-    private void AdoptVersion(VersionRecord stored, LogIndex applied)
+    public void AdoptVersion(VersionRecord stored, LogIndex applied)
     {
         if (stored.Version > ClusterVersionMax)
         {
@@ -158,6 +161,7 @@ internal sealed partial class ServerStateMachine(
         }
 
         Invariant.Check(command.Length > 0, "A command has a type.");
+        Inspect?.Invoke(command);
         using (metrics.Begin((MessageType)(command[0] & ~Command.IgnoreUnknownFlag)))
         {
             var response = _commands.Apply(transaction, command) ?? Unknown(command[0]);

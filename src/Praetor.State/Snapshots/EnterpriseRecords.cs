@@ -3,8 +3,8 @@ using Praetor.Model.Operations;
 
 namespace Praetor.State.Snapshots;
 
-/// <summary>Recognizes the snapshot records that only Consul Enterprise writes.</summary>
-internal static class EnterpriseRecords
+/// <summary>Recognizes the snapshot records and commands that only Consul Enterprise writes.</summary>
+public static class EnterpriseRecords
 {
     private const byte FirstType = 64;
 
@@ -34,10 +34,10 @@ internal static class EnterpriseRecords
         // The search saves nearly all records from being decoded twice.
         return dropsTenant
             && (record.IndexOf("Namespace"u8) >= 0 || record.IndexOf("Partition"u8) >= 0)
-            && NamesOtherTenant(record, isRegistration: type == MessageType.Register);
+            && NamesOtherTenant(record, isOutermost: true);
     }
 
-    private static bool NamesOtherTenant(ReadOnlySpan<byte> map, bool isRegistration)
+    private static bool NamesOtherTenant(ReadOnlySpan<byte> map, bool isOutermost)
     {
         var reader = new MsgPackReader(map);
         if (reader.NextKind != MsgPackKind.Map)
@@ -50,7 +50,10 @@ internal static class EnterpriseRecords
             var isOther = reader.ReadString() switch
             {
                 "Namespace" or "Partition" => new MsgPackReader(reader.Unread).ReadString() is not ("" or "default"),
-                "Service" or "Check" when isRegistration => NamesOtherTenant(reader.Unread, isRegistration: false),
+                "Service" or "Check" or "DirEnt" or "Session" when isOutermost => NamesOtherTenant(
+                    reader.Unread,
+                    isOutermost: false
+                ),
                 _ => false,
             };
             if (isOther)

@@ -18,7 +18,6 @@ using Praetor.Platform.Processes;
 using Praetor.Platform.Tls;
 using Praetor.Probes;
 using Praetor.Processes.Self;
-using Praetor.Server.Takeover;
 
 namespace Praetor.Composition;
 
@@ -99,7 +98,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var machine = new NodeMachine(_config, data.Disk, _loggers);
         await machine.StartAsync();
         var certificates = LoadCertificates();
-        NodeId = await ResolveNodeIdAsync(data.Disk, certificates);
+        NodeId = await NodeIdentity.ResolveAsync(_config.Node, data.Disk, _ids);
         var enrollment = await EnrollAsync(certificates, data, machine.Servers);
         var access = _parts.Add(new AccessLogs(_config.Audit, _ids, _loggers));
         access.Run(_background, _parts.Stopping);
@@ -219,23 +218,6 @@ internal sealed partial class AgentNode : IAsyncDisposable
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
 
     /// <summary>
-    /// Determines the node ID. A server that finds Consul's Raft log first takes over from Consul, and gets a new ID.
-    /// </summary>
-    private async ValueTask<string> ResolveNodeIdAsync(IDisk disk, AgentCertificates certificates)
-    {
-        if (_config.Node.Server && new TakeoverFiles(disk).NeedsTakeover)
-        {
-            // Stop buffering the log for the banner, so that the operator sees what the takeover is waiting for.
-            _log.Open(banner: "");
-            using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
-            var tls = new ServerPortTls(certificates, _config.Node);
-            await new ConsulTakeover(_config, disk, tls, _loggers).RunAsync(ended.Token);
-        }
-
-        return await NodeIdentity.ResolveAsync(_config.Node, disk, _ids);
-    }
-
-    /// <summary>
     /// With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its
     /// configuration. Then fetches the gossip keys if they are missing.
     /// </summary>
@@ -278,6 +260,12 @@ internal sealed partial class AgentNode : IAsyncDisposable
             ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
             : new ClientRole(_config, disk, pools, tls, _loggers, _telemetry.Metrics);
         _parts.Add(_role, static it => it.EndWaits());
+        if (_role is ServerRole { NeedsConversion: true })
+        {
+            // Stop buffering the log for the banner, so that the operator sees the progress.
+            _log.Open(banner: "");
+        }
+
         await _role.StartAsync(_signals.Stop);
         pools.IsInOwnCluster = _role.IsInOwnCluster;
         await NodeIdentity.KeepAsync(NodeId, disk);

@@ -15,24 +15,19 @@ using Praetor.Platform.Network;
 namespace Praetor.Composition;
 
 /// <summary>Opens the agent's gossip pools, and runs their event loops and join loops.</summary>
-internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMeterFactory? meters)
+internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMeterFactory meters)
 {
     /// <summary>Opens the pools' sockets.</summary>
     /// <exception cref="StartException">An address is in use, or does not belong to this host.</exception>
     /// <exception cref="StorageException">The disk fails, or holds invalid data.</exception>
-    public ValueTask<AgentPools> OpenAsync(string nodeId, IDisk disk) =>
-        OpenAsync(disk, world => AgentPools.OpenAsync(config, nodeId, world));
-
-    /// <inheritdoc cref="AgentPools.OpenObserverAsync"/>
-    public ValueTask<AgentPools> OpenObserverAsync(string name, IDisk disk) =>
-        OpenAsync(disk, world => AgentPools.OpenObserverAsync(config, name, world));
-
-    private async ValueTask<AgentPools> OpenAsync(IDisk disk, Func<PoolWorld, ValueTask<AgentPools>> open)
+    public async ValueTask<AgentPools> OpenAsync(string nodeId, IDisk disk)
     {
         var descriptors = ConnectionDescriptors.CreateLimit(loggers);
         try
         {
-            return await open(
+            return await AgentPools.OpenAsync(
+                config,
+                nodeId,
                 new PoolWorld
                 {
                     Bind = address => SocketTransport.Bind(address, TimeProvider.System, descriptors),
@@ -50,30 +45,6 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
         catch (TransportException taken)
         {
             throw new StartException($"Failed to create memberlist: {taken.Message}");
-        }
-    }
-
-    /// <summary>Runs an observer, which discards its events and tries to join while it knows no server.</summary>
-    public void RunObserver(AgentPools observer, Background background, CancellationToken stopping)
-    {
-        observer.Run(background, stopping);
-        var events = new PoolEventLoop(observer.Lan, static _ => { }, static () => { }, static _ => { });
-        background.Run("lan events", events.RunAsync, stopping);
-        var joins = new JoinLoop(
-            observer.Lan,
-            "LAN",
-            new JoinSettings(config.Join.RetryJoin, config.Join.RetryInterval, AttemptsMax: 0),
-            JoinDiscovery.FindAsync,
-            TimeProvider.System,
-            giveUp: static _ => { },
-            loggers.CreateLogger<JoinLoop>()
-        );
-        background.Run("join LAN", JoinAsync, stopping);
-
-        async Task JoinAsync(CancellationToken ending)
-        {
-            await joins.RunAsync(ending);
-            await joins.RejoinAsync(() => !observer.HasOtherServers, ending);
         }
     }
 

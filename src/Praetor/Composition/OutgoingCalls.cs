@@ -9,7 +9,7 @@ namespace Praetor.Composition;
 /// <summary>The connections by which an agent of either role calls servers.</summary>
 internal sealed class OutgoingCalls : IAsyncDisposable
 {
-    public OutgoingCalls(AgentConfig config, ServerPortTls tls, ILoggerFactory loggers, IMeterFactory? meters)
+    public OutgoingCalls(AgentConfig config, ServerPortTls tls, ILoggerFactory loggers, IMeterFactory meters)
     {
         Dialer = new ServerDialer(tls.Current, TimeProvider.System, config.Addresses.Bind);
         Grpc = new GrpcClient(

@@ -12,6 +12,7 @@ using Praetor.Agent.Streaming;
 using Praetor.Agent.Telemetry;
 using Praetor.Configuration;
 using Praetor.Consensus;
+using Praetor.Consensus.Conversion;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Limits;
@@ -43,8 +44,8 @@ using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
 using Praetor.Server.AutoConfig;
+using Praetor.Server.Group;
 using Praetor.Server.Requests;
-using Praetor.Server.Takeover;
 using Praetor.Sockets;
 
 namespace Praetor.Composition;
@@ -61,7 +62,9 @@ internal sealed class ServerRole : IAgentRole
     private readonly ServerPort _port;
     private readonly ServerPresence _presence;
     private readonly GoDuration _absenceMax;
-    private readonly JoiningServer? _joining;
+    private readonly bool _isReadReplica;
+    private readonly ConsulConversion _conversion;
+    private readonly RestartReadiness _readiness;
 
     /// <param name="config">The agent's configuration.</param>
     /// <param name="nodeId">The agent's UUID, which is the server's ID in Raft.</param>
@@ -86,15 +89,15 @@ internal sealed class ServerRole : IAgentRole
         AgentTelemetry meters
     )
     {
-        var takeover = new TakeoverFiles(disk);
-        config = takeover.IsJoining ? WithoutBootstrap(config) : config;
         _id = new ServerId(nodeId);
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
         _outgoing = new OutgoingCalls(config, tls, loggers, meters);
+        var raft = RaftOptionsOf(config, _id);
+        _conversion = new(disk, raft, TimeProvider.System, new Random(), loggers.CreateLogger<ConsulConversion>());
         _server = new PraetorServer(
             SettingsOf(config),
-            RaftOptionsOf(config, _id),
+            raft,
             SeamsOf(config, disk, pools, ids, loggers, meters) with
             {
                 Tls = tls.Details,
@@ -109,9 +112,11 @@ internal sealed class ServerRole : IAgentRole
             tls.TrustClientsOf(_server.MeshRoots);
         }
 
-        _joining = takeover.IsJoining ? JoiningOf(config, takeover, pools, loggers) : null;
-        var link = _joining ?? _server.Link;
-        Link = config.Performance is { UsesStreams: true, ServesStreams: true } ? StreamedHealth.OfServer(link) : link;
+        _isReadReplica = config.Node.ReadReplica;
+        _readiness = new(_server.Link, raft, () => _server.Raft, config.Node.Datacenter, TimeProvider.System);
+        Link = config.Performance is { UsesStreams: true, ServesStreams: true }
+            ? StreamedHealth.OfServer(_readiness)
+            : _readiness;
         var calls = new AuditedCalls(
             _server.LinkForRemoteCallers,
             _server.Snapshots,
@@ -144,6 +149,9 @@ internal sealed class ServerRole : IAgentRole
 
     public ISnapshotLink Snapshots => _server.Snapshots;
 
+    /// <inheritdoc cref="ConsulConversion.IsNeeded"/>
+    public bool NeedsConversion => _conversion.IsNeeded;
+
     public bool KnowsLeader => _server.Raft.Leader is not null;
 
     /// <summary>The services that only servers offer on the gRPC ports.</summary>
@@ -174,12 +182,20 @@ internal sealed class ServerRole : IAgentRole
         GCSettings.LatencyMode = GCLatencyMode.Batch;
         try
         {
+            if (NeedsConversion)
+            {
+                await _server.ConvertAsync(_conversion, cancellationToken);
+            }
+
             await _server.StartAsync(cancellationToken);
         }
         finally
         {
             GCSettings.LatencyMode = usual;
         }
+
+        _conversion.CreateGuard();
+        _readiness.Start(_isReadReplica);
     }
 
     public void Run(Background background, CancellationToken stopping)
@@ -188,11 +204,6 @@ internal sealed class ServerRole : IAgentRole
         background.Run("server-port", _port.RunAsync, stopping);
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
         background.Run("server-presence", _presence.RunAsync, stopping);
-        if (_joining is not null)
-        {
-            background.Run("takeover", _joining.RunAsync, stopping);
-        }
-
         if (_federation is not null)
         {
             background.Run("join WAN through gateways", _federation.Joins.RunAsync, stopping);
@@ -231,30 +242,6 @@ internal sealed class ServerRole : IAgentRole
         await _outgoing.DisposeAsync();
         await _server.DisposeAsync();
     }
-
-    /// <summary>
-    /// Disables bootstrapping after a takeover. The server's log is empty, but its cluster already exists.
-    /// </summary>
-    private static AgentConfig WithoutBootstrap(AgentConfig config) =>
-        config with
-        {
-            Node = config.Node with { Bootstrap = false, BootstrapExpect = 0 },
-        };
-
-    private JoiningServer JoiningOf(
-        AgentConfig config,
-        TakeoverFiles files,
-        AgentPools pools,
-        ILoggerFactory loggers
-    ) =>
-        new(
-            _server.Link,
-            files,
-            pools.Lan,
-            () => JoiningServer.HasJoined(_server.Raft, _id, config.Node.ReadReplica),
-            TimeProvider.System,
-            loggers.CreateLogger<JoiningServer>()
-        );
 
     private ServerSeams SeamsOf(
         AgentConfig config,
@@ -354,7 +341,7 @@ internal sealed class ServerRole : IAgentRole
             ? permissions.RequireForLargeRequest()
             : unknown;
 
-    public static ServerSettings SettingsOf(AgentConfig config) =>
+    private static ServerSettings SettingsOf(AgentConfig config) =>
         new()
         {
             NodeName = config.Node.Name,

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The very commands of the guides to recovering and to moving. Praetor stands for Consul here; takeover.sh and recover.sh prove more about the outcome.
+# The very commands of the guides to recovering and to moving. Praetor stands for Consul here; conversion.sh and recover.sh prove more about the outcome.
 source "$(dirname "$0")/guides.bash"
 machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21
 voters() { count "$1" ' true ' at s1 consul operator raft list-peers; }

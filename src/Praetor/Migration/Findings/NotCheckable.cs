@@ -18,7 +18,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Raft data",
-            "Move raft/ out of the data directory whenever a server goes back from Praetor to Consul.",
+            "Move raft/ and node-id out of the data directory whenever a server goes back from Praetor to Consul.",
             "servers.md"
         ),
         new(
