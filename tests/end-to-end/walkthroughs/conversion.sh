@@ -96,7 +96,8 @@ has_all_writes() {
   api "$1" 'kv/load/?keys&stale' | jq -r '.[]' | sort >stored && count 0 . comm -23 expected stored
 }
 wait_for_writes
-eventually "one server has a snapshot" api s1 'snapshot?stale' -o state.snap
+# A snapshot of Consul 1.7.3 lacks the indexes of nodes, so servers with different snapshots would get different state hashes.
+[ "$1" != single ] || eventually "the server has a snapshot" api s1 'snapshot?stale' -o state.snap
 wait_for_writes
 
 case $1 in
