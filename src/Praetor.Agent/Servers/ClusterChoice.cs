@@ -80,15 +80,12 @@ public sealed partial class ClusterChoice(
             var before = _used.Id;
             _used = await ChooseAsync(stopping);
             changed();
-            if (_used.Id is { } id)
+            if (before is not null && _used.Id is { } id && id != before)
             {
-                if (before is not null && id != before)
-                {
-                    LogMoved(logger, before.Text, id.Text);
-                }
-
-                await SaveAsync();
+                LogMoved(logger, before.Text, id.Text);
             }
+
+            await SaveAsync();
 
             await _wake.WaitAsync(Rounds.After(Interlocked.Increment(ref _rounds)), stopping);
         }
@@ -112,7 +109,7 @@ public sealed partial class ClusterChoice(
             return await UpdatePeersAsync(id, alive, stopping);
         }
 
-        var newer = await FindNewestAsync(alive.Where(it => it.RaftClusterId?.IsOlderThan(id) == false), stopping);
+        var newer = await FindNewestAsync(alive.Where(_used.MayMoveTo), stopping);
         // A rebuilt cluster needs a moment for its first election.
         if (newer is null && Rounds.After(Volatile.Read(ref _rounds)) > CallTimeout && _warnings.IsDue(out _))
         {
@@ -126,9 +123,13 @@ public sealed partial class ClusterChoice(
     private async ValueTask<UsedCluster> ChooseFirstAsync(List<ServerMember> alive, CancellationToken stopping)
     {
         var familiar = alive.FindAll(it => _used.Peers.Contains(it.Id));
-        if (alive.DistinctBy(static it => it.RaftClusterId).ToList() is [{ RaftClusterId: var only }])
+        if (
+            alive.DistinctBy(static it => it.RaftClusterId).ToList() is [{ RaftClusterId: var only }]
+            && alive.Exists(Uses)
+        )
         {
-            return new(only, [.. (only is null && familiar.Count > 0 ? familiar : alive).Select(static it => it.Id)]);
+            // A later server does not become familiar, because a starting server of any cluster announces no ID.
+            return only is null && familiar.Count > 0 ? _used : new(only, [.. alive.Select(static it => it.Id)]);
         }
 
         if (await FindNewestAsync(familiar, stopping) is { } upgraded)
@@ -142,8 +143,11 @@ public sealed partial class ClusterChoice(
         }
 
         // The familiar servers may be a working cluster of Consul or 1.0.0-rc.2, which a rehearsal must not replace.
-        var isOwnWorking = !familiar.Exists(newest.Contains) && await ReadPeersAsync(familiar, stopping) is not null;
-        return isOwnWorking ? _used with { ExcludesIds = true } : newest;
+        // Without a leader, they may be in an election. But one of several is more likely a forgotten server.
+        var isOwnWorking =
+            !familiar.Exists(newest.Contains)
+            && (2 * familiar.Count > _used.Peers.Count || await ReadPeersAsync(familiar, stopping) is not null);
+        return isOwnWorking ? _used : newest;
     }
 
     private async ValueTask<UsedCluster> UpdatePeersAsync(
@@ -234,7 +238,7 @@ public sealed partial class ClusterChoice(
     private async ValueTask SaveAsync()
     {
         var text = _used.Format();
-        if (text == _saved)
+        if (text == _saved || _used.Peers.Count == 0)
         {
             return;
         }

@@ -27,17 +27,16 @@ public sealed partial class RaftIdentity(IDisk disk, string directory, TimeProvi
 
     // Only the apply loop writes these two fields once the node runs.
     private volatile ServerId[] _peers = [];
-    private long _oldestEntryTicks;
+    private long _beganTicks;
 
     /// <summary>Null until a leader has created the ID and this server has learned it.</summary>
     public RaftClusterId? Id => Volatile.Read(ref _id);
 
     /// <summary>
-    /// The earliest time at which the cluster is known to have existed. An old cluster that gets its ID at an upgrade
-    /// must not look newer than the cluster that has replaced it.
+    /// The time of the first leader's first entry, or the default if this process has not applied that entry. Any later
+    /// entry could make an upgraded cluster look newer than the cluster that has replaced it.
     /// </summary>
-    internal DateTimeOffset Began =>
-        Volatile.Read(ref _oldestEntryTicks) is > 0 and var ticks ? new(ticks, TimeSpan.Zero) : time.GetUtcNow();
+    internal DateTimeOffset Began => new(Volatile.Read(ref _beganTicks), TimeSpan.Zero);
 
     /// <summary>Whether any Raft configuration that this process has applied lists the server.</summary>
     public bool HasBeenPeer(ServerId server) => _peers.Contains(server);
@@ -104,9 +103,10 @@ public sealed partial class RaftIdentity(IDisk disk, string directory, TimeProvi
     /// </summary>
     internal void Observe(LogEntry entry)
     {
-        if (_oldestEntryTicks == 0 && !entry.AppendedAt.IsZero)
+        // Entry 1 is the initial configuration, which has no time.
+        if (entry.Index.Value == 2)
         {
-            Volatile.Write(ref _oldestEntryTicks, entry.AppendedAt.ToDateTimeOffset().UtcTicks);
+            Volatile.Write(ref _beganTicks, entry.AppendedAt.ToDateTimeOffset().UtcTicks);
         }
 
         if (entry is { Type: LogEntryType.Barrier, Data.Length: RaftClusterId.Length })

@@ -17,7 +17,10 @@ public sealed record RaftClusterId
 
     public string Text { get; }
 
-    /// <summary>Creates the ID of a cluster that began at the given time.</summary>
+    /// <summary>False if the time is zero. Such a cluster counts as older than every cluster with a known age.</summary>
+    public bool HasKnownAge => Text.AsSpan(0, TimeLength).ContainsAnyExcept('0');
+
+    /// <summary>Creates the ID of a cluster that began at the given time. The default time means an unknown age.</summary>
     public static RaftClusterId Create(DateTimeOffset began, Random random) =>
         new(
             Math.Max(0, began.ToUnixTimeMilliseconds()).ToString("x12", CultureInfo.InvariantCulture)

@@ -1,6 +1,7 @@
 using Praetor.Foundation.Ids;
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
+using Praetor.Model.Membership;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server.Diagnosis;
@@ -12,16 +13,16 @@ internal static class OtherClusters
     {
         var own = directory.ClusterId();
         var alive = directory.Own().Where(static it => it.IsAlive).Select(static it => it.Server).ToList();
-        var ownNames = alive.Where(directory.IsInOwnCluster).Select(static it => it.Name);
+        var ownServers = alive.Where(directory.IsInOwnCluster);
         return from server in alive
             where directory.IsInOtherCluster(server)
-            group server.Name by server.RaftClusterId into other
+            group server by server.RaftClusterId into other
             select new Finding
             {
                 Severity = HealthStatus.Critical,
                 Kind = FindingKinds.TwoClusters,
                 Problem =
-                    $"Two clusters run in this datacenter. This cluster has {Describe(own, ownNames)}. "
+                    $"Two clusters run in this datacenter. This cluster has {Describe(own, ownServers)}. "
                     + $"{CompareAge(other.Key, own)} cluster has {Describe(other.Key, other)}",
                 Remedy =
                     "Stop the servers of the cluster that you do not need. "
@@ -29,12 +30,12 @@ internal static class OtherClusters
             };
     }
 
-    private static string Describe(RaftClusterId? id, IEnumerable<string> names) =>
-        $"the servers {string.Join(", ", names)} ({(id is null ? "no Raft cluster ID" : $"Raft cluster ID {id}")})";
+    private static string Describe(RaftClusterId? id, IEnumerable<ServerMember> servers) =>
+        $"the servers {string.Join(", ", servers.Select(static it => $"{it.Name} at {it.Address.Address}"))} ({(id is null ? "no Raft cluster ID" : $"Raft cluster ID {id}")})";
 
     private static string CompareAge(RaftClusterId? other, RaftClusterId? own)
     {
-        if (other is null || own is null)
+        if (other is not { HasKnownAge: true } || own is not { HasKnownAge: true })
         {
             return "The other";
         }

@@ -81,13 +81,7 @@ internal sealed partial class GroupReconciler(
             return;
         }
 
-        foreach (var other in directory.Own().Where(it => it.IsAlive && due.Any(member => member.Server == it.Server)))
-        {
-            if (RaftClusterId.AreDifferent(other.Server.RaftClusterId, raft.Identity.Id))
-            {
-                LogOtherGroup(logger, other.Server.Name, $"the ID {other.Server.RaftClusterId}");
-            }
-        }
+        LogOtherClusters(due);
 
         var plan = GroupPlan.Of(raft.View.Configuration, members, due, local);
         foreach (var conflict in plan.Conflicts)
@@ -95,13 +89,35 @@ internal sealed partial class GroupReconciler(
             LogConflict(logger, conflict);
         }
 
-        if (await TryChangeAsync(plan.Changes, members, cancellationToken))
+        var isComplete = await TryChangeAsync(plan.Changes, members, cancellationToken);
+        // A server that a conflict keeps out may run a cluster of its own, above all in bootstrap mode.
+        foreach (var member in due.Where(it => it.IsAlive && plan.Changes.All(change => change.Server.Id != it.Id)))
+        {
+            isComplete &=
+                raft.View.Configuration.Find(member.Id) is not null
+                || await EvaluateAsync(member, cancellationToken) is not null;
+        }
+
+        if (isComplete)
         {
             (_compared, _retryAt, _failures) = (members, null, 0);
         }
         else
         {
             _retryAt = now + Retries.After(++_failures);
+        }
+    }
+
+    private void LogOtherClusters(IReadOnlyList<GroupMember> due)
+    {
+        foreach (
+            var (server, _) in directory.Own().Where(it => it.IsAlive && due.Any(member => member.Server == it.Server))
+        )
+        {
+            if (RaftClusterId.AreDifferent(server.RaftClusterId, raft.Identity.Id))
+            {
+                LogOtherGroup(logger, server.Name, $"the ID {server.RaftClusterId}");
+            }
         }
     }
 
@@ -143,24 +159,38 @@ internal sealed partial class GroupReconciler(
         CancellationToken cancellationToken
     )
     {
+        var admission = await EvaluateAsync(newcomer, cancellationToken);
+        return admission == PeerAdmission.Allowed
+            ? await versions.TryAdmitAsync(
+                newcomer.Server,
+                () => TryChangeAsync(change, cancellationToken),
+                cancellationToken
+            )
+            : admission == PeerAdmission.OtherCluster;
+    }
+
+    /// <summary>Decides and records whether a server may become a peer. Returns null if it does not respond.</summary>
+    private async ValueTask<PeerAdmission?> EvaluateAsync(GroupMember newcomer, CancellationToken cancellationToken)
+    {
         var server = newcomer.Server;
         if (!(await newcomers.FindOtherClusterAsync(server, cancellationToken)).TryGet(out var others, out var error))
         {
             LogNoResponse(logger, newcomer.Name, newcomer.Address, error.Text);
-            return false;
+            return null;
         }
 
+        var admission = PeerAdmission.OtherCluster;
         if (others.Length > 0)
         {
-            directory.Record(server, PeerAdmission.OtherCluster);
             LogOtherGroup(logger, newcomer.Name, $"the servers {string.Join(", ", others)}");
-            return true;
+        }
+        else
+        {
+            admission = versions.CanAdmit(server) ? PeerAdmission.Allowed : PeerAdmission.TooOld;
         }
 
-        var fits = versions.CanAdmit(server);
-        directory.Record(server, fits ? PeerAdmission.Allowed : PeerAdmission.TooOld);
-        return fits
-            && await versions.TryAdmitAsync(server, () => TryChangeAsync(change, cancellationToken), cancellationToken);
+        directory.Record(server, admission);
+        return admission;
     }
 
     private async ValueTask<bool> TryChangeAsync(GroupChange change, CancellationToken cancellationToken)

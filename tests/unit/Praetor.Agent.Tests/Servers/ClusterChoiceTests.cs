@@ -16,7 +16,7 @@ namespace Praetor.Agent.Tests.Servers;
 
 /// <summary>
 /// Goal: a client agent uses only the admitted servers of one cluster. Method: a simulated gossip pool, whose servers
-/// have numbers and report the peers that a test gives them. Each check restarts the agent, unless the test says otherwise.
+/// have numbers and report the peers that a test gives them. Each check restarts the agent.
 /// </summary>
 public sealed class ClusterChoiceTests : IRemoteServers
 {
@@ -29,7 +29,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
     private readonly MemoryDisk _disk = new();
     private readonly Dictionary<string, int[]> _peers = [];
     private PoolMember? _client;
-    private ClusterChoice? _choice;
+
     private int _calls;
 
     private PoolMember Client => _client ??= _world.Start(20);
@@ -65,7 +65,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
             await AssertUsesAsync([2]);
 
             _disk.Delete("raft-cluster");
-            Assert.Contains(1, await ListUsedAsync(restarts: true));
+            Assert.Contains(1, await ListUsedAsync());
         });
 
     /// <summary>Bug: a forgotten Consul server, alive or failed, made every agent reject writes with a TTL.</summary>
@@ -96,13 +96,20 @@ public sealed class ClusterChoiceTests : IRemoteServers
         });
 
     [Fact]
-    public void Running_agent_stays_with_a_working_cluster_that_has_no_ID() =>
+    public void Agent_stays_with_a_working_cluster_that_has_no_ID() =>
         _world.Run(async _ =>
         {
-            await StartServerAsync(1, Consul, 1);
+            var own = await StartServerAsync(1, Consul, 1);
             await AssertUsesAsync([1]);
-            await StartServerAsync(2, New, 2);
-            Assert.Equal([1], await ListUsedAsync(restarts: false));
+            var rehearsal = await StartServerAsync(2, New, 2);
+            await AssertUsesAsync([1]);
+
+            _peers[own.Name] = [];
+            await AssertUsesAsync([1]);
+
+            _peers[rehearsal.Name] = [];
+            await own.StopAsync();
+            await AssertUsesAsync([1]);
         });
 
     [Fact]
@@ -153,24 +160,21 @@ public sealed class ClusterChoiceTests : IRemoteServers
         return server;
     }
 
-    private async Task AssertUsesAsync(List<int> servers) => Assert.Equal(servers, await ListUsedAsync(restarts: true));
+    private async Task AssertUsesAsync(List<int> servers) => Assert.Equal(servers, await ListUsedAsync());
 
     /// <summary>Runs the agent for a minute, and lists the servers that it uses, including failed ones.</summary>
-    private async Task<List<int>> ListUsedAsync(bool restarts)
+    private async Task<List<int>> ListUsedAsync()
     {
-        if (restarts || _choice is null)
-        {
-            _choice = new(Client.Pool, this, _disk, _world.World, NullLogger<ClusterChoice>.Instance);
-            _choice.Load();
-        }
+        var choice = new ClusterChoice(Client.Pool, this, _disk, _world.World, NullLogger<ClusterChoice>.Instance);
+        choice.Load();
 
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(1), _world.World);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _choice.RunAsync(static () => { }, stop.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => choice.RunAsync(static () => { }, stop.Token));
         return
         [
             .. Client
                 .Pool.View.Members.Where(it =>
-                    ServerMember.From(it.Name, it.Address, it.Tags) is { } server && _choice.Uses(server)
+                    ServerMember.From(it.Name, it.Address, it.Tags) is { } server && choice.Uses(server)
                 )
                 .Select(static it => (int)it.Address.GetAddressBytes()[^1])
                 .Order(),

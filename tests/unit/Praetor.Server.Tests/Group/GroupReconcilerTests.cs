@@ -25,14 +25,15 @@ public sealed class GroupReconcilerTests
 
     /// <summary>Bug: one shared address counted as proof of the same cluster.</summary>
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_server_of_another_cluster_is_not_added(bool isConsulWithAcls)
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public async Task A_server_of_another_cluster_is_not_added(bool isConsulWithAcls, bool isBootstrap)
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
         await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        var other = new GroupServerOptions("b", 8402) { Build = "1.16.4:" };
+        var other = new GroupServerOptions("b", 8402) { Build = "1.16.4:", IsBootstrap = isBootstrap };
         group.AddElsewhere(
             other,
             isConsulWithAcls ? null : [other.Id, new ServerId("lost")],
