@@ -39,8 +39,17 @@ internal sealed class IntegerKind : ValueKind<int>
     protected override object? Take(ValueNode node, string path, DecodeErrors errors) =>
         node is NumberNode number ? Narrow(ValueKinds.Whole(number)) : Unconvertible(node, "int", path, errors);
 
-    private static object Narrow(long value) =>
-        value is >= int.MinValue and <= int.MaxValue ? (object)(int)value : value;
+#pragma warning disable CA1859 // The boxed type tells the caller whether the value fits into an int.
+    private static object Narrow(long value)
+    {
+        if (value is < int.MinValue or > int.MaxValue)
+        {
+            return value;
+        }
+
+        return (int)value;
+    }
+#pragma warning restore CA1859
 }
 
 internal sealed class LongKind : ValueKind<long>

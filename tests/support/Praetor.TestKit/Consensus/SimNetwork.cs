@@ -1,7 +1,6 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Snapshots;
-using Praetor.Consensus.Transport;
 using Praetor.Consensus.Transport.Messages;
 
 namespace Praetor.TestKit.Consensus;
