@@ -4881,7 +4881,7 @@ public sealed partial class ServiceConnect : ApiObject
 public sealed partial class ServiceConsumer : ApiObject
 {
     /// <summary>
-    /// Only <c>default</c> is accepted. That partition is the local cluster, so such a consumer exports nothing.
+    /// Only Consul Enterprise has partitions. The value is stored, but such a consumer exports nothing.
     /// </summary>
     public string? Partition { get; set; }
 
