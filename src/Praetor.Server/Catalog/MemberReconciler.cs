@@ -137,10 +137,9 @@ internal sealed partial class MemberReconciler(
             return await DeregisterAsync(name, "reaped", cancellationToken);
         }
 
-        // Applications and dataplanes find servers through the catalog, and must not reach another cluster.
         if (ServerMember.From(name, member.Address, member.Tags) is { } server && servers.IsInOtherCluster(server))
         {
-            return await DeregisterAsync(name, "another cluster", cancellationToken);
+            return await WriteWithoutServiceAsync(member, cancellationToken);
         }
 
         if (MemberRegistration.IsAgentOf(member, settings.Datacenter))
@@ -149,6 +148,33 @@ internal sealed partial class MemberReconciler(
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Registers a server of another cluster as if it were a client agent. As in Consul, every member has a node. But
+    /// applications and dataplanes find servers through the service <c>consul</c>, and must not reach another cluster.
+    /// </summary>
+    private async ValueTask<RpcError?> WriteWithoutServiceAsync(SerfMember server, CancellationToken cancellationToken)
+    {
+        var removal = new DeregisterRequest
+        {
+            Datacenter = settings.Datacenter,
+            Node = server.Name,
+            ServiceID = MemberRegistration.ServiceName,
+        };
+        if (
+            store.View().FindService(removal.Node, removal.ServiceID, peer: "") is not null
+            && await ProposeAsync(MessageType.Deregister, removal, cancellationToken) is { } error
+        )
+        {
+            return error;
+        }
+
+        var tags = new Dictionary<string, string>(server.Tags, StringComparer.Ordinal)
+        {
+            ["role"] = MemberRoles.Client,
+        };
+        return await WriteAsync(server with { Tags = tags }, cancellationToken);
     }
 
     /// <summary>

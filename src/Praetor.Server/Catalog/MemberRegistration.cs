@@ -15,7 +15,7 @@ namespace Praetor.Server.Catalog;
 internal static class MemberRegistration
 {
     public const string SerfHealth = "serfHealth";
-    private const string ServiceName = "consul";
+    public const string ServiceName = "consul";
 
     /// <summary>Whether a member belongs in the catalog: it is an agent of this datacenter.</summary>
     public static bool IsAgentOf(SerfMember member, string datacenter) =>
