@@ -63,6 +63,10 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
                 target.LeaderDisconnected(leader.Id, leader.Term);
             }
         }
+        catch (WrongServerException)
+        {
+            // SenderCheck has logged the rejection. The sender reconnects several times a second.
+        }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
             // Writing the replies failed. The writing task throws the cause.

@@ -42,6 +42,7 @@ def test_old_servers_return_after_a_rebuild():
     wait_until(lambda: try_write(client, "old"), "the client agent writes to the old cluster")
     for server in old:
         server.kill()
+    wait_until(lambda: list(read_members(client).values()).count(1) == 1, "the client agent notices the loss")
 
     new = start_server(0, expect=1, join=5, wait=True)
     wait_until(lambda: try_write(client, "new"), "the client agent moves to the rebuilt cluster")
@@ -52,6 +53,7 @@ def test_old_servers_return_after_a_rebuild():
     wait_for_finding(new, old[1])
     wait_for_finding(old[1], new)
     assert list_keys(new) == list_keys(client) == ["new"], "the rebuilt cluster keeps its data and its client agent"
+    assert 'error="it belongs to' not in new.read_log(), "the rejections do not flood the log"
     assert list_voters(new) == [new.address], "no old server becomes a peer"
     wait_until(lambda: new.resolve("consul.service.consul") == [new.address], "DNS lists no old server")
 
