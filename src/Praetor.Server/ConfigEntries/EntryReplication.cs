@@ -68,7 +68,6 @@ internal sealed partial class EntryReplication(
             Token = token,
             Datacenter = settings.PrimaryDatacenter,
             Kinds = Kinds,
-            AllowStale = true,
             MinQueryIndex = index,
             MaxQueryTime = ReplicationLoop.WaitMax,
             ReturnIfIndexIsLower = true,

@@ -59,7 +59,6 @@ internal sealed partial class FederationReplication(
         {
             Token = tokens[AgentTokenKind.Replication],
             Datacenter = settings.PrimaryDatacenter,
-            AllowStale = true,
             MinQueryIndex = index,
             MaxQueryTime = ReplicationLoop.WaitMax,
             ReturnIfIndexIsLower = true,

@@ -9,7 +9,9 @@ namespace Praetor.Server.Leadership;
 
 /// <summary>Replicates one table from the primary datacenter to a secondary, as a leader task.</summary>
 /// <param name="round">
-/// Waits for a change in the primary datacenter, compares the whole table and writes what differs.
+/// Waits for a change in the primary datacenter, compares the whole table and writes what differs. A round must not
+/// use a stale read. A lagging follower's table would delete newer records, such as a deny intention, and its lower
+/// index cannot be told from a restore.
 /// </param>
 /// <param name="logFailure">
 /// Logs the error of a round. Called at most once a minute, and once more if the error changes.
