@@ -17,7 +17,11 @@ internal sealed class FollowerRole : RoleState
     // The log has every entry that the leader had committed at this time. Null until the log has first matched.
     private TimeSpan? _matchedAt;
 
-    // While the log is catching up: a commit index of the leader that it lacks, and when that index was received.
+    // The highest commit index that the leader has sent. On a slow link, entries arrive with an outdated commit index,
+    // and only the heartbeats that overtake them have the current one.
+    private LogIndex _leaderCommit;
+
+    // While the log is catching up: a commit index of the leader that it lacks, and when that index was current.
     private (LogIndex Commit, TimeSpan At)? _goal;
 
     /// <param name="isStart">
@@ -49,9 +53,9 @@ internal sealed class FollowerRole : RoleState
 
     /// <summary>Null if this server knows no leader, or has not caught up since it became a follower.</summary>
     /// <remarks>
-    /// Heartbeats have no commit index, so they do not show that entries are missing. A leader sends no more entries to
-    /// a follower whose disk does not complete a write, or that needs a snapshot. All other followers get at least a
-    /// probe in each idle interval.
+    /// A heartbeat does not show that the log matches the leader's log. A leader sends no more entries to a follower
+    /// whose disk does not complete a write, or that needs a snapshot. All other followers get at least a probe in each
+    /// idle interval.
     /// </remarks>
     public override TimeSpan? KeptUpAt
     {
@@ -132,6 +136,7 @@ internal sealed class FollowerRole : RoleState
         {
             case RaftMessage.Heartbeat heartbeat:
                 Heard(heartbeat.From);
+                _leaderCommit = LogIndex.Max(_leaderCommit, heartbeat.LeaderCommit);
                 _core.Send(ReplyTo(_core, heartbeat, isSuccess: true));
                 break;
             case RaftMessage.AppendEntries append:
@@ -258,7 +263,8 @@ internal sealed class FollowerRole : RoleState
 
     private void NoteProgress(RaftMessage.AppendEntries append)
     {
-        if (append.Last >= append.LeaderCommit)
+        _leaderCommit = LogIndex.Max(_leaderCommit, append.LeaderCommit);
+        if (append.Last >= _leaderCommit)
         {
             _matchedAt = _core.Now;
             _goal = null;
@@ -266,7 +272,7 @@ internal sealed class FollowerRole : RoleState
         else if (_goal is null || append.Last >= _goal.Value.Commit)
         {
             _matchedAt = _goal?.At ?? _matchedAt;
-            _goal = (append.LeaderCommit, _core.Now);
+            _goal = (_leaderCommit, _core.Now);
         }
     }
 

@@ -412,7 +412,13 @@ internal sealed class LeaderRole : RoleState
 
     private void SendHeartbeat(ServerId id, Progress follower)
     {
-        _core.Send(new RaftMessage.Heartbeat(_core.Self, id, _core.Term) { Round = _reads.CurrentRound });
+        _core.Send(
+            new RaftMessage.Heartbeat(_core.Self, id, _core.Term)
+            {
+                Round = _reads.CurrentRound,
+                LeaderCommit = _core.Commit,
+            }
+        );
         follower.LastHeartbeat = _core.Now;
     }
 

@@ -21,13 +21,19 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
     public virtual RaftMessage? ToRejection(Term term) => null;
 
     /// <summary>
-    /// Tells a follower that the leader is alive. It says nothing about the log, so its reply does not wait for the
+    /// Tells a follower that the leader is alive. It does not change the log, so its reply does not wait for the
     /// disk, and it is not queued behind entries.
     /// </summary>
     internal sealed record Heartbeat(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
         /// <summary>The number of the leadership check, which the reply repeats.</summary>
         public required ulong Round { get; init; }
+
+        /// <summary>
+        /// The leader's commit index, or zero if the leader does not send it. It only tells the follower whether it
+        /// lags. The follower must not commit up to this index, because a heartbeat does not prove that the logs match.
+        /// </summary>
+        public LogIndex LeaderCommit { get; init; }
     }
 
     /// <summary>The reply to <see cref="Heartbeat"/>.</summary>

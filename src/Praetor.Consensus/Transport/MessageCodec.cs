@@ -32,7 +32,12 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 Write(RaftRpc.AppendEntries, ToWire(append), output);
                 break;
             case RaftMessage.Heartbeat heartbeat:
-                var empty = new AppendEntriesRequest { Term = heartbeat.Term.Value, Leader = _address };
+                var empty = new AppendEntriesRequest
+                {
+                    Term = heartbeat.Term.Value,
+                    Leader = _address,
+                    UncappedCommitIndex = heartbeat.LeaderCommit.Value,
+                };
                 Write(RaftRpc.AppendEntries, Signed(empty, request.To), output);
                 break;
             case RaftMessage.RequestVote { IsPreVote: true } voteRequest:
@@ -304,6 +309,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 Leader = _address,
                 PrevLogEntry = append.Previous.Value,
                 PrevLogTerm = append.PreviousTerm.Value,
+                UncappedCommitIndex = append.LeaderCommit.Value,
                 Entries = append.Entries,
                 // A HashiCorp Raft follower commits up to this index without checking. It could commit a deposed
                 // leader's entries that follow the entries of this message.
@@ -351,10 +357,11 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
     private RaftMessage FromWire(AppendEntriesRequest append, ServerConfiguration group)
     {
         var sender = IdentifySender(append, append.Leader, group);
+        var commit = new LogIndex(Math.Max(append.LeaderCommitIndex, append.UncappedCommitIndex));
         if (append is { PrevLogEntry: 0, PrevLogTerm: 0, LeaderCommitIndex: 0, Entries: null or { Count: 0 } })
         {
             // The leader remembers which round its request belonged to.
-            return new RaftMessage.Heartbeat(sender, self, new Term(append.Term)) { Round = 0 };
+            return new RaftMessage.Heartbeat(sender, self, new Term(append.Term)) { Round = 0, LeaderCommit = commit };
         }
 
         var entries = append.Entries ?? [];
@@ -379,7 +386,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
             Previous = new LogIndex(append.PrevLogEntry),
             PreviousTerm = new Term(append.PrevLogTerm),
             Entries = entries,
-            LeaderCommit = new LogIndex(append.LeaderCommitIndex),
+            LeaderCommit = commit,
         };
     }
 

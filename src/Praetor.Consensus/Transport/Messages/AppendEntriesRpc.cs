@@ -18,7 +18,15 @@ internal sealed partial record AppendEntriesRequest : RpcHeader
 
     public IReadOnlyList<LogEntry>? Entries { get; init; }
 
+    /// <summary>Praetor never sends an index beyond the last entry of the message, and sends zero in a heartbeat.</summary>
     public ulong LeaderCommitIndex { get; init; }
+
+    /// <summary>
+    /// The leader's real commit index, from which a follower learns that it lags. Consul and 1.0.0-rc.2 ignore this
+    /// field, and do not send it.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    public ulong UncappedCommitIndex { get; init; }
 }
 
 /// <summary>The response to <see cref="AppendEntriesRequest"/>.</summary>
