@@ -4,28 +4,14 @@ import asyncio
 import contextlib
 import random
 
-from harness.http2 import END_STREAM, HEADERS, RESET
 from harness.protobuf import decode_fields
-from harness.xds import URLS, Envoy
+from harness.xds import URLS, ClosingEnvoy
 from overload.agents import build_proxy
 from overload.clients import call_once
 
 
-class Sidecar(Envoy):
-    """Keeps only the names of its resources, and notices when the server closes its stream."""
-
-    is_closed = False
-
-    def follow(self):
-        with self.connection, contextlib.suppress(OSError):
-            super().follow()
-        self.is_closed = True
-
-    def read_frames(self):
-        for kind, flags, payload in super().read_frames():
-            if kind == RESET or (kind == HEADERS and flags & END_STREAM):
-                return
-            yield kind, flags, payload
+class Sidecar(ClosingEnvoy):
+    """Keeps only the names of its resources."""
 
     def apply_response(self, response):
         kind = next(kind for kind, url in URLS.items() if url.encode() == dict(response)[4])

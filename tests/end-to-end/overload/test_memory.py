@@ -11,6 +11,7 @@ from time import monotonic as now
 
 from harness import msgpack, pki
 from harness.mesh import write_config_entry
+from harness.stalling_disk import StallingDisk
 from harness.waiting import happens_within, run_in_background, wait_until
 from overload.agents import (
     assert_all_succeed,
@@ -37,7 +38,6 @@ from overload.clients import (
 )
 from overload.decorators import scenario
 from overload.sidecars import keep_connected, register_pod
-from overload.stalling_disk import StallingDisk
 
 
 def has_applied(server, key):

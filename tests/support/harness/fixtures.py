@@ -3,6 +3,7 @@
 import os
 import re
 import shutil
+import subprocess
 
 import pytest
 
@@ -10,7 +11,7 @@ from harness import waiting
 from harness.acl import AclAgent, build_acl_config
 from harness.agents import Agent
 from harness.clusters import start_cluster
-from harness.files import REPOSITORY, get_binary
+from harness.files import REPOSITORY, get_binary, make_directory
 from harness.sandbox import describe_logs, enter_sandbox
 
 
@@ -39,6 +40,15 @@ def acl_agent():
 def servers():
     """A cluster of three voters, on the hosts 0 to 2."""
     return start_cluster()
+
+
+@pytest.fixture
+def small_disk(sandbox):
+    """The path of an empty file system with 128 MiB. Use it as a data directory that `faults.fill_disk` can fill."""
+    path = make_directory()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=128m", "none", path], check=True)
+    yield path
+    subprocess.run(["umount", "--lazy", path], check=True)
 
 
 @pytest.hookimpl(wrapper=True)

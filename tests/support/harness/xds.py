@@ -1,5 +1,6 @@
 """An xDS client that behaves like Envoy, and decodes the resources with Envoy's descriptors."""
 
+import contextlib
 import functools
 import re
 import socket
@@ -9,7 +10,10 @@ import threading
 from harness.files import REPOSITORY
 from harness.http2 import (
     DATA,
+    END_STREAM,
+    HEADERS,
     PREFACE,
+    RESET,
     SETTINGS,
     WINDOW_UPDATE,
     encode_data,
@@ -98,13 +102,18 @@ def encode_stream_headers(token=""):
 
 
 class Envoy:
-    """Receives and acknowledges a proxy's resources. `clusters`, `endpoints`, `listeners` and `routes` have them by name."""
+    """Receives and acknowledges a proxy's resources. `clusters`, `endpoints`, `listeners` and `routes` have them by name.
 
-    def __init__(self, agent, proxy, node="", token="", source="", program=("", "")):
+    With `tls`, which is an SSLContext, the client connects to the port 8503 instead of 8502.
+    """
+
+    def __init__(self, agent, proxy, node="", token="", source="", program=("", ""), tls=None):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
         self.node = encode_node(proxy, node, program)
-        self.connection = socket.create_connection((agent.address, 8502), source_address=(source, 0))
+        self.connection = socket.create_connection((agent.address, 8503 if tls else 8502), source_address=(source, 0))
+        if tls:
+            self.connection = tls.wrap_socket(self.connection)
         window = struct.pack(">I", 1 << 30)
         self.connection.sendall(
             PREFACE
@@ -187,6 +196,23 @@ class Envoy:
 
     def _summarize(self):
         return {kind: self.routes if kind == "routes" else sorted(getattr(self, kind)) for kind in TYPES}
+
+
+class ClosingEnvoy(Envoy):
+    """Notices when the agent closes the stream. It then closes its connection, and sets `is_closed`."""
+
+    is_closed = False
+
+    def follow(self):
+        with self.connection, contextlib.suppress(OSError):
+            super().follow()
+        self.is_closed = True
+
+    def read_frames(self):
+        for kind, flags, payload in super().read_frames():
+            if kind == RESET or (kind == HEADERS and flags & END_STREAM):
+                return
+            yield kind, flags, payload
 
 
 def find_resource(resources, prefix):
