@@ -233,6 +233,13 @@ stage_overload() {
   pytest tests/end-to-end/overload -v -rfEsP
 }
 
+# One server has a lasting fault, and applications must not notice it. The tests measure latencies, so the stage runs alone.
+stage_partial-faults() {
+  eng/setup.sh clients firewalls
+  use_executable
+  pytest -n 4 tests/end-to-end/partial_faults
+}
+
 # The production trial of docs/reliability.md. It takes half an hour, so it runs only when it is named.
 stage_trial() {
   eng/setup.sh packages clients vault

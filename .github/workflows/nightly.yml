@@ -26,6 +26,7 @@ jobs:
           - mutants
           - hunts
           - overload
+          - partial-faults
     runs-on: ubuntu-24.04
     container:
       image: buildpack-deps:bookworm
