@@ -9,7 +9,6 @@ using Praetor.Agent.Coordinates;
 using Praetor.Agent.Events;
 using Praetor.Agent.Leaves;
 using Praetor.Agent.Local;
-using Praetor.Agent.Loops;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Persistence;
 using Praetor.Agent.Proxies;

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
-using Praetor.Agent.Loops;
 using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
-using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 using Praetor.Model.Services;

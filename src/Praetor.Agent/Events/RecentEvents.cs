@@ -1,4 +1,4 @@
-using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Events;
 
 namespace Praetor.Agent.Events;

@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.Caching;
-using Praetor.Agent.Loops;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;

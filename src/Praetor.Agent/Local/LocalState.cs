@@ -1,4 +1,4 @@
-using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 
 namespace Praetor.Agent.Local;
 

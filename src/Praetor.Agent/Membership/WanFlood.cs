@@ -1,6 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
-using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;

@@ -1,5 +1,5 @@
 using Praetor.Agent.Local;
-using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 
 namespace Praetor.Agent.Proxies;
 

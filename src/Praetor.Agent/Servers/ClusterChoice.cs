@@ -1,6 +1,5 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
-using Praetor.Agent.Loops;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;

@@ -1,4 +1,4 @@
-using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;

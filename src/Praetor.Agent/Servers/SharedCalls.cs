@@ -1,5 +1,4 @@
 using System.Buffers;
-using Praetor.Agent.Loops;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;

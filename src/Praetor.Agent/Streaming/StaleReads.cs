@@ -1,6 +1,6 @@
 using Praetor.Acl.Tokens;
-using Praetor.Agent.Loops;
 using Praetor.Agent.Servers;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
-using Praetor.Agent.Loops;
 using Praetor.Agent.Proxies;
 using Praetor.Agent.Tests.AntiEntropy;
 using Praetor.Foundation.Loops;

@@ -1,7 +1,7 @@
-namespace Praetor.Agent.Loops;
+namespace Praetor.Foundation.Loops;
 
 /// <summary>Waits for a signal, a timeout or a cancellation, whichever comes first.</summary>
-internal static class Waiting
+public static class Waiting
 {
     // Timers accept no more than 49 days. A loop without a deadline wakes once a day and finds nothing to do.
     private static readonly TimeSpan TimerMax = TimeSpan.FromDays(1);

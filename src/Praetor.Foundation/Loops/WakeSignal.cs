@@ -1,10 +1,10 @@
-namespace Praetor.Agent.Loops;
+namespace Praetor.Foundation.Loops;
 
 /// <summary>
 /// Wakes one loop before its deadline. Raised several times before the loop runs, it wakes the loop once: the loop
 /// compares states and does not count signals.
 /// </summary>
-internal sealed class WakeSignal(TimeProvider time)
+public sealed class WakeSignal(TimeProvider time)
 {
     // Guards the fields below.
     private readonly Lock _gate = new();
