@@ -45,6 +45,13 @@ groups:
           summary: "{{ $labels.datacenter }} has too few healthy servers."
           runbook: docs/howto/runbook.md#replace-a-dead-server
 
+      - alert: PraetorServerFaulty
+        expr: max without (instance, pod) (praetor_findings{kind="server-faulty"})
+        for: 2m
+        annotations:
+          summary: "The server {{ $labels.server }} of {{ $labels.datacenter }} runs, but cannot do its work: {{ $labels.fault }}."
+          runbook: docs/howto/runbook.md#a-server-half-works
+
       - alert: PraetorServiceDown
         expr: max without (instance, pod, kind, severity) (praetor_findings{kind=~"service-down|service-lost|sidecars-down", severity!="note"})
         for: 1m
@@ -106,7 +113,7 @@ groups:
         expr: |
           max without (instance, pod) (praetor_findings{
             severity="critical",
-            kind!~"no-leader|no-server|partial|not-examined|server-down|server-lost|quorum|service-down|service-lost|sidecars-down",
+            kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
             kind!~"calls-.*|backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
           })
         for: 2m
@@ -118,7 +125,7 @@ groups:
         expr: |
           max without (instance, pod) (praetor_findings{
             severity="warning",
-            kind!~"no-leader|no-server|partial|not-examined|server-down|server-lost|quorum|service-down|service-lost|sidecars-down",
+            kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
             kind!~"calls-.*|backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
           })
         for: 15m

@@ -136,6 +136,15 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <inheritdoc cref="ServerDirectory.IsInOwnCluster"/>
     public bool IsInOwnCluster(ServerMember server) => _core.Directory.IsInOwnCluster(server);
 
+    /// <inheritdoc cref="Probing.SelfProbe.NextFault"/>
+    public CancellationToken NextFault => _core.Probe.NextFault;
+
+    /// <summary>Counts the other live servers of this datacenter that proxies should not use. Thread-safe.</summary>
+    public int CountAvoidedServers() =>
+        _core
+            .Directory.Own()
+            .Count(it => it.IsAlive && it.Server.Id != _core.LocalId.Value && _core.Probe.IsAvoided(it.Server));
+
     /// <summary>The secret of the servers' own ACL token. Empty if ACLs are disabled.</summary>
     public string ManagementSecret => _core.Store.View().ServerSecret;
 
@@ -171,6 +180,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
         background.Run("raft", _raft.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
         background.Run("follower-reads", _core.FollowerReads.RunAsync, stopping);
+        background.Run("self-probe", _core.Probe.RunAsync, stopping);
+        background.Run("server-probes", ending => _core.Probe.Servers.RunAsync(static () => { }, ending), stopping);
         _leaderLoop.Run(background, stopping);
         foreach (var (name, run) in _core.Loops)
         {
@@ -223,6 +234,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         await _raft.DisposeAsync();
         Tokens.Dispose();
+        _core.Probe.Dispose();
         _core.Metrics.Dispose();
         _leaving.Dispose();
     }

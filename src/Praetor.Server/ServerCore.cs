@@ -11,6 +11,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Journal;
 using Praetor.Server.Leadership;
+using Praetor.Server.Probing;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
@@ -48,7 +49,8 @@ internal sealed class ServerCore
         Raft = CreateRaft(raftOptions);
 
         // The path of a request.
-        Forwarding = new(Directory, seams.Remote, Raft, settings, Metrics.Requests, Time, leaving);
+        Probe = new SelfProbe(this);
+        Forwarding = new(Directory, seams.Remote, Raft, Probe, settings, Metrics.Requests, Time, leaving);
         Primary = new PrimaryLink(Forwarding, settings);
         FollowerReads = new(Raft, Directory, seams.Remote, settings, Metrics.Queries, Time, Logger<FollowerReads>());
         UnappliedAcls = new UnappliedChanges(Raft, settings);
@@ -58,7 +60,17 @@ internal sealed class ServerCore
         Limiter.Apply(settings.RequestLimits);
 
         // Reads.
-        Queries = new(Store, Raft, settings, Time, NewRandom(), Logger<BlockingQuery>(), Metrics.Queries, leaving);
+        Queries = new(
+            Store,
+            Raft,
+            Probe,
+            settings,
+            Time,
+            NewRandom(),
+            Logger<BlockingQuery>(),
+            Metrics.Queries,
+            leaving
+        );
         Jitter = new Jitter(NewRandom());
         StateWait = new StateWait(Raft, settings, Time, Jitter);
 
@@ -73,6 +85,7 @@ internal sealed class ServerCore
         Methods = new MethodTable(Metrics.Methods);
         LeaderTasks = new LeaderTasks(seams.Threads, Time);
         FollowerReads.AddTo(Methods);
+        Probe.AddTo(Methods);
     }
 
     public ServerSettings Settings { get; }
@@ -116,6 +129,8 @@ internal sealed class ServerCore
     public RecordLocks RecordLocks { get; }
 
     public EntryTurns EntryTurns { get; }
+
+    public SelfProbe Probe { get; }
 
     public RequestForwarding Forwarding { get; }
 

@@ -25,6 +25,12 @@ public sealed record XdsSeams
     /// </summary>
     public required Func<int>? CountProxies { get; init; }
 
+    /// <summary>Counts the other live servers that fail their probes. This server takes a share of their proxies.</summary>
+    public Func<int> CountAvoidedServers { get; init; } = static () => 0;
+
+    /// <summary>Returns a token that is cancelled when this server next finds that it is useless while others work.</summary>
+    public Func<CancellationToken> ReadNextFault { get; init; } = static () => default;
+
     /// <summary>Whether the kernel supports IPv6. Otherwise Envoy rejects IPv6 addresses.</summary>
     public required bool HasIPv6 { get; init; }
 
@@ -56,6 +62,7 @@ public sealed class XdsServer
     public XdsServer(LocalAgent agent, XdsSeams seams)
     {
         (_agent, Time) = (agent, seams.Time);
+        ReadNextFault = seams.ReadNextFault;
         var logger = seams.Loggers.CreateLogger<XdsServer>();
         var queries = new QueryRunner(new AgentQueries(agent, Time).FetchAsync, Time, new Jitter(seams.Random), logger);
         Graph = new RenderGraph(SiteOf(agent, seams), queries.FollowAsync, logger);
@@ -68,7 +75,7 @@ public sealed class XdsServer
             () => Sessions?.Limit ?? 0
         );
         Sessions = seams.CountProxies is { } proxies
-            ? new SessionLimit(() => (proxies(), agent.Pools.AliveServers), Metrics, Time)
+            ? new SessionLimit(() => (proxies(), agent.Pools.AliveServers - seams.CountAvoidedServers()), Metrics, Time)
             : null;
     }
 
@@ -76,6 +83,9 @@ public sealed class XdsServer
     public IGrpcService Service => new DiscoveryService(this);
 
     internal TimeProvider Time { get; }
+
+    /// <inheritdoc cref="XdsSeams.ReadNextFault"/>
+    internal Func<CancellationToken> ReadNextFault { get; }
 
     internal RenderGraph Graph { get; }
 

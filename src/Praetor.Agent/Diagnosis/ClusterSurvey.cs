@@ -20,6 +20,9 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     // A server needs three seconds to find that a port drops packets.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(6);
 
+    // A shorter fault may be an election, or the start of a server.
+    private static readonly TimeSpan FaultMin = TimeSpan.FromSeconds(15);
+
     /// <param name="token">The ACL token for the requests to the servers.</param>
     /// <param name="permissions">The token's permissions, which decide which nodes and services are named.</param>
     public async ValueTask<RpcResult<ClusterStatus>> RunAsync(
@@ -65,8 +68,18 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         var isTokenUnknown = await IsOwnTokenUnknownAsync(responses, cancellationToken);
         var surveyed = await SurveyServicesAsync(servers, token, permissions, cancellationToken);
         surveyed.AddRange(await SurveyVersionAsync(responses, token, permissions, cancellationToken));
+        surveyed.AddRange(ProbeFindings.List(JoinFaults(servers, responses)));
         return ClusterFindings.With(status, surveyed, isTokenUnknown);
     }
+
+    /// <summary>A server that waits to become a Raft peer has no leader, but that is not a fault.</summary>
+    private static List<(AgentStatus, string?)> JoinFaults(List<AgentStatus> servers, ServerResponse[] responses) =>
+        servers.ConvertAll(server =>
+            (
+                server,
+                Array.Find(responses, it => it.Status.Node == server.Node && it.Peers.Contains(server.Address))?.Fault
+            )
+        );
 
     /// <summary>A missing leader and a missing permission have findings of their own.</summary>
     private async ValueTask<IEnumerable<Finding>> SurveyVersionAsync(
@@ -244,8 +257,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             return new ServerResponse(server, status with { Failure = error.Text }, "", []);
         }
 
+        string? fault = null;
         if (server.IsPraetor)
         {
+            var probe = FindLastingFaultAsync(server, cancellationToken);
             var request = new AgentReportRequest
             {
                 Node = agent.Pools.Lan.Name,
@@ -263,10 +278,17 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                     },
                 rejection => status with { ReportError = rejection.Text }
             );
+            fault = await probe;
         }
 
-        return new ServerResponse(server, status, leader, peers ?? []);
+        return new ServerResponse(server, status, leader, peers ?? [], fault);
     }
+
+    private async Task<string?> FindLastingFaultAsync(ServerMember server, CancellationToken cancellationToken) =>
+        (await CallAsync(server, StatusMethods.Probe, ProbeRequest.Padded, cancellationToken)).Match(
+            static reply => reply.Fault.Length > 0 && reply.FailingFor.ToTimeSpan() >= FaultMin ? reply.Fault : null,
+            static error => error.Code == RpcErrorCode.NoResponse ? ServerFaults.NoResponse : null
+        );
 
     private ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         ServerMember server,
@@ -310,6 +332,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         ServerMember Server,
         AgentStatus Status,
         string Leader,
-        IReadOnlyList<string> Peers
+        IReadOnlyList<string> Peers,
+        string? Fault = null
     );
 }

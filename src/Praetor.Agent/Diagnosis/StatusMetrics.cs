@@ -49,10 +49,13 @@ internal sealed class StatusMetrics
             "The number of findings of praetor status.",
             from it in status.Findings ?? []
             where hasLeader || (it.Service.Length == 0 && it.Cause is null)
+            let isFaultyServer = it.Kind == FindingKinds.ServerFaulty
             select Series(
                 1,
                 ("kind", it.Kind),
                 ("severity", it.Severity),
+                ("server", isFaultyServer ? it.Node : ""),
+                ("fault", isFaultyServer ? it.Detail : ""),
                 ("service_name", it.Service),
                 ("source", it.Source)
             )

@@ -6,6 +6,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
+using Praetor.Links.Probing;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 
@@ -16,35 +17,58 @@ namespace Praetor.Agent.Servers;
 /// respond or has no leader, the next server is called. A request that no server can serve is held for up to
 /// <c>performance.rpc_hold_timeout</c>. If gossip knows no live server, requests fail immediately.
 /// </summary>
-/// <param name="remote">Calls servers.</param>
-/// <param name="holdTimeout">How long a request waits for a server and for a leader.</param>
-/// <param name="random">For the choice of servers and the pauses.</param>
-/// <param name="time">For the pauses.</param>
-/// <param name="meters">Null if no metrics are reported.</param>
-/// <param name="logger">Receives a line when another server is chosen.</param>
-public sealed partial class RemoteServerLink(
-    GossipPool lan,
-    IRemoteServers remote,
-    TimeSpan holdTimeout,
-    Random random,
-    TimeProvider time,
-    IMeterFactory? meters,
-    ILogger<RemoteServerLink> logger
-) : IServerLink, IDisposable
+public sealed partial class RemoteServerLink : IServerLink, IDisposable
 {
     // A held request is retried many times a second, and all requests fail in the same way. The debug log has every
     // failure.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(10);
 
+    private readonly GossipPool _lan;
+    private readonly IRemoteServers _remote;
+    private readonly TimeSpan _holdTimeout;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
     private readonly CancellationTokenSource _stopping = new();
-    private readonly CallMetrics _metrics = new(meters);
-    private readonly Jitter _jitter = new(new Random(random.Next()));
-    private volatile TokenBucket _rate = new(double.PositiveInfinity, 0, time);
+    private readonly CallMetrics _metrics;
+    private readonly Jitter _jitter;
+    private readonly RateLimitedLog _failures;
+    private volatile TokenBucket _rate;
+    private volatile IReadOnlyList<ServerMember> _alive = [];
 
-    // Guards _choice, _avoided and random.
+    // Guards _choice.
     private readonly Lock _gate = new();
-    private readonly ServerChoice _choice = new(random);
-    private readonly RateLimitedLog _failures = new(time, FailureLogInterval);
+    private readonly ServerChoice _choice;
+
+    /// <param name="remote">Calls servers.</param>
+    /// <param name="holdTimeout">How long a request waits for a server and for a leader.</param>
+    /// <param name="random">For the choice of servers and the pauses.</param>
+    /// <param name="time">For the pauses.</param>
+    /// <param name="meters">Null if no metrics are reported.</param>
+    /// <param name="logger">Receives a line when another server is chosen.</param>
+    public RemoteServerLink(
+        GossipPool lan,
+        IRemoteServers remote,
+        TimeSpan holdTimeout,
+        Random random,
+        TimeProvider time,
+        IMeterFactory? meters,
+        ILogger<RemoteServerLink> logger
+    )
+    {
+        (_lan, _remote, _holdTimeout, _time, _logger) = (lan, remote, holdTimeout, time, logger);
+        _metrics = new(meters);
+        _jitter = new(new Random(random.Next()));
+        _failures = new(time, FailureLogInterval);
+        _rate = new(double.PositiveInfinity, 0, time);
+        _choice = new(random);
+        Probes = new(
+            _ => _alive,
+            (it, ended) => remote.FindFaultAsync(it, ServerProbe.ResponseTimeMax, time, ended),
+            _jitter,
+            time,
+            logger
+        );
+    }
 
     /// <summary>Selects the servers that may be called. See <see cref="ClusterChoice"/>. It must not block.</summary>
     public Func<ServerMember, bool> Uses { get; init; } = static _ => true;
@@ -91,17 +115,19 @@ public sealed partial class RemoteServerLink(
             // Keep a leaving server, because it responds until it has left. If it stays after all, no event would add
             // it back.
             var alive =
-                from member in lan.View.Members
+                from member in _lan.View.Members
                 where member.Status is MemberStatus.Alive or MemberStatus.Leaving
                 let server = ServerMember.From(member.Name, member.Address, member.Tags)
                 where server is not null && Uses(server)
-                select server.Address;
-            _choice.Update([.. alive]);
+                select server;
+            _alive = [.. alive];
+            _choice.Update([.. _alive.Select(static it => it.Address)]);
+            _choice.Prefer(Probes.Rank);
         }
     }
 
     /// <summary>Sets the rate limit and the burst size. Excess requests are rejected. Thread-safe.</summary>
-    public void LimitCalls(double perSecond, int burst) => _rate = new TokenBucket(perSecond, burst, time);
+    public void LimitCalls(double perSecond, int burst) => _rate = new TokenBucket(perSecond, burst, _time);
 
     /// <summary>Ends every blocking query with an error: the agent is about to stop.</summary>
     public void EndWaits() => _stopping.Cancel();
@@ -147,12 +173,12 @@ public sealed partial class RemoteServerLink(
         CancellationToken cancellationToken
     )
     {
-        var hold = new RequestHold(request, time, _jitter, holdTimeout);
-        var (result, fault) = await TryAsync(method, request, cancellationToken);
+        var hold = new RequestHold(request, _time, _jitter, _holdTimeout);
+        var (result, server, fault) = await TryAsync(method, request, cancellationToken);
         while (fault?.AllowsResend(method) == true && hold.TryHold(out var pause))
         {
-            await Task.Delay(pause, time, cancellationToken);
-            (result, fault) = await TryAsync(method, hold.Again(request), cancellationToken);
+            await Task.Delay(pause, _time, cancellationToken);
+            (result, server, fault) = await TryAsync(method, hold.Again(request), cancellationToken);
             if (fault?.Code == RpcErrorCode.Interrupted)
             {
                 hold.TryRestart();
@@ -163,50 +189,51 @@ public sealed partial class RemoteServerLink(
         // trying every server would multiply the delay during an outage.
         if (
             fault?.Code == RpcErrorCode.NoLeader
-            && Servers is [.., var last]
-            && await TryChooseServerWithLeaderAsync(last, RpcError.NoLeader, cancellationToken)
+            && server is not null
+            && await TryChooseWorkingServerAsync(server, cancellationToken)
         )
         {
-            (result, _) = await TryAsync(method, hold.Again(request), cancellationToken);
+            (result, _, _) = await TryAsync(method, hold.Again(request), cancellationToken);
         }
 
         return result;
     }
 
-    /// <returns>The result for the client, and the original error if the called server itself has failed.</returns>
-    private async ValueTask<(RpcResult<TReply> Result, RpcError? Fault)> TryAsync<TRequest, TReply>(
-        RpcMethod<TRequest, TReply> method,
-        TRequest request,
-        CancellationToken cancellationToken
-    )
+    /// <returns>The result for the client, the called server, and the original error if that server itself has failed.</returns>
+    private async ValueTask<(RpcResult<TReply> Result, ServerAddress? Server, RpcError? Fault)> TryAsync<
+        TRequest,
+        TReply
+    >(RpcMethod<TRequest, TReply> method, TRequest request, CancellationToken cancellationToken)
     {
         if (Current() is not { } server)
         {
-            return (new RpcError(RpcErrorCode.Unavailable, WellKnownErrors.NoServers), Fault: null);
+            return (new RpcError(RpcErrorCode.Unavailable, WellKnownErrors.NoServers), Server: null, Fault: null);
         }
 
+        var checkProbes = Probes.CreateWatch(server, method, request);
         RpcResult<TReply> result;
         try
         {
-            result = await remote.CallWhileCurrentAsync(
+            result = await _remote.CallWhileCurrentAsync(
                 server,
                 method,
                 request,
-                ValidateServer,
-                time,
+                () => Servers.Contains(server) ? checkProbes() : WatchedCalls.Lost(server),
+                _time,
                 cancellationToken
             );
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException) when (request is not QueryOptions { MinQueryIndex: > 0 })
         {
-            NoteSlow(server, request);
+            // Many clients give up before an error can reveal a server that hangs or has no leader.
+            Probes.Suspect(server);
             throw;
         }
 
         if (result.Error is not { } error)
         {
-            LeaveIfBehind(server, request, result.Value);
-            return (result, Fault: null);
+            NoteAge(server, request, result.Value);
+            return (result, server, Fault: null);
         }
 
         var fault = error.IsFailureOfCalledServer ? error : null;
@@ -216,13 +243,7 @@ public sealed partial class RemoteServerLink(
         }
 
         var keepsText = fault?.Code == RpcErrorCode.ServerUnreachable || method.IsGrpc;
-        return (keepsText ? error : error.ToForwarded(), fault);
-
-        string? ValidateServer()
-        {
-            NoteSlow(server, request);
-            return Servers.Contains(server) ? null : WatchedCalls.Lost(server);
-        }
+        return (keepsText ? error : error.ToForwarded(), server, fault);
     }
 
     private void Failed(ServerAddress server, RpcError error)
@@ -230,7 +251,10 @@ public sealed partial class RemoteServerLink(
         lock (_gate)
         {
             _choice.Failed(server);
+            _choice.Prefer(Probes.Rank);
         }
+
+        Probes.Suspect(server);
 
         // While the datacenter has no leader, every server returns this error, and none is at fault.
         if (error.Code != RpcErrorCode.NoLeader)
@@ -244,7 +268,7 @@ public sealed partial class RemoteServerLink(
         _metrics.Failed();
         if (_failures.IsDue(out var suppressed))
         {
-            LogServerFailed(logger, server.Name, error.Text, suppressed);
+            LogServerFailed(_logger, server.Name, error.Text, suppressed);
         }
     }
 

@@ -52,6 +52,9 @@ public sealed class ServerChoice(Random random)
         }
     }
 
+    /// <summary>Puts the servers with a lower rank first. Servers of equal rank keep their order.</summary>
+    public void Prefer(Func<ServerAddress, int> rank) => _order = [.. _order.OrderBy(rank)];
+
     /// <summary>Chooses another server, so that agents spread evenly after servers came back.</summary>
     public void Rebalance()
     {

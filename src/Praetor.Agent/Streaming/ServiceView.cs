@@ -85,6 +85,9 @@ internal sealed partial class ServiceView(
     private bool _isSubscribed;
     private Confirmation? _confirmation;
 
+    /// <inheritdoc cref="ServiceViews.CheckServer"/>
+    public Func<ServerAddress, string?> CheckServer { get; init; } = static _ => null;
+
     public ViewKey Key => key;
 
     public bool IsOver => Volatile.Read(ref _isOver);
@@ -281,7 +284,7 @@ internal sealed partial class ServiceView(
         var events = remote.SubscribeWhileCurrentAsync(
             server,
             NewRequest(isReset),
-            () => servers().Contains(server) ? null : WatchedCalls.Lost(server),
+            () => servers().Contains(server) ? CheckServer(server) : WatchedCalls.Lost(server),
             time,
             cancellationToken
         );

@@ -53,6 +53,11 @@ public sealed class ServiceViews(
     private readonly Lock _gate = new();
     private readonly Dictionary<ViewKey, ServiceView> _views = [];
 
+    /// <summary>
+    /// Called every second with the server of each subscription. An error text moves the subscription to another server.
+    /// </summary>
+    public Func<ServerAddress, string?> CheckServer { get; init; } = static _ => null;
+
     /// <summary>Runs the views until the agent stops.</summary>
     public Task RunAsync(CancellationToken stopping) => _followers.RunAsync(stopping);
 
@@ -159,7 +164,10 @@ public sealed class ServiceViews(
                 return null;
             }
 
-            view = new ServiceView(key, servers, remote, _unusedViews, _pool, time, _jitter, logger);
+            view = new ServiceView(key, servers, remote, _unusedViews, _pool, time, _jitter, logger)
+            {
+                CheckServer = CheckServer,
+            };
             view.TryEnter();
             _views[key] = view;
             _followers.Begin(stopping => RunAsync(view, stopping));

@@ -119,9 +119,9 @@ internal sealed class FollowerRole : RoleState
             return;
         }
 
-        if (!_core.Configurations.MayLead(_core.Self))
+        if (!_core.Configurations.MayLead(_core.Self) || _core.Now < _core.AbstainsUntil)
         {
-            // A non-voter starts no election. It forgets the silent leader, so that clients see that there is none.
+            // This server starts no election. It forgets the silent leader, so that clients see that there is none.
             _leader = null;
             PostponeElection();
             return;
@@ -168,6 +168,7 @@ internal sealed class FollowerRole : RoleState
         {
             IsSuccess = isSuccess,
             Round = heartbeat.Round,
+            Objects = core.Objection == core.Term,
             ReplyTo = heartbeat.ReplyTo,
         };
 

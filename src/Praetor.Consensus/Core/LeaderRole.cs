@@ -6,10 +6,13 @@ namespace Praetor.Consensus.Core;
 
 /// <summary>
 /// The leader of a term. It accepts proposals, replicates the log, and commits the entries that a majority has stored.
-/// It steps down when a majority stops responding or its own disk stalls.
+/// It steps down when a majority stops responding or objects to it, or when its own disk stalls.
 /// </summary>
 internal sealed class LeaderRole : RoleState
 {
+    // The other voters need at most two election timeouts for each attempt to elect a leader.
+    private const int AbstainedElectionTimeouts = 5;
+
     private readonly RaftCore _core;
     private readonly SortedDictionary<ServerId, Progress> _followers = new(ServerId.Ordinal);
     private readonly LeaderReads _reads;
@@ -127,6 +130,12 @@ internal sealed class LeaderRole : RoleState
                 follower.Confirmed(reply.Round);
                 _reads.ConfirmWaiting(_followers);
                 _lease.RecordResponse();
+                follower.Objects = reply.Objects;
+                if (reply.Objects)
+                {
+                    StepDownIfMajorityObjects();
+                }
+
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply when reply.Index > _core.Log.Last:
                 MessageCheck.Reject(
@@ -246,6 +255,21 @@ internal sealed class LeaderRole : RoleState
         _reads.Lost();
         _transfer.Lost();
         _restoration.Lost();
+    }
+
+    /// <summary>
+    /// An ordinary transfer would fail, because it waits until the successor has every entry, and entries may be what
+    /// the network drops. This server also abstains, because its longer log would win the next election.
+    /// </summary>
+    private void StepDownIfMajorityObjects()
+    {
+        var objecting = _followers.Count(it => it.Value.Objects && _core.Configuration.IsVoter(it.Key));
+        if (objecting > _core.Configuration.VoterCount / 2)
+        {
+            _transfer.SendToSuccessor(_followers);
+            _core.AbstainsUntil = _core.Now + (_core.Options.ElectionTimeout * AbstainedElectionTimeouts);
+            _core.BecomeFollower(_core.Term, leader: null);
+        }
     }
 
     private ulong LastResponseTicks(ServerId id) =>

@@ -51,6 +51,9 @@ internal sealed class Progress
     /// <summary>When the follower last responded in this term. The leader's lease depends on it.</summary>
     public TimeSpan LastResponse { get; private set; }
 
+    /// <summary>Whether the follower's last reply to a heartbeat has asked the leader to step down.</summary>
+    public bool Objects { get; set; }
+
     public TimeSpan LastHeartbeat { get; set; } = TimeSpan.MinValue;
 
     /// <summary>When the leader last sent entries or a probe. Retries are timed from it.</summary>

@@ -99,6 +99,12 @@ internal sealed class RaftCore
     /// </summary>
     public ServerId? EndedLeader { get; private set; }
 
+    /// <summary>The term whose leader this server asks to step down, or null.</summary>
+    public Term? Objection { get; private set; }
+
+    /// <summary>Until this time, a leader that has stepped down on request starts no election by itself.</summary>
+    public TimeSpan AbstainsUntil { get; set; }
+
     /// <summary>
     /// Whether no entry after the snapshot is known to be committed. The snapshot may then be an operator's restore
     /// that the cluster continued without. A follower cannot distinguish the two cases. See
@@ -148,6 +154,9 @@ internal sealed class RaftCore
                     (Role as FollowerRole)?.LeaderEnded(ended.Leader);
                 }
 
+                break;
+            case RaftInput.Objected objected:
+                Objection = objected.Term;
                 break;
             case RaftInput.RestoreReady ready:
                 // If this server has stepped down, it has already failed the request.

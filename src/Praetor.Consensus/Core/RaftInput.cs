@@ -20,6 +20,12 @@ internal abstract record RaftInput
     /// </summary>
     internal sealed record LeaderEnded(ServerId Leader, Term Term) : RaftInput;
 
+    /// <summary>
+    /// This server cannot use the leader of a term, although the heartbeats arrive. Null withdraws the objection. The
+    /// replies to the heartbeats carry the objection, because their connection is the only one that is known to work.
+    /// </summary>
+    internal sealed record Objected(Term? Term) : RaftInput;
+
     /// <summary>The log's writer has made everything up to this write durable.</summary>
     internal sealed record Persisted(ulong Sequence) : RaftInput;
 

@@ -43,6 +43,9 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         public required bool IsSuccess { get; init; }
 
         public required ulong Round { get; init; }
+
+        /// <summary>Whether the follower asks the leader to step down. See <see cref="RaftInput.Objected"/>.</summary>
+        public bool Objects { get; init; }
     }
 
     /// <summary>

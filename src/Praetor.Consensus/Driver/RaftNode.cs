@@ -244,6 +244,11 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public void UseTimes(RaftOptions times) => _inbox.AddInternal(new RaftInput.TimesChanged(CoreOptions(times)));
 
     /// <summary>
+    /// Asks the leader of a term to step down, which it does if a majority of the voters ask. Null withdraws the request.
+    /// </summary>
+    public void ObjectToLeader(Term? term) => _inbox.AddInternal(new RaftInput.Objected(term));
+
+    /// <summary>
     /// Hands the leadership to a voter; null for the voter with the most up-to-date log. Completes when this server no
     /// longer leads.
     /// </summary>

@@ -177,7 +177,14 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                     .WriteMsgPack(ref writer);
                 break;
             case (RaftRpc.AppendEntries, RaftMessage.HeartbeatReply beat):
-                Signed(new AppendEntriesResponse { Term = beat.Term.Value, Success = beat.IsSuccess })
+                Signed(
+                        new AppendEntriesResponse
+                        {
+                            Term = beat.Term.Value,
+                            Success = beat.IsSuccess,
+                            Objects = beat.Objects,
+                        }
+                    )
                     .WriteMsgPack(ref writer);
                 break;
             case (RaftRpc.InstallSnapshot, RaftMessage.AppendReply install):
@@ -256,6 +263,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 {
                     IsSuccess = beat.Success,
                     Round = heartbeat.Round,
+                    Objects = beat.Objects,
                 };
             case RaftMessage.RequestVote { IsPreVote: true }:
                 var response = RequestPreVoteResponse.ReadMsgPack(ref reader);

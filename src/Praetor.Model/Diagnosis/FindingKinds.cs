@@ -9,6 +9,7 @@ namespace Praetor.Model.Diagnosis;
 public static class FindingKinds
 {
     public const string TwoClusters = "two-clusters";
+    public const string ServerFaulty = "server-faulty";
     public const string CASigning = "ca-signing";
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
@@ -42,6 +43,7 @@ public static class FindingKinds
         TwoClusters,
         "no-server",
         "no-leader",
+        ServerFaulty,
         "clock",
         CASigning,
         ProxyRejects,

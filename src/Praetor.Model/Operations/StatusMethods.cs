@@ -21,6 +21,15 @@ public static class StatusMethods
         WireCodecs.Text
     );
 
+    /// <summary>
+    /// Returns whether the server can do its work. Like <see cref="Leader"/>, it needs no token. Consul and 1.0.0-rc.2
+    /// lack this method.
+    /// </summary>
+    public static readonly RpcMethod<ProbeRequest, ProbeReply> Probe = Family.Add<ProbeRequest, ProbeReply>(
+        "Praetor.Probe",
+        MethodTraits.Probe
+    );
+
     /// <summary>Returns the addresses of the Raft peers.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IReadOnlyList<string>?> Peers = Family.Add<
         DCSpecificRequest,

@@ -5,7 +5,7 @@ internal static class DataplanesFeature
 {
     public static DataplaneCalls AddTo(ServerCore core)
     {
-        var servers = new ReadyServers(core.Raft, core.Directory, core.Settings, core.Time);
+        var servers = new ReadyServers(core.Raft, core.Directory, core.Probe, core.Settings, core.Time);
         return new DataplaneCalls(
             core.Store,
             servers,

@@ -2,15 +2,22 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Network;
 using Praetor.Links;
+using Praetor.Server.Probing;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server.Dataplanes;
 
 /// <summary>
-/// Lists the Raft peers that are alive in gossip, except those that await promotion to voter. The list depends on Raft
-/// and on both gossip pools, so one shared timer polls it while any caller is waiting. Thread-safe.
+/// Lists the Raft peers that are alive in gossip, except those that await promotion to voter or fail their probes.
+/// The list has several sources, so one shared timer polls it while any caller is waiting. Thread-safe.
 /// </summary>
-internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, ServerSettings settings, TimeProvider time)
+internal sealed class ReadyServers(
+    RaftNode raft,
+    ServerDirectory directory,
+    SelfProbe probe,
+    ServerSettings settings,
+    TimeProvider time
+)
 {
     // One second is enough, because gossip takes longer to detect a failure. Consul polls every two seconds.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -99,6 +106,7 @@ internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, Ser
                 directory.Find(server) is { IsAlive: true, Server: var member }
                 && member.Address.Address == server.Address
                 && (server.Suffrage == Suffrage.Voter || member.IsReadReplica)
+                && !probe.IsAvoided(member)
             )
             {
                 var remote = wan.FirstOrDefault(it => it.IsAlive && it.Server.Id == member.Id)?.Server ?? member;

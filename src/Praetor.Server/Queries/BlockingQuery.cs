@@ -3,6 +3,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
+using Praetor.Server.Probing;
 using Praetor.Server.Requests;
 using Praetor.State;
 using Praetor.State.Watches;
@@ -28,13 +29,14 @@ internal delegate RpcResult<TReply> StateQuery<TReply>(StateView view, WatchSet?
 /// 1. The consistency mode decides whether this server may respond, and what it must confirm first.
 /// 2. The query runs on one version of the state, and records what it reads.
 /// 3. If the index does not exceed the client's, the query waits for a watched change, a restore, the timeout, a
-///    shutdown or a disconnect. After a change, it continues with step 1.
+///    shutdown, a lasting fault of this server, or a disconnect. After a change, it continues with step 1.
 /// 4. After a restore, a waiting query returns regardless of its index. The restored index may be far lower, and the
 ///    client would miss the change. A later query with an index from before the restore waits only briefly.
 /// </remarks>
 internal sealed partial class BlockingQuery(
     StateStore store,
     RaftNode raft,
+    SelfProbe probe,
     ServerSettings settings,
     TimeProvider time,
     Random random,
@@ -78,7 +80,12 @@ internal sealed partial class BlockingQuery(
     {
         var began = time.GetTimestamp();
         using var deadline = new CancellationTokenSource(WaitOf(options), time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stopping, cancellationToken);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(
+            deadline.Token,
+            stopping,
+            probe.NextFault,
+            cancellationToken
+        );
         var wokenBy = "";
         var isRestored = false;
         metrics.Began();

@@ -6,7 +6,7 @@ internal enum QueryEnd
     /// <summary>The data that the query read has changed, and the index now exceeds the client's index.</summary>
     Changed,
 
-    /// <summary>The client's wait time was over.</summary>
+    /// <summary>The client's wait time was over, or a lasting fault of this server has shortened it.</summary>
     TimedOut,
 
     /// <summary>This server is stopping.</summary>

@@ -1,6 +1,7 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Links;
+using Praetor.Links.Probing;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
@@ -8,6 +9,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
+using Praetor.Server.Probing;
 
 namespace Praetor.Server.Requests;
 
@@ -15,6 +17,7 @@ namespace Praetor.Server.Requests;
 /// <param name="directory">The servers that gossip knows.</param>
 /// <param name="remote">Calls other servers.</param>
 /// <param name="raft">Knows the leader.</param>
+/// <param name="probe">Knows which servers work, including this one.</param>
 /// <param name="settings">This datacenter, and how long requests are held.</param>
 /// <param name="metrics">Counts what is sent to other datacenters.</param>
 /// <param name="time">The clock for detecting that a server was replaced.</param>
@@ -23,6 +26,7 @@ internal sealed class RequestForwarding(
     ServerDirectory directory,
     IRemoteServers remote,
     RaftNode raft,
+    SelfProbe probe,
     ServerSettings settings,
     RequestMetrics metrics,
     TimeProvider time,
@@ -55,10 +59,13 @@ internal sealed class RequestForwarding(
         }
 
         var address = AddressOf(leader);
+        var fault = request is QueryOptions { MinQueryIndex: > 0 } ? probe.NextFault : default;
         var result = await CallAsync(address, method, request, ValidateServer, cancellationToken);
         return result.Error switch
         {
             null => result,
+            // The query must return to its client, because a retry from here would wait on the same broken path.
+            { Code: RpcErrorCode.Interrupted } error when fault.IsCancellationRequested => error,
             // No other server can replace a leader that is busy, so the client gets the leader's rate limit error.
             { Kind: not RpcErrorKind.RateLimited } error when error.AllowsResend(method) => RpcError.NoLeader,
             var error => method.IsGrpc ? error : error.ToForwarded(),
@@ -69,6 +76,7 @@ internal sealed class RequestForwarding(
         string? ValidateServer() =>
             raft.View switch
             {
+                _ when fault.IsCancellationRequested => WatchedCalls.Lost(address),
                 { Leader: not null } view => view.Term != requested.Term ? WellKnownErrors.LeadershipLost : null,
                 var view when HasFailed(leader) || view.LastContact > settings.RpcHoldTimeout => WatchedCalls.Lost(
                     address
@@ -114,8 +122,10 @@ internal sealed class RequestForwarding(
         {
             foreach (var it in servers)
             {
-                var result = await CallAsync(it.Server.Address, method, request, WatchOf(name, it), cancellationToken);
-                if (!IsForNextServer(method, result.Error))
+                var server = it.Server.Address;
+                var watch = CreateWatch(name, it, probe.Servers.CreateWatch(server, method, request));
+                var result = await CallAsync(server, method, request, watch, cancellationToken);
+                if (!IsForNextServer(server, method, result.Error))
                 {
                     return result.Error is { } error ? error.ToForwarded() : result;
                 }
@@ -125,12 +135,20 @@ internal sealed class RequestForwarding(
         }
     }
 
-    // A server that reports no leader has already waited for one, so the next server would not help.
-    private static bool IsForNextServer(RpcMethod method, RpcError? error) =>
-        error is { Code: RpcErrorCode.ServerUnreachable or RpcErrorCode.Interrupted } && error.AllowsResend(method);
+    // A server that reports no leader has already waited for one, so the next server helps only if it is known to work.
+    private bool IsForNextServer(ServerAddress server, RpcMethod method, RpcError? error)
+    {
+        if (error is not { IsFailureOfCalledServer: true, Kind: not RpcErrorKind.RateLimited })
+        {
+            return false;
+        }
 
-    private Func<string?> WatchOf(string name, KnownServer chosen) =>
-        () => HasFailedSince(name, chosen) ? WatchedCalls.Lost(chosen.Server.Address) : null;
+        probe.Servers.Suspect(server);
+        return error.AllowsResend(method) && (error.Code != RpcErrorCode.NoLeader || probe.Servers.ShouldLeave(server));
+    }
+
+    private Func<string?> CreateWatch(string name, KnownServer chosen, Func<string?> checkProbes) =>
+        () => HasFailedSince(name, chosen) ? WatchedCalls.Lost(chosen.Server.Address) : checkProbes();
 
     /// <summary>Whether a server of another datacenter was alive when it was chosen, and no longer is.</summary>
     private bool HasFailedSince(string name, KnownServer chosen) =>
@@ -213,19 +231,24 @@ internal sealed class RequestForwarding(
     /// Returns null if no server is known.
     /// </summary>
     public (ServerAddress Server, Func<string?> ValidateServer)? ServerForSubscription(string name) =>
-        InTurn(name) is [var first, ..] ? (first.Server.Address, WatchOf(name, first)) : null;
+        InTurn(name) is [{ Server.Address: var server } first, ..]
+            ? (server, CreateWatch(name, first, () => probe.Servers.CheckWaiting(server)))
+            : null;
 
-    /// <summary>Lists a datacenter's servers in round-robin order, with alive servers first.</summary>
+    /// <summary>
+    /// Lists a datacenter's servers in round-robin order. Alive servers come first, and among them those that pass their
+    /// probes.
+    /// </summary>
     private List<KnownServer> InTurn(string name)
     {
         var turn = (uint)Interlocked.Increment(ref _turn);
         var known = directory.GetServers(name);
-        return [.. Rotated(isAlive: true), .. Rotated(isAlive: false)];
+        var ranks = known.GroupBy(it => it.IsAlive ? probe.Servers.Rank(it.Server.Address) : int.MaxValue);
+        return [.. ranks.OrderBy(static it => it.Key).SelectMany(it => Rotate([.. it]))];
 
-        IEnumerable<KnownServer> Rotated(bool isAlive)
+        IEnumerable<KnownServer> Rotate(List<KnownServer> servers)
         {
-            var servers = known.Where(it => it.IsAlive == isAlive).ToList();
-            var first = servers.Count == 0 ? 0 : (int)(turn % servers.Count);
+            var first = (int)(turn % servers.Count);
             return servers.Skip(first).Concat(servers.Take(first));
         }
     }

@@ -35,6 +35,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     private readonly StreamMemory _memory = new(QueueClient.Current);
     private readonly SendDeadline _deadline = new(server.Time);
     private readonly long _began = server.Time.GetTimestamp();
+    private readonly CancellationToken _fault = server.ReadNextFault();
     private ServedProxy? _proxy;
     private ITimer? _timer;
     private long? _waitsSince;
@@ -66,6 +67,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
 
         using var held = token;
+        using var faulty = _fault.Register(Wake);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted);
         var next = ReadAsync(requests, ended.Token);
         server.Add(this);
@@ -154,6 +156,12 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         if (_proxy is not { } proxy)
         {
             return;
+        }
+
+        // A proxy of this node keeps its stream, because no other server can configure it.
+        if (proxy.IsRemote && _fault.IsCancellationRequested)
+        {
+            throw StreamEnds.ServerFaulty;
         }
 
         _memory.Expect(server.LatestUpstreamCount);

@@ -92,6 +92,9 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>The proxy's service ID.</summary>
     public string Id { get; }
 
+    /// <summary>Whether the proxy belongs to another node, and can therefore use any server.</summary>
+    public bool IsRemote => _node.Length > 0;
+
     /// <summary>Whether the proxy identifies itself as the built-in proxy, which can report its traffic.</summary>
     public bool IsBuiltIn { get; }
 

@@ -20,6 +20,9 @@ internal static class StreamEnds
     public static RpcException TooManyStreams =>
         Create(StatusCode.ResourceExhausted, "this server has too many xDS streams open, please try another");
 
+    public static RpcException ServerFaulty =>
+        Create(StatusCode.Unavailable, "this server cannot keep its state up to date, please try another");
+
     public static RpcException TooManyNames =>
         Create(StatusCode.ResourceExhausted, "the xDS stream has subscribed to too many resource names");
 

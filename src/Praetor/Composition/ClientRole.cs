@@ -111,6 +111,7 @@ internal sealed class ClientRole : IAgentRole
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
         background.Run("cluster-choice", ending => _cluster.RunAsync(RemoteLink.MembersChanged, ending), stopping);
         background.Run("server-choice", RemoteLink.RunAsync, stopping);
+        background.Run("server-probes", RemoteLink.RunProbesAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
     }
 

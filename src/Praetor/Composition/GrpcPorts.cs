@@ -56,6 +56,8 @@ internal sealed class GrpcPorts : IDisposable
             new XdsSeams
             {
                 CountProxies = server is null ? null : server.CountProxies,
+                CountAvoidedServers = () => server?.CountAvoidedServers() ?? 0,
+                ReadNextFault = () => server?.NextFault ?? default,
                 HasIPv6 = Socket.OSSupportsIPv6,
                 Time = TimeProvider.System,
                 Random = new Random(),

@@ -7,6 +7,7 @@ using Praetor.Agent.Streaming;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
+using Praetor.Links.Probing;
 using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
 
@@ -49,13 +50,16 @@ internal sealed class ServerLinkChain : IDisposable
             // 3. Frequent stale reads of a service's health use a view, which a subscription keeps up to date.
             _views = new ServiceViews(
                 link,
-                () => client.RemoteLink.ServersForSubscriptions,
+                () => client.RemoteLink.UsableServers,
                 client.Subscriptions,
                 waits,
                 new Random(),
                 time,
                 loggers.CreateLogger<ServiceViews>()
-            );
+            )
+            {
+                CheckServer = client.RemoteLink.Probes.CheckWaiting,
+            };
             if (config.Performance is { SharesReads: true, UsesStreams: true })
             {
                 _stale = new StaleReads(link, _views, config.Node.Datacenter, _sharing, time)

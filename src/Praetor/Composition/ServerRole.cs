@@ -167,6 +167,12 @@ internal sealed class ServerRole : IAgentRole
     /// <inheritdoc cref="PraetorServer.CountProxies"/>
     public int CountProxies() => _server.CountProxies();
 
+    /// <inheritdoc cref="PraetorServer.CountAvoidedServers"/>
+    public int CountAvoidedServers() => _server.CountAvoidedServers();
+
+    /// <inheritdoc cref="PraetorServer.NextFault"/>
+    public CancellationToken NextFault => _server.NextFault;
+
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
         if ((_server.ValidateSettings ?? _presence.ValidateAbsence(_absenceMax)) is { } rejection)

@@ -94,3 +94,23 @@ tests:
           - {labels: '{alertname="PraetorCriticalFinding",severity="critical"}', value: 1}
           - {labels: '{alertname="PraetorWarningFinding",severity="warning"}', value: 1}
           - {labels: '{alertname="PraetorRootCertificateExpires",severity="warning"}', value: 1}
+
+  - name: A server that half works is one alert that names the server and its fault
+    interval: 1m
+    input_series:
+      - {series: 'praetor_has_leader{instance="a"}', values: 1+0x20}
+      - series: praetor_findings{instance="a",datacenter="dc1",kind="server-faulty",severity="warning",server="s2",fault="behind"}
+        values: 1+0x20
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="PraetorServerFaulty",severity="warning"}', value: 1}
+    alert_rule_test:
+      - alertname: PraetorServerFaulty
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {datacenter: dc1, kind: server-faulty, severity: warning, server: s2, fault: behind}
+            exp_annotations:
+              summary: "The server s2 of dc1 runs, but cannot do its work: behind."
+              runbook: docs/howto/runbook.md#a-server-half-works

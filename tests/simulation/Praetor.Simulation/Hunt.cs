@@ -37,6 +37,7 @@ internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, i
             "catch-up" => CatchUpScenario.Run,
             "versions" => VersionScenario.Run,
             "recovery" => RecoveryScenario.Run,
+            "partial-faults" => PartialFaultScenario.Run,
             "members" => MemberScenario.Run,
             _ => null,
         };

@@ -3,7 +3,7 @@ using Praetor.Simulation;
 using Praetor.TestKit.Gossip;
 
 const string Usage = """
-    --scenario raft|restore|disk|servers|agent|mesh|expiry|stream|peering|catch-up|versions|recovery|members [--seed FIRST] [--seeds COUNT]
+    --scenario raft|restore|disk|servers|agent|mesh|expiry|stream|peering|catch-up|versions|recovery|partial-faults|members [--seed FIRST] [--seeds COUNT]
     --scenario gossip [--table convergence|detection|false-deaths|bandwidth|partition] [--sizes N,N] [--seeds COUNT]
     --scenario gossip-speed
     --scenario gossip-fuzz [--count COUNT] [--seed SEED]

@@ -34,6 +34,7 @@ const serverKinds = [
   'split-brain',
   'quorum',
   'server-behind',
+  'server-faulty',
   'agent-token',
   'port',
   'disk',

@@ -50,4 +50,8 @@ internal sealed partial record AppendEntriesResponse : RpcHeader
     /// </summary>
     [WireField(OmitEmpty = true)]
     public ulong ContradictedTerm { get; init; }
+
+    /// <summary>Not in HashiCorp Raft: <see cref="Core.RaftMessage.HeartbeatReply.Objects"/>.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool Objects { get; init; }
 }

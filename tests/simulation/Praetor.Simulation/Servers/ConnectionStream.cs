@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Simulation.Servers;
@@ -5,6 +6,9 @@ namespace Praetor.Simulation.Servers;
 /// <summary>A connection of the simulated network, for code that reads and writes a <see cref="Stream"/>.</summary>
 internal sealed class ConnectionStream(ITransportConnection connection, ServerWorld world) : Stream
 {
+    /// <summary>Both ends of a connection that this side has opened; null for an accepted connection.</summary>
+    public (IPEndPoint From, IPEndPoint To)? Dialed { get; init; }
+
     public override bool CanRead => true;
 
     public override bool CanWrite => true;
@@ -30,6 +34,11 @@ internal sealed class ConnectionStream(ITransportConnection connection, ServerWo
     )
     {
         await world.TransmitAsync(buffer.Length, cancellationToken);
+        if (Dialed is var (from, to))
+        {
+            await world.RetransmitAsync(from, to, buffer.Length, cancellationToken);
+        }
+
         try
         {
             await connection.WriteAsync(buffer, cancellationToken);

@@ -48,6 +48,15 @@ internal sealed class ServerWorld
     /// <summary>How fast each connection of Raft takes requests; null for no limit.</summary>
     public int? RaftBytesPerSecond { get; set; }
 
+    /// <summary>
+    /// Whether a message of so many bytes is dropped on a connection that the first address has opened to the second.
+    /// Gossip is not affected.
+    /// </summary>
+    public Func<IPEndPoint, IPEndPoint, int, bool> Drops { get; set; } = static (_, _, _) => false;
+
+    /// <summary>How much longer a call to the server takes, because that server is busy.</summary>
+    public Func<IPEndPoint, TimeSpan> CallDelay { get; set; } = static _ => TimeSpan.Zero;
+
     /// <summary>A server that answers no call and keeps its connections open; null if none does.</summary>
     public ServerSlot? Hanging { get; set; }
 
@@ -106,6 +115,15 @@ internal sealed class ServerWorld
         RaftBytesPerSecond is { } speed
             ? Task.Delay(TimeSpan.FromMilliseconds(1 + bytes * 1000L / speed), Time, cancellationToken)
             : Task.CompletedTask;
+
+    /// <summary>Waits while a message is dropped, as TCP does.</summary>
+    public async Task RetransmitAsync(IPEndPoint from, IPEndPoint to, int bytes, CancellationToken cancellationToken)
+    {
+        while (Drops(from, to, bytes))
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), Time, cancellationToken);
+        }
+    }
 
     /// <summary>Lets time pass until something is so.</summary>
     public async Task UntilAsync(string what, Func<Task<bool>> isSo)

@@ -7,6 +7,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Links;
+using Praetor.Links.Probing;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
@@ -55,13 +56,16 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         var shared = new SharedCalls(_remote, _remote.Current, waits, new Jitter(random), _metrics, time);
         _views = new ServiceViews(
             shared,
-            () => _remote.ServersForSubscriptions,
+            () => _remote.UsableServers,
             this,
             waits,
             random,
             time,
             Member.Logs.CreateLogger<ServiceViews>()
-        );
+        )
+        {
+            CheckServer = _remote.Probes.CheckWaiting,
+        };
         Link = new StaleReads(shared, _views, "dc1", _metrics, time);
         Member.Run(
             "events",
@@ -78,6 +82,7 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         );
         Member.Run("cluster-choice", stopping => cluster.RunAsync(_remote.MembersChanged, stopping));
         Member.Run("server-choice", _remote.RunAsync);
+        Member.Run("server-probes", _remote.RunProbesAsync);
         Member.Run("service-views", _views.RunAsync);
         Member.Run("stale-reads", Link.RunAsync);
     }
@@ -90,6 +95,12 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
     /// Whether its subscriptions deliver nothing and stay open, as when a firewall has forgotten their connection.
     /// </summary>
     public bool AreStreamsSilent { get; set; }
+
+    /// <summary>The address of the server that gets the next call; null if none is known.</summary>
+    public string? CurrentServer => _remote.Current()?.Address;
+
+    /// <summary>Whether the agent knows the server, and does not avoid it.</summary>
+    public bool MayUse(ServerSlot server) => _remote.UsableServers.Any(it => it.Address == $"{server.Address}");
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         ServerAddress server,

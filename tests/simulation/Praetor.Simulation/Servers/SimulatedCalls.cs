@@ -1,6 +1,8 @@
 using System.Net;
 using Praetor.Links;
+using Praetor.Model.Kv;
 using Praetor.Model.Membership;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Simulation.Servers;
@@ -23,6 +25,12 @@ internal sealed class SimulatedCalls(ServerWorld world, IPEndPoint caller, Func<
     {
         var replacement = world.Intercept(method);
         await Task.Delay(world.Pools.Network.Delay, world.Time, cancellationToken);
+        var target = IPEndPoint.Parse(server.Address);
+        var bytes = request is ProbeRequest probe
+            ? probe.Padding.Length
+            : (request as KvsRequest)?.Entry?.Value?.Length;
+        await world.RetransmitAsync(caller, target, bytes ?? 0, cancellationToken);
+        await Task.Delay(world.CallDelay(target), world.Time, cancellationToken);
         while ($"{world.Hanging?.Address}" == server.Address)
         {
             await Task.Delay(BrokenAfter, world.Time, cancellationToken);

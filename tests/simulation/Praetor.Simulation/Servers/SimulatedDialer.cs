@@ -22,7 +22,11 @@ internal sealed class SimulatedDialer(MemoryTransport port, ServerWorld world)
     {
         try
         {
-            return new ConnectionStream(await port.DialAsync(IPEndPoint.Parse(address), cancellationToken), world);
+            var target = IPEndPoint.Parse(address);
+            return new ConnectionStream(await port.DialAsync(target, cancellationToken), world)
+            {
+                Dialed = (port.LocalAddress, target),
+            };
         }
         catch (TransportException failure)
         {

@@ -220,12 +220,14 @@ public sealed class RemoteServerLinkTests
                 NullLogger<RemoteServerLink>.Instance
             );
             link.MembersChanged();
+            members[0].Run("probes", link.RunProbesAsync);
             var first = link.Servers[0];
 
             var read = new KeyRequest { AllowStale = true, Datacenter = datacenter };
             await link.CallAsync(KvMethods.Get, read, CancellationToken.None);
+            await pools.PassAsync(TimeSpan.FromSeconds(4));
 
-            Assert.Equal((leaves, leaves), (link.Current() != first, !link.ServersForSubscriptions.Contains(first)));
+            Assert.Equal((leaves, leaves), (link.Current() != first, !link.UsableServers.Contains(first)));
         });
 
     internal static SortedList<string, string> Tags() =>
@@ -272,7 +274,7 @@ public sealed class RemoteServerLinkTests
             RpcMethod<TRequest, TReply> method,
             TRequest request,
             CancellationToken cancellationToken
-        ) => ValueTask.FromResult(RpcResult.Success((TReply)reply));
+        ) => ValueTask.FromResult(RpcResult.Success(reply is TReply read ? read : (TReply)(object)"10.0.0.9:8300"));
     }
 
     private sealed class RejectingServers(RpcError error) : IRemoteServers

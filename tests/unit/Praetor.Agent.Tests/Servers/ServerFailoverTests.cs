@@ -36,7 +36,10 @@ public sealed class ServerFailoverTests
                 Assert.Null((await link.CallAsync(KvMethods.Apply, Write, default)).Error);
 
                 Assert.Equal(1, servers.Held);
-                Assert.Contains("error=No cluster leader", Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+                Assert.Single(
+                    log.Lines,
+                    static it => it.Text.Contains("error=No cluster leader", StringComparison.Ordinal)
+                );
             }
         );
 
@@ -92,7 +95,9 @@ public sealed class ServerFailoverTests
                     Assert.True(servers.Time.GetElapsedTime(began) < Hold);
                 }
 
-                Assert.DoesNotContain(first, link.ServersForSubscriptions);
+                // Waiting work moves only after a second failed probe.
+                await Task.Delay(Hold, servers.Time);
+                Assert.DoesNotContain(first, link.UsableServers);
             }
         );
 
@@ -105,7 +110,7 @@ public sealed class ServerFailoverTests
                 servers.Breaks = 1;
 
                 Assert.False(await WritesAsync(link, TimeSpan.FromSeconds(5), servers.Time));
-                Assert.Equal(order, link.ServersForSubscriptions);
+                Assert.Equal(order, link.UsableServers);
             }
         );
 
@@ -164,6 +169,7 @@ public sealed class ServerFailoverTests
             );
             link.MembersChanged();
             members[0].Run("link", link.RunAsync);
+            members[0].Run("probes", link.RunProbesAsync);
             await test(link, servers, log);
         });
 

@@ -27,7 +27,7 @@ public sealed class ServerMethodsTests
             .OfType<RpcMethod>()
             .ToList();
         Assert.Empty(declared.Except(ServerMethods.All));
-        Assert.Equal(173, declared.Count);
+        Assert.Equal(174, declared.Count);
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class ServerMethodsTests
             FindNames(CallPriority.Vital)
         );
         Assert.Equal(
-            ["Status.Leader", "Status.Peers", "Status.Ping", "Status.RaftStats"],
+            ["Praetor.Probe", "Status.Leader", "Status.Peers", "Status.Ping", "Status.RaftStats"],
             FindNames(CallPriority.Probe)
         );
 

@@ -34,6 +34,10 @@ public sealed class ServerSimulationTests
     public void Old_servers_that_return_after_a_recovery_harm_neither_cluster() =>
         Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 54 : 6), static seed => RecoveryScenario.Run(seed));
 
+    [Fact]
+    public void Clients_avoid_a_server_that_half_works_and_overload_causes_no_election() =>
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 80 : 8), static seed => PartialFaultScenario.Run(seed));
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -61,6 +61,14 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         Assert.Equal(isDeregistered ? 2 : 1, gateway.SessionsLeft);
     }
 
+    [Fact]
+    public async Task Stream_of_another_nodes_proxy_closes_when_the_server_finds_itself_useless()
+    {
+        var (end, _) = await AfterAnHourAsync(new Gateway { FaultAfter = TimeSpan.FromMinutes(1) });
+
+        Assert.Equal(StreamEnds.ServerFaulty.Message, end);
+    }
+
     Task<bool> IAsyncStreamReader<DeltaRequest>.MoveNext(CancellationToken cancellationToken) =>
         Task.FromResult(_reads++ == 0);
 
@@ -71,7 +79,8 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         gateway.World.Run(
             async () =>
             {
-                var server = ServerOf(lone, gateway.World);
+                using var fault = new CancellationTokenSource(gateway.FaultAfter, gateway.World);
+                var server = ServerOf(lone, gateway.World, fault.Token);
                 using var stream = new ProxyStream(server, Secret);
                 var first = await Task.WhenAny(
                     server.Graph.RunAsync(CancellationToken.None),
@@ -88,12 +97,13 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         return outcome;
     }
 
-    private static XdsServer ServerOf(LoneAgent lone, TimeProvider time) =>
+    private static XdsServer ServerOf(LoneAgent lone, TimeProvider time, CancellationToken fault) =>
         new(
             lone.Agent,
             new XdsSeams
             {
                 CountProxies = static () => 1,
+                ReadNextFault = () => fault,
                 HasIPv6 = false,
                 Time = time,
                 Random = new Random(1),
@@ -114,6 +124,8 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 
         /// <summary>After a minute.</summary>
         public bool IsDeregistered { get; init; }
+
+        public TimeSpan FaultAfter { get; init; } = Timeout.InfiniteTimeSpan;
 
         public CancellationToken RootsReleased { get; private set; }
 
