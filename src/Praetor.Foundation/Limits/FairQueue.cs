@@ -54,6 +54,8 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
 
     public MemoryAccount Memory => memory;
 
+    public ConnectionBudget Connections { get; } = new(memory.GetConnectionsLimit, time);
+
     internal TimeProvider Time => time;
 
     /// <summary>
@@ -106,6 +108,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
 
         memory.Buffers.DisconnectSlowClients();
         memory.AnonymousBuffers.DisconnectSlowClients();
+        Connections.Enforce();
     }
 
     /// <summary>

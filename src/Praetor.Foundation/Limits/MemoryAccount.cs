@@ -13,6 +13,7 @@ namespace Praetor.Foundation.Limits;
 /// </item>
 /// <item>A full account still has a reserve for each kind of small request, with a bound for each client.</item>
 /// <item>Large requests and responses also claim their bytes from <see cref="Buffers"/>, which has the rest.</item>
+/// <item>The <see cref="ConnectionBudget"/> borrows what is still free, and never causes a lease to be denied.</item>
 /// </list>
 /// </remarks>
 public sealed class MemoryAccount
@@ -23,12 +24,16 @@ public sealed class MemoryAccount
     private const double WaitingLevel = 0.94;
     private const double LockQueryLevel = 0.97;
 
+    // The rest stays free for the garbage of closed connections, and for leases that arrive before connections close.
+    private const int ConnectionsDivisor = 3;
+
     private const int ReserveCount = 5;
     private const int ClientsPerReserveMin = 8;
 
     private readonly long _heapBytes;
     private readonly long _buffersMin;
     private readonly long _buffersMax;
+    private readonly long _connectionsMin;
     private readonly int _reservedPerClient;
     private readonly ClientCounts<object> _forVitalCalls;
     private readonly ClientCounts<object> _forLockQueries;
@@ -45,6 +50,7 @@ public sealed class MemoryAccount
         _heapBytes = heapBytes;
         _buffersMax = buffersMax;
         _buffersMin = MemoryShares.OfRequests.BuffersMin.ToBytes(heapBytes);
+        _connectionsMin = MemoryShares.Ceilings.ConnectionsMin.ToBytes(heapBytes);
         var reserved = (int)(MemoryShares.OfRequests.Reserves.ToBytes(heapBytes) / ReserveCount / MemoryCosts.Request);
         _reservedPerClient = Math.Max(1, reserved / ClientsPerReserveMin);
         _forVitalCalls = new(reserved);
@@ -109,6 +115,13 @@ public sealed class MemoryAccount
     }
 
     internal void Release(long bytes) => Interlocked.Add(ref _leased, -bytes);
+
+    /// <summary>Returns the current limit of the <see cref="ConnectionBudget"/>.</summary>
+    internal long GetConnectionsLimit()
+    {
+        var free = Capacity - Leased - Buffers.Held - AnonymousBuffers.Held;
+        return _connectionsMin + Math.Clamp(free, 0, Capacity / ConnectionsDivisor);
+    }
 
     private static double GetLevel(QueueClient client, RequestKind kind) =>
         kind switch

@@ -15,6 +15,15 @@ public static class MemoryCosts
     /// <summary>A yamux or gRPC connection, without its streams.</summary>
     public const int MultiplexedConnection = 48 * 1024;
 
+    /// <summary>Kestrel's objects for an HTTP/2 stream, with ordinary headers.</summary>
+    public const int Http2Stream = 10 * 1024;
+
+    /// <summary>The objects for one HTTP header, without its text.</summary>
+    public const int HttpHeader = 128;
+
+    /// <summary>A request in the built-in proxy, with its upstream connection.</summary>
+    public const int ProxiedRequest = 24 * 1024;
+
     public const int RpcStream = 8 * 1024;
 
     /// <summary>

@@ -58,8 +58,8 @@ public static class MemoryShares
     }
 
     /// <summary>
-    /// Upper bounds that reserve nothing. The account counts the two kinds of buffers, and only the memory pressure sees
-    /// the others.
+    /// Upper bounds that reserve nothing. Buffers and connections have budgets, and only the memory pressure sees the
+    /// others.
     /// </summary>
     public static class Ceilings
     {
@@ -67,6 +67,12 @@ public static class MemoryShares
         public static readonly MemoryShare Buffers = new(60);
 
         public static readonly MemoryShare AnonymousBuffers = new(6);
+
+        /// <summary>What HTTP connections may hold outside of admitted requests while the account is full.</summary>
+        public static readonly MemoryShare ConnectionsMin = new(6);
+
+        /// <summary>The HTTP connections of the built-in proxy, with their requests.</summary>
+        public static readonly MemoryShare ProxyConnections = new(50);
 
         /// <summary>The views of services that a client agent keeps between two queries.</summary>
         public static readonly MemoryShare UnusedViews = new(16);

@@ -9,6 +9,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc.Serving;
@@ -39,25 +40,25 @@ internal sealed partial class GrpcApplication(
     {
         metrics.Called();
         var path = context.Request.Path.Value ?? "";
-        var calls = context.Features.GetRequiredFeature<ConnectionCalls>();
+        if (!methods.TryGetValue(path, out var method))
+        {
+            End(context, UnknownStatusOf(path));
+            return;
+        }
 
+        var client = ClientOf(context, method.Limits);
+        var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Brief : RequestKind.Stream;
+        using var lease = client.TryLease(kind, MemoryCosts.Request + MemoryCosts.Http2Stream);
+        if (lease is null)
+        {
+            End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.TooManyOpen.Text));
+            return;
+        }
+
+        var meter = context.Features.GetRequiredFeature<Http2Meter>();
+        meter.BeginLease();
         try
         {
-            if (!methods.TryGetValue(path, out var method))
-            {
-                End(context, UnknownStatusOf(path));
-                return;
-            }
-
-            var client = ClientOf(context, method.Limits);
-            var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Brief : RequestKind.Stream;
-            using var lease = client.TryLease(kind);
-            if (lease is null)
-            {
-                End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.TooManyOpen.Text));
-                return;
-            }
-
             if (await client.AdmitAsync(kind) is { } reason)
             {
                 End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.Of(reason).Text));
@@ -73,7 +74,7 @@ internal sealed partial class GrpcApplication(
         }
         finally
         {
-            calls.End();
+            meter.EndLease();
         }
     }
 

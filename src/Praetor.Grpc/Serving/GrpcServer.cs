@@ -1,9 +1,13 @@
 using System.Diagnostics.Metrics;
 using System.Net;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 
 namespace Praetor.Grpc.Serving;
 
@@ -24,6 +28,12 @@ public sealed class GrpcServer(
     IMeterFactory? meters = null
 ) : IDisposable
 {
+    /// <summary>
+    /// The concurrent calls on one connection. A client agent has one stream for each service that its clients watch.
+    /// The limit is the same as for a yamux session.
+    /// </summary>
+    internal const int StreamsMax = 8192;
+
     private readonly GrpcMetrics _metrics = new("server", meters);
     private readonly ServerPortListener _connections = new(queue);
 
@@ -93,9 +103,7 @@ public sealed class GrpcServer(
         // TLS is terminated before Kestrel gets a connection, but clients still send the scheme https.
         options.AllowAlternateSchemes = true;
         options.Limits.KeepAliveTimeout = IdleTimeout ?? options.Limits.KeepAliveTimeout;
-        // A client agent has one stream for each service that its clients watch. The limit is the same as for a yamux
-        // session.
-        options.Limits.Http2.MaxStreamsPerConnection = 8192;
+        options.Limits.Http2.MaxStreamsPerConnection = StreamsMax;
         options.Limits.Http2.KeepAlivePingDelay = KeepAliveInterval;
         options.Limits.Http2.KeepAlivePingTimeout = KeepAliveTimeout;
 
@@ -107,7 +115,21 @@ public sealed class GrpcServer(
 
         // The port limits connections itself.
         options.Limits.MaxConcurrentConnections = null;
-        options.Listen(ServerPortListener.ListenAddress, static listen => listen.Protocols = HttpProtocols.Http2);
+        options.Listen(
+            ServerPortListener.ListenAddress,
+            static listen =>
+            {
+                listen.Protocols = HttpProtocols.Http2;
+                listen.Use(static serve => connection => ServeWithHeartbeatAsync(connection, serve));
+            }
+        );
         return options;
+    }
+
+    private static Task ServeWithHeartbeatAsync(ConnectionContext connection, ConnectionDelegate serve)
+    {
+        var meter = connection.Features.GetRequiredFeature<Http2Meter>();
+        connection.Features.GetRequiredFeature<IConnectionHeartbeatFeature>().OnHeartbeat(_ => meter.Tick(), meter);
+        return serve(connection);
     }
 }

@@ -6,6 +6,7 @@ using System.Threading.Channels;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 
 namespace Praetor.Grpc.Serving;
 
@@ -28,9 +29,11 @@ internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerF
     {
         var id = Interlocked.Increment(ref _count).ToString(CultureInfo.InvariantCulture);
         await using var paced = new BackPressureStream(stream);
-        using var calls = new ConnectionCalls(queue, client);
-        var connection = new HandedConnection(id, paced, calls) { RemoteEndPoint = new IPEndPoint(client, 0) };
-        calls.CloseConnection = connection.Abort;
+        var connection = new HandedConnection(id, paced, queue.Connections)
+        {
+            RemoteEndPoint = new IPEndPoint(client, 0),
+        };
+        using var charge = connection.Charge;
         await _handed.Writer.WriteAsync(connection, stopping);
         await using var stop = stopping.Register(connection.Abort);
         await connection.Ended;
@@ -64,6 +67,7 @@ internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerF
         private static readonly StreamPipeWriterOptions Writing = new(leaveOpen: true);
 
         private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly Duplex _pipe;
 
         // Never disposed: it has no timer and no wait handle. The framework's own source is disposed while its
         // cancellation still waits for a thread, and the exception then ends the process.
@@ -71,15 +75,22 @@ internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerF
         private readonly CancellationTokenSource _closed = new();
 #pragma warning restore CA2213
 
-        public HandedConnection(string id, Stream stream, ConnectionCalls calls)
+        public HandedConnection(string id, Stream stream, ConnectionBudget budget)
             : base(id)
         {
             ConnectionClosed = _closed.Token;
-            Transport = new Duplex(PipeReader.Create(stream, Reading), PipeWriter.Create(stream, Writing));
-            MemoryPool = calls;
+            Charge = budget.Open(() =>
+                ThreadPool.UnsafeQueueUserWorkItem(static it => it.CloseAtOnce(), this, preferLocal: false)
+            );
+            _pipe = new Duplex(PipeReader.Create(stream, Reading), PipeWriter.Create(stream, Writing));
+            var meter = new Http2Meter(_pipe, Charge, MemoryCosts.Http2Stream, GrpcServer.StreamsMax);
+            Transport = meter;
+            MemoryPool = new MeteredPool(Charge);
             Features.Set<IMemoryPoolFeature>(this);
-            Features.Set(calls);
+            Features.Set(meter);
         }
+
+        public ConnectionCharge Charge { get; }
 
         public MemoryPool<byte> MemoryPool { get; }
 
@@ -92,6 +103,14 @@ internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerF
         {
             await base.DisposeAsync();
             _ended.TrySetResult();
+        }
+
+        /// <summary>After a mere abort, Kestrel would keep the streams until its pending read and write end.</summary>
+        private void CloseAtOnce()
+        {
+            _closed.Cancel();
+            _pipe.Input.CancelPendingRead();
+            _pipe.Output.CancelPendingFlush();
         }
     }
 

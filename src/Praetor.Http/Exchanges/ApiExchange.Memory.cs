@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
@@ -31,7 +32,10 @@ internal sealed partial class ApiExchange
     // UTF-16.
     private const int CopiesOfTarget = 8;
 
-    private MemoryLease _lease;
+    private Http1Meter? _http1Meter;
+    private Http2Meter? _http2Meter;
+    private Func<bool>? _hasEnded;
+    private MemoryLease? _lease;
     private BudgetClaim? _responseClaim;
     private long _headBytes;
     private long _bodyBytesExpected;
@@ -51,27 +55,23 @@ internal sealed partial class ApiExchange
     {
         Client = client;
         Kind = kind;
-        var lease = client.TryLease(kind);
-        _lease = lease.GetValueOrDefault();
-        return lease is not null;
+        _lease = client.TryLease(kind, MemoryCosts.Request + (_http2Meter is null ? 0 : MemoryCosts.Http2Stream));
+        if (_lease is null)
+        {
+            return false;
+        }
+
+        _http2Meter?.BeginLease();
+        return true;
     }
 
     /// <summary>
-    /// Claims the memory of the request's target and headers. They have arrived already, so waiting would not help.
+    /// Claims the memory for the copies of the request's target. The target has arrived already, so waiting would not
+    /// help. The connection's meter charges for the headers.
     /// </summary>
     public void HoldHead()
     {
         _headBytes = (long)CopiesOfTarget * RawTarget.Length;
-
-        // The limit on connections bounds the headers of HTTP/1.1, but an HTTP/2 connection carries 250 requests.
-        if (HttpProtocol.IsHttp2(_request.Protocol))
-        {
-            foreach (var (name, values) in RequestHeaders)
-            {
-                _headBytes += (long)CopiesOfTarget * (name.Length + values.ToString().Length);
-            }
-        }
-
         if (RequestClaimFor(_headBytes) is { } claim && !claim.TryResize(_headBytes))
         {
             throw Reject(claim, _headBytes, StatusCodes.Status414UriTooLong);
@@ -163,8 +163,13 @@ internal sealed partial class ApiExchange
 
     private void ReleaseClaims()
     {
-        _lease.Dispose();
-        _lease = default;
+        if (_lease is { } lease)
+        {
+            _lease = null;
+            lease.Dispose();
+            _http2Meter?.EndLease();
+        }
+
         RequestClaim?.Dispose();
         RequestClaim = null;
         ReleaseReply();

@@ -8,6 +8,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent.Audit;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Routing;
@@ -139,8 +140,11 @@ internal sealed partial class ApiExchange : IDisposable
             _lifetime = features.GetRequiredFeature<IHttpRequestLifetimeFeature>();
             _requestBody = features.Get<IRequestBodyPipeFeature>();
             ClientAddress = features.Get<IHttpConnectionFeature>()?.RemoteIpAddress?.Unmap();
+            _http1Meter = features.Get<Http1Meter>();
+            _http2Meter = features.Get<Http2Meter>();
         }
 
+        _http1Meter?.BeginRequest(_hasEnded ??= () => _request.RawTarget is null);
         _aborted = null;
         PathRest = default;
         Route = null;

@@ -22,6 +22,9 @@ public sealed class HttpServer : IAsyncDisposable
     // Go's server accepts headers that are this many bytes longer than its limit.
     private const int HeaderSlack = 4096;
 
+    /// <summary>The concurrent requests on one HTTP/2 connection.</summary>
+    internal const int StreamsMax = 250;
+
     /// <summary>A request whose body arrives more slowly gets status 408.</summary>
     internal static readonly MinDataRate BodyRateMin = new(bytesPerSecond: 240, gracePeriod: TimeSpan.FromSeconds(10));
 
@@ -122,7 +125,7 @@ public sealed class HttpServer : IAsyncDisposable
         options.AllowHostHeaderOverride = true;
         // A proxy that adds TLS may pass on the scheme http in an HTTP/2 request.
         options.AllowAlternateSchemes = true;
-        options.Limits.Http2.MaxStreamsPerConnection = 250;
+        options.Limits.Http2.MaxStreamsPerConnection = StreamsMax;
         // Each route limits its own body, because the limits differ and the errors must match Consul's.
         options.Limits.MaxRequestBodySize = null;
         // Go limits the size of all headers and not their number.
@@ -173,6 +176,7 @@ public sealed class HttpServer : IAsyncDisposable
                 return serve(connection);
             }
         );
+        listen.Use(serve => MeteredConnections.Wrap(serve, _queue.Connections));
     }
 
     public async ValueTask DisposeAsync()

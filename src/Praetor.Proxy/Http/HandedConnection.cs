@@ -1,6 +1,11 @@
+using System.Buffers;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 using Praetor.Proxy.Listeners;
 
 namespace Praetor.Proxy.Http;
@@ -18,24 +23,54 @@ internal sealed class HandedConnection : DefaultConnectionContext
     private readonly CancellationTokenSource _closed = new();
 #pragma warning restore CA2213
 
+    private readonly RequestDelegate _handler;
+    private Func<bool>? _hasRequestEnded;
+
     public HandedConnection(Downstream downstream, PipeReader input, RequestDelegate handler)
         : base("")
     {
-        (Downstream, Handler, ConnectionClosed) = (downstream, handler, _closed.Token);
+        (Downstream, _handler, ConnectionClosed) = (downstream, handler, _closed.Token);
         Transport = new Duplex(input, PipeWriter.Create(downstream.Connection.Stream, Writing));
         Features.Set(this);
     }
 
     public Downstream Downstream { get; }
 
-    /// <summary>Serves each of its requests.</summary>
-    public RequestDelegate Handler { get; }
-
     /// <summary>Completes when Kestrel no longer uses it.</summary>
     public Task Ended => _ended.Task;
 
     /// <summary>How many bytes the client has sent after Kestrel stopped reading.</summary>
     public long BytesDiscarded { get; private set; }
+
+    /// <summary>Charges the connection for what Kestrel will hold. Call it once, before Kestrel gets the connection.</summary>
+    public void AddMeter(bool isHttp2, ConnectionCharge charge, MeteredPool pool)
+    {
+        if (isHttp2)
+        {
+            Transport = new Http2Meter(Transport, charge, MemoryCosts.ProxiedRequest, HttpServer.StreamsMax);
+            Features.Set<IMemoryPoolFeature>(new PoolFeature(pool));
+        }
+        else
+        {
+            Transport = new Http1Meter(Transport, charge);
+        }
+    }
+
+    /// <summary>Runs the handler for one request, whose head Kestrel has read.</summary>
+    public Task ServeAsync(HttpContext context)
+    {
+        if (Transport is Http1Meter meter)
+        {
+            meter.BeginRequest(
+                _hasRequestEnded ??= DetectEnd(context.Features.GetRequiredFeature<IHttpRequestFeature>())
+            );
+        }
+
+        return _handler(context);
+
+        // Kestrel uses one object for all requests of an HTTP/1.1 connection.
+        static Func<bool> DetectEnd(IHttpRequestFeature request) => () => request.RawTarget is null;
+    }
 
     public ValueTask DiscardAsync(ReadOnlyMemory<byte> bytes)
     {
@@ -61,4 +96,6 @@ internal sealed class HandedConnection : DefaultConnectionContext
     }
 
     private sealed record Duplex(PipeReader Input, PipeWriter Output) : IDuplexPipe;
+
+    private sealed record PoolFeature(MemoryPool<byte> MemoryPool) : IMemoryPoolFeature;
 }

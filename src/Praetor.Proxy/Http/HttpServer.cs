@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
+using Praetor.Foundation.Metering;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Streams;
 
@@ -26,7 +27,7 @@ internal sealed class HttpServer
     private const int FieldsMax = 100;
 
     // Per connection. Kestrel closes a connection whose client resets streams faster than they finish.
-    private const int StreamsMax = 1024;
+    internal const int StreamsMax = 1024;
 
     // Kestrel normally accepts each connection immediately. If this queue is full, new connections wait.
     private readonly Channel<HandedConnection> _handed = Channel.CreateBounded<HandedConnection>(64);
@@ -76,7 +77,7 @@ internal sealed class HttpServer
         new DefaultHttpContext(contextFeatures);
 
     Task IHttpApplication<HttpContext>.ProcessRequestAsync(HttpContext context) =>
-        context.Features.GetRequiredFeature<HandedConnection>().Handler(context);
+        context.Features.GetRequiredFeature<HandedConnection>().ServeAsync(context);
 
     void IHttpApplication<HttpContext>.DisposeContext(HttpContext context, Exception? exception)
     {
@@ -130,6 +131,11 @@ internal sealed class HttpServer
         var downstream = connection.Features.GetRequiredFeature<HandedConnection>().Downstream;
         await using var retired = downstream.Retired.Register(lifetime.RequestClose);
         await using var closed = downstream.Closed.Register(connection.Abort);
+        if (connection.Transport is Http2Meter meter)
+        {
+            connection.Features.GetRequiredFeature<IConnectionHeartbeatFeature>().OnHeartbeat(_ => meter.Tick(), meter);
+        }
+
         await next(connection);
     }
 }

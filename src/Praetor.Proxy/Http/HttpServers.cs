@@ -1,8 +1,12 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using System.IO.Pipelines;
+using System.Net;
+using System.Net.Security;
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Metering;
 using Praetor.Foundation.Network;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
@@ -24,15 +28,28 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     // Without ALPN, a Kestrel server has one protocol and one header limit. Each server starts on first use.
     private readonly ConcurrentDictionary<(bool IsHttp2, int HeadersKiB), Lazy<HttpServer>> _servers = [];
 
+    /// <summary>Bounds the memory of all HTTP connections of the process.</summary>
+    public ConnectionBudget Budget { get; init; } =
+        new(static () => MemoryShares.Ceilings.ProxyConnections.Bytes, time);
+
     /// <summary>Serves a connection until it has ended.</summary>
     /// <param name="headersKiB">The maximum total size of a request's headers.</param>
     public async Task ServeAsync(Downstream downstream, int headersKiB, RequestDelegate handler)
     {
+        using var charge = Budget.Open(() =>
+            ThreadPool.UnsafeQueueUserWorkItem(CloseForMemory, downstream, preferLocal: false)
+        );
+        downstream.Charge = charge;
+        charge.Add(
+            downstream.Connection.Stream is SslStream ? MemoryCosts.HttpsConnection : MemoryCosts.HttpConnection
+        );
+        using var pool = new MeteredPool(charge);
+
         // Kestrel continues inline on the reading thread. The pipe must hold the largest request head.
         var length = (headersKiB + 8) * 1024;
         var input = new Pipe(
             new PipeOptions(
-                null,
+                pool,
                 PipeScheduler.Inline,
                 PipeScheduler.Inline,
                 length,
@@ -48,6 +65,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         try
         {
             var key = (IsHttp2: await BeginsHttp2Async(input.Reader, downstream.Retired), HeadersKiB: headersKiB);
+            handed.AddMeter(key.IsHttp2, charge, pool);
             await _servers
                 .GetOrAdd(key, it => new(() => new HttpServer(it.IsHttp2, it.HeadersKiB, log)))
                 .Value.ServeAsync(handed);
@@ -73,6 +91,16 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         {
             server.Value.Dispose();
         }
+    }
+
+    private void CloseForMemory(Downstream downstream)
+    {
+        log.Failed(
+            "memory",
+            $"closed a connection from {(downstream.Remote as IPEndPoint)?.Address} to {downstream.Listener}, because "
+                + "the HTTP connections have filled their memory. Stop that client, or give the proxy more memory"
+        );
+        downstream.Close("the proxy is short of memory");
     }
 
     /// <summary>Waits while the client is still sending, or has yet to receive the response.</summary>

@@ -29,6 +29,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
     // Null if no attempt can follow, and when the body has become too long.
     private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeResent ? null : new(KeptLengthFirst);
+    private int _chargedBytes;
     private int _position;
     private long _lengthRead;
 
@@ -95,6 +96,8 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
             {
                 _kept = _isHeld ? _kept : null;
             }
+
+            Charge(_kept?.Capacity ?? 0);
         }
 
         try
@@ -126,6 +129,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
             await pending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
+        Charge(0);
         _disposed?.Dispose();
         await base.DisposeAsync();
     }
@@ -140,6 +144,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
         {
             _disposed ??= new();
             _reading ??= body.ReadAsync(kept.GetMemory(), _disposed.Token).AsTask();
+            Charge(kept.Capacity);
             kept.Advance(Counted(await _reading.WaitAsync(cancellationToken)));
             _reading = null;
         }
@@ -148,6 +153,15 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
         kept.WrittenMemory.Slice(_position, count).CopyTo(buffer);
         _position += count;
         return count;
+    }
+
+    /// <summary>Charges the client's connection for the buffer that keeps the body.</summary>
+    private void Charge(int bytes)
+    {
+        if (Interlocked.Exchange(ref _chargedBytes, bytes) is var before && before != bytes)
+        {
+            call.Downstream.Charge?.Add(bytes - before);
+        }
     }
 
     private int Counted(int count)

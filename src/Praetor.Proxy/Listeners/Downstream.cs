@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Streams;
@@ -56,6 +57,9 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
 
     /// <summary>The value of <c>x-forwarded-client-cert</c>, and the chain for which it was computed.</summary>
     public Tuple<FilterChainTable, string>? CallerHeader { get; set; }
+
+    /// <summary>The memory that it holds. Null unless it carries HTTP.</summary>
+    public ConnectionCharge? Charge { get; set; }
 
     /// <summary>Why the proxy has closed it; null if it has not.</summary>
     public string? CloseReason { get; private set; }

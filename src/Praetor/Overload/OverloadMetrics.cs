@@ -33,6 +33,12 @@ internal sealed class OverloadMetrics
             "The memory that large requests and responses in flight have claimed"
         );
         meter.CreateObservableGauge(
+            "praetor.overload.connection_memory",
+            () => queue.Connections.Held,
+            "By",
+            "The memory that HTTP and gRPC connections hold outside of admitted requests"
+        );
+        meter.CreateObservableGauge(
             "praetor.overload.account_usage",
             () => (double)queue.Memory.Leased / queue.Memory.Capacity,
             unit: null,

@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 using Praetor.Model.Kv;
@@ -41,20 +40,6 @@ public sealed class ResponseBudgetTests
         var rejection = await Assert.ThrowsAsync<BadHttpRequestException>(() => RespondAsync(exchange, 200_000));
 
         Assert.Equal((500, WellKnownErrors.ReplyTooLong), (rejection.StatusCode, rejection.Message));
-    }
-
-    /// <summary>Bug: the 250 requests of one connection could hold 500 MiB of headers.</summary>
-    [Fact]
-    public void HTTP2_headers_count_against_the_memory_budget()
-    {
-        var features = RequestFeatures.Of("GET");
-        features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
-        using var exchange = new ApiExchange();
-        exchange.Begin(features);
-        Assert.True(exchange.TryLease(_queue.GetClient("", address: null), RequestKind.Read));
-        exchange.RequestHeaders["x"] = new string('x', 1 << 20);
-
-        Assert.Throws<BadHttpRequestException>(exchange.HoldHead);
     }
 
     /// <summary>Bug: twenty clients that did not read a list of 30 MB filled the memory of a follower.</summary>

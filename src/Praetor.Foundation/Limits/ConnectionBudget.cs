@@ -1,0 +1,162 @@
+using Praetor.Foundation.Loops;
+
+namespace Praetor.Foundation.Limits;
+
+/// <summary>
+/// Bounds the memory that HTTP connections hold outside of admitted requests, by closing the costliest connections.
+/// Thread-safe.
+/// </summary>
+/// <remarks>
+/// A connection cannot be asked to wait or to retry, because it has no token yet and its bytes have already arrived.
+/// Rejecting the connection that asks last would let an attacker who came first lock out all other clients.
+/// </remarks>
+/// <param name="getLimit">Returns the bytes that all connections may hold now. It must take no lock.</param>
+public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
+{
+    /// <summary>
+    /// Costs are compared in steps of this size. Otherwise a connection in the middle of an ordinary request would be
+    /// closed before a flood of idle connections.
+    /// </summary>
+    internal const int CostStep = 256 * 1024;
+
+    // Each round frees this part of the limit too, so that a flood does not sort all connections for each of its own.
+    private const int HeadroomDivisor = 16;
+
+    // A closed connection normally ends within milliseconds. A handler that hangs must not stop other connections.
+    private static readonly TimeSpan ClosingWaitMax = TimeSpan.FromSeconds(1);
+
+    private readonly AsyncSlots _reader = new(1);
+    private long _held;
+
+    // Guards the fields below.
+    private readonly Lock _gate = new();
+    private readonly LinkedList<ConnectionCharge> _open = [];
+    private long _closing;
+    private TaskCompletionSource? _closed;
+
+    /// <summary>The bytes that all connections hold, without the connections that this budget has closed.</summary>
+    public long Held => Volatile.Read(ref _held);
+
+    /// <summary>How many connections have been opened. It serves as the clock for the age of a charge.</summary>
+    internal long OpenedCount { get; private set; }
+
+    /// <summary>Registers a connection. The caller disposes the result when the connection's memory is free.</summary>
+    /// <param name="close">
+    /// Called at most once, on any thread and possibly under Kestrel's locks. It must only queue the abort.
+    /// </param>
+    public ConnectionCharge Open(Action close)
+    {
+        var charge = new ConnectionCharge(this, close);
+        lock (_gate)
+        {
+            OpenedCount++;
+            _open.AddLast(charge.Place);
+        }
+
+        return charge;
+    }
+
+    /// <summary>
+    /// Closes connections if they hold more than the limit. Among connections of similar cost, the connection that has
+    /// been quiet for longest is closed first.
+    /// </summary>
+    internal void Enforce()
+    {
+        var limit = getLimit();
+        if (Held <= limit)
+        {
+            return;
+        }
+
+        foreach (var charge in TakeCostliest(limit))
+        {
+            MemoryPressure.CloseOne(charge.Close, RejectionReason.RequestMemory);
+        }
+    }
+
+    private List<ConnectionCharge> TakeCostliest(long limit)
+    {
+        List<ConnectionCharge> taken = [];
+        lock (_gate)
+        {
+            if (Held <= limit)
+            {
+                return taken;
+            }
+
+            var ranked = _open.Where(static it => it.Bytes > 0).OrderBy(static it => (-it.Bytes / CostStep, it.GrewAt));
+            foreach (var charge in ranked.TakeWhile(_ => Held > limit - (limit / HeadroomDivisor)))
+            {
+                _open.Remove(charge.Place);
+                var bytes = charge.Freeze();
+                Count(-bytes);
+                _closing += bytes;
+                taken.Add(charge);
+            }
+        }
+
+        return taken;
+    }
+
+    internal void Count(long bytes) => Interlocked.Add(ref _held, bytes);
+
+    /// <summary>
+    /// While more than half of the budget is in use, lets one costly connection read for each round of the thread pool.
+    /// Their new streams would otherwise fill the pool's queue, and each step of a session renewal would wait there.
+    /// </summary>
+    internal async ValueTask WaitToReadAsync()
+    {
+        if (Held > getLimit() / 2)
+        {
+            await _reader.AcquireAsync(CancellationToken.None);
+            await Task.Yield();
+            _reader.Release();
+        }
+
+        await WaitForClosedAsync();
+    }
+
+    /// <summary>Waits while the budget is exceeded only because closed connections have not freed their memory.</summary>
+    private async ValueTask WaitForClosedAsync()
+    {
+        if (Held + Volatile.Read(ref _closing) <= getLimit())
+        {
+            return;
+        }
+
+        Task closed;
+        lock (_gate)
+        {
+            if (_closing == 0)
+            {
+                return;
+            }
+
+            closed = (_closed ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+        }
+
+        await closed
+            .WaitAsync(ClosingWaitMax, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+    }
+
+    internal void Remove(ConnectionCharge charge)
+    {
+        lock (_gate)
+        {
+            if (charge.Place.List is not null)
+            {
+                _open.Remove(charge.Place);
+                Count(-charge.Freeze());
+                return;
+            }
+
+            _closing -= charge.Freeze();
+            if (_closing == 0 || Held + _closing <= getLimit())
+            {
+                _closed?.SetResult();
+                _closed = null;
+            }
+        }
+    }
+}
