@@ -23,12 +23,24 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
                 "/v1/agent/check/register",
                 ["PUT"],
                 LargeBodies.Guard(agent, RegisterAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
-            ),
+            )
+            {
+                Admission = Admission.LocalRegistration,
+            },
             new Route("/v1/agent/check/deregister/", ["PUT"], DeregisterAsync),
-            new Route("/v1/agent/check/pass/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Passing)),
-            new Route("/v1/agent/check/warn/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Warning)),
-            new Route("/v1/agent/check/fail/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Critical)),
-            new Route("/v1/agent/check/update/", ["PUT"], UpdateAsync),
+            new Route("/v1/agent/check/pass/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Passing))
+            {
+                Admission = Admission.Exempt,
+            },
+            new Route("/v1/agent/check/warn/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Warning))
+            {
+                Admission = Admission.Exempt,
+            },
+            new Route("/v1/agent/check/fail/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Critical))
+            {
+                Admission = Admission.Exempt,
+            },
+            new Route("/v1/agent/check/update/", ["PUT"], UpdateAsync) { Admission = Admission.Exempt },
         ];
 
     private async ValueTask ListAsync(ApiExchange exchange)

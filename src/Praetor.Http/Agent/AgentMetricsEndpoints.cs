@@ -22,7 +22,7 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/metrics", ["GET"], MetricsAsync),
+            new Route("/v1/agent/metrics", ["GET"], MetricsAsync) { Admission = Admission.Exempt },
             new Route("/v1/agent/metrics/stream", ["GET"], StreamAsync),
         ];
 

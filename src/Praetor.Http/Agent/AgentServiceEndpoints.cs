@@ -36,7 +36,10 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
                 "/v1/agent/service/register",
                 ["PUT"],
                 LargeBodies.Guard(agent, RegisterAsync, AclAccess.Write, AclResource.Service)
-            ),
+            )
+            {
+                Admission = Admission.LocalRegistration,
+            },
             new Route("/v1/agent/service/deregister/", ["PUT"], IntendedAgent.Only(agent, DeregisterAsync)),
             new Route("/v1/agent/service/maintenance/", ["PUT"], IntendedAgent.Only(agent, MaintenanceAsync)),
         ];

@@ -15,7 +15,8 @@ internal sealed class ClusterStatusEndpoints(ApiAgent agent)
 {
     private readonly AgentPermissions _permissions = new(agent);
 
-    public IEnumerable<Route> Routes => [new Route("/v1/praetor/status", ["GET"], ReadAsync)];
+    public IEnumerable<Route> Routes =>
+        [new Route("/v1/praetor/status", ["GET"], ReadAsync) { Admission = Admission.Exempt }];
 
     // Requires agent:read, which the agent recovery token has. Only that token works when no server responds.
     private async ValueTask ReadAsync(ApiExchange exchange)

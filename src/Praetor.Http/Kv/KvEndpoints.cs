@@ -14,7 +14,8 @@ namespace Praetor.Http.Kv;
 /// <summary>The key/value store: <c>/v1/kv/</c>. The key is the rest of the path, byte for byte.</summary>
 internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/kv/", ["GET", "PUT", "DELETE"], HandleAsync)];
+    public IEnumerable<Route> Routes =>
+        [new Route("/v1/kv/", ["GET", "PUT", "DELETE"], HandleAsync) { Admission = Admission.Kv }];
 
     /// <summary>As in Consul, conflicting read options also fail a write.</summary>
     private ValueTask HandleAsync(ApiExchange exchange) =>

@@ -10,7 +10,10 @@ namespace Praetor.Http.Operations;
 internal sealed class StatusEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/status/leader", ["GET"], LeaderAsync), new Route("/v1/status/peers", ["GET"], PeersAsync)];
+        [
+            new Route("/v1/status/leader", ["GET"], LeaderAsync) { Admission = Admission.Probe },
+            new Route("/v1/status/peers", ["GET"], PeersAsync) { Admission = Admission.Probe },
+        ];
 
     private async ValueTask LeaderAsync(ApiExchange exchange)
     {

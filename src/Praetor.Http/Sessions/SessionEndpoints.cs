@@ -24,12 +24,15 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
                 "/v1/session/create",
                 ["PUT"],
                 LargeBodies.Guard(agent, CreateAsync, AclAccess.Write, AclResource.Session)
-            ),
-            new Route("/v1/session/destroy/", ["PUT"], DestroyAsync),
-            new Route("/v1/session/renew/", ["PUT"], RenewAsync),
-            new Route("/v1/session/info/", ["GET"], InfoAsync),
-            new Route("/v1/session/node/", ["GET"], NodeAsync),
-            new Route("/v1/session/list", ["GET"], ListAsync),
+            )
+            {
+                Admission = Admission.Session,
+            },
+            new Route("/v1/session/destroy/", ["PUT"], DestroyAsync) { Admission = Admission.SessionUpkeep },
+            new Route("/v1/session/renew/", ["PUT"], RenewAsync) { Admission = Admission.SessionUpkeep },
+            new Route("/v1/session/info/", ["GET"], InfoAsync) { Admission = Admission.SessionRead },
+            new Route("/v1/session/node/", ["GET"], NodeAsync) { Admission = Admission.Session },
+            new Route("/v1/session/list", ["GET"], ListAsync) { Admission = Admission.Session },
         ];
 
     private async ValueTask CreateAsync(ApiExchange exchange)

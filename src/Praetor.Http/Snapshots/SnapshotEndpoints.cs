@@ -12,7 +12,8 @@ namespace Praetor.Http.Snapshots;
 /// </summary>
 internal sealed class SnapshotEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/snapshot", ["GET", "PUT"], RespondAsync)];
+    public IEnumerable<Route> Routes =>
+        [new Route("/v1/snapshot", ["GET", "PUT"], RespondAsync) { Admission = Admission.Exempt }];
 
     private ValueTask RespondAsync(ApiExchange exchange)
     {

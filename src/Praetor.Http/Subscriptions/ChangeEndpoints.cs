@@ -16,7 +16,8 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
     // Ignoring one of these would send other records than the client expects.
     private static readonly string[] Unsupported = ["filter", "passing", "tag", "node-meta", "peer", "consistent"];
 
-    public IEnumerable<Route> Routes => [new Route("/v1/praetor/watch", ["GET"], WatchAsync)];
+    public IEnumerable<Route> Routes =>
+        [new Route("/v1/praetor/watch", ["GET"], WatchAsync) { Admission = Admission.Watch }];
 
     private ValueTask WatchAsync(ApiExchange exchange)
     {

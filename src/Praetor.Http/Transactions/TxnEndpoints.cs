@@ -20,6 +20,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
+            // A small transaction can read a large tree.
             new Route(
                 "/v1/txn",
                 ["PUT"],
@@ -31,7 +32,10 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
                     AclResource.Node,
                     AclResource.Service
                 )
-            ),
+            )
+            {
+                Admission = Admission.OwnSeats,
+            },
         ];
 
     private long BodySizeMax => Math.Max(settings.TxnBodySizeMax, settings.KvValueSizeMax);

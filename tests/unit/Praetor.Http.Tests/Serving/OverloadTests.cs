@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Serving;
 
-public sealed class OverloadTests
+public sealed class OverloadTests : IAsyncLifetime
 {
     private readonly FairQueue _queue = new(
         processors: 1,
@@ -18,6 +18,17 @@ public sealed class OverloadTests
     {
         Timeout = TimeSpan.FromMinutes(1),
     };
+
+    // The API's real routes, with their declarations.
+    private IReadOnlyList<Route> _routes = [];
+
+    public async ValueTask InitializeAsync()
+    {
+        await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
+        _routes = agent.Routes;
+    }
+
+    public ValueTask DisposeAsync() => default;
 
     /// <summary>Bug: half of Vault's parallel writes failed at an idle server.</summary>
     [Fact]
@@ -73,6 +84,14 @@ public sealed class OverloadTests
     [InlineData("GET", "/v1/kv/", "index=0", ClientLevel.Normal, RequestKind.SmallRead)]
     [InlineData("PUT", "/v1/session/create", "", ClientLevel.Normal, RequestKind.Exempt)]
     [InlineData("GET", "/v1/session/info/", "index=5", ClientLevel.Normal, RequestKind.BlockingQuery)]
+    [InlineData("GET", "/v1/session/info/", "", ClientLevel.Normal, RequestKind.Exempt)]
+    [InlineData("PUT", "/v1/session/renew/", "", ClientLevel.Normal, RequestKind.Exempt)]
+    [InlineData("PUT", "/v1/agent/check/pass/", "", ClientLevel.Normal, RequestKind.Exempt)]
+    [InlineData("GET", "/v1/agent/metrics", "", ClientLevel.Normal, RequestKind.Exempt)]
+    [InlineData("PUT", "/v1/agent/check/register", "", ClientLevel.Normal, RequestKind.LocalRegistration)]
+    [InlineData("PUT", "/v1/txn", "", ClientLevel.Normal, RequestKind.Brief)]
+    [InlineData("GET", "/v1/praetor/watch", "", ClientLevel.Normal, RequestKind.BlockingQuery)]
+    [InlineData("GET", "/v1/catalog/nodes", "", ClientLevel.Normal, RequestKind.Read)]
     public void Kind_of_a_request_depends_on_its_route_its_parameters_and_its_client(
         string method,
         string pattern,
@@ -87,7 +106,22 @@ public sealed class OverloadTests
         Assert.True(exchange.Query.TryParse(query));
         var client = _queue.GetClient(ClientId.OfAddress(null, level));
 
-        Assert.Equal(kind, new Route(pattern, [method], ReadAsync).Classify(exchange, client));
+        Assert.Equal(kind, FindRoute(pattern).Classify(exchange, client));
+    }
+
+    [Fact]
+    public async Task Large_head_is_charged_to_its_connection_but_an_unread_body_is_not()
+    {
+        var route = new Route("/v1/put", ["PUT"], static it => it.RespondAsync(200));
+        await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
+
+        using var unread = await PutAsync(server, "/v1/put", 400_000);
+        using var next = await PutAsync(server, "/v1/put", 0);
+        Assert.Equal(0, _queue.Connections.Held);
+
+        server.Client.DefaultRequestHeaders.Add("X-Large", new string('x', 500_000));
+        using var large = await PutAsync(server, "/v1/put", 0);
+        Assert.InRange(_queue.Connections.Held, 2_500_000, 3_500_000);
     }
 
     /// <summary>Bug: Vault and Patroni gave up their locks after one response with status 429.</summary>
@@ -102,7 +136,7 @@ public sealed class OverloadTests
         int status
     )
     {
-        var route = new Route("/v1/kv/", ["GET"], it => it.RespondWithErrorAsync(new RpcError(code, "busy")));
+        var route = FindRoute("/v1/kv/") with { Handler = it => it.RespondWithErrorAsync(new RpcError(code, "busy")) };
         await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
 
         using var response = await server.Client.GetAsync($"/v1/kv/overloaded{query}");
@@ -113,7 +147,7 @@ public sealed class OverloadTests
     [Fact]
     public async Task Without_free_memory_a_blocking_query_gets_429_and_is_disconnected_but_a_small_read_succeeds()
     {
-        var route = new Route("/v1/kv/", ["GET"], static it => it.RespondAsync(200));
+        var route = FindRoute("/v1/kv/") with { Handler = static it => it.RespondAsync(200) };
         await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
         using var all = _queue.GetClient("", IPAddress.Any).TryLease(RequestKind.Brief, _queue.Memory.Capacity);
 
@@ -148,11 +182,10 @@ public sealed class OverloadTests
             static (_, address) => ClientId.OfAddress(address),
             recognized.SetResult
         );
-        var route = new Route(
-            "/v1/session/renew/",
-            ["PUT"],
-            static it => it.RespondAsync(it.Token == "valid" ? 200 : 403)
-        );
+        var route = FindRoute("/v1/session/renew/") with
+        {
+            Handler = static it => it.RespondAsync(it.Token == "valid" ? 200 : 403),
+        };
         await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = queue });
 
         using var denied = await PutAsync(server, "/v1/session/renew/s?token=invented", 0);
@@ -162,7 +195,17 @@ public sealed class OverloadTests
     }
 
     private Task<RunningServer> StartAsync(string path = "/v1/put") =>
-        RunningServer.StartAsync([new Route(path, ["PUT"], ReadAsync)], new ApiSettings { Queue = _queue });
+        RunningServer.StartAsync(
+            [
+                new Route(path, ["PUT"], ReadAsync)
+                {
+                    Admission = _routes.FirstOrDefault(it => it.Pattern == path)?.Admission ?? default,
+                },
+            ],
+            new ApiSettings { Queue = _queue }
+        );
+
+    private Route FindRoute(string pattern) => _routes.Single(it => it.Pattern == pattern);
 
     private static async ValueTask ReadAsync(ApiExchange exchange)
     {
