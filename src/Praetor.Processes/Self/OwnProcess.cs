@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Unicode;
 
 namespace Praetor.Processes.Self;
 
 /// <summary>The executable, the arguments and the environment with which this process was started.</summary>
-public static class OwnProcess
+public static partial class OwnProcess
 {
     // .NET replaces bytes that are not UTF-8 with this character.
     private const char Replacement = '\uFFFD';
@@ -50,6 +51,9 @@ public static class OwnProcess
         own.Kill();
     }
 
+    /// <summary>Exits without running or allocating anything. Not available on Windows.</summary>
+    public static void ExitAtOnce(int code) => Exit(code);
+
     /// <summary>Encodes <c>NAME=VALUE</c> for a child. On Linux, an inherited value keeps its original bytes.</summary>
     internal static byte[] EncodeVariable(string name, string? value)
     {
@@ -75,4 +79,7 @@ public static class OwnProcess
 
         return list;
     }
+
+    [LibraryImport("libc", EntryPoint = "_exit")]
+    private static partial void Exit(int code);
 }

@@ -13,6 +13,7 @@ using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Logging;
 using Praetor.Model.Catalog;
+using Praetor.Overload;
 using Praetor.Processes.Self;
 using Praetor.Proxy;
 using Praetor.Proxy.Reporting;
@@ -422,6 +423,7 @@ internal sealed class ProxyCommand : ApiCommand
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, static signal => signal.Cancel = true);
         var handover = new ProxyHandover(draining, context.Clock, loggers.CreateLogger<ProxyHandover>(), late);
         plan = plan with { Handover = handover.RunAsync };
+        OutOfMemoryWatch.Start();
         var trimming = new MemoryTrim(context.Clock).RunAsync(stopping.Token);
         var hasDrained = await new ProxyProgram(loggers, context.Clock).RunAsync(plan, draining.Token, stopping.Token);
         stopping.Cancel();

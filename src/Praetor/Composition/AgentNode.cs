@@ -320,6 +320,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _background.Run("problem-reports", problems.RunAsync, _parts.Stopping);
         if (_signals.OwnsProcess)
         {
+            OutOfMemoryWatch.Start();
             _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance, requests).RunAsync, _parts.Stopping);
             var dump = new MetricDump(_telemetry.Metrics, _signals.MetricDumps, _loggers.CreateLogger<MetricDump>());
             _background.Run("metric-dump", dump.RunAsync, _parts.Stopping);
