@@ -33,8 +33,14 @@ public static class MemoryCosts
     public const int Request = 13 * 1024;
 
     /// <summary>What a proxy's xDS stream needs in addition to its request, without any upstream.</summary>
-    public const int Proxy = 64 * 1024;
+    public const int Proxy = 48 * 1024;
 
-    /// <summary>Each cluster of a proxy, with its endpoints, its routes and its queries.</summary>
-    public const int ProxyUpstream = 7 * 1024;
+    /// <summary>What a proxy's xDS stream remembers of each of its clusters.</summary>
+    public const int ProxyUpstream = 512;
+
+    /// <summary>
+    /// A rendered cluster with its endpoints, its routes and its queries, which the proxies of one service share. This
+    /// figure has hardly any margin, because closing a stream allocates nothing for each cluster.
+    /// </summary>
+    public const int RenderedUpstream = 5632;
 }

@@ -168,9 +168,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         var offer = await proxy.UpdateAsync(Waited, aborted);
         if (offer is var (resources, isPartial))
         {
-            var upstreams = resources[ResourceType.Cluster].Count;
-            _memory.Resize(upstreams);
-            server.LatestUpstreamCount = upstreams;
+            var clusters = resources[ResourceType.Cluster];
+            _memory.Resize(clusters.Values);
+            server.LatestUpstreamCount = clusters.Count;
             _session.Offer(resources, isPartial);
             if (_session.Next() is { } first)
             {

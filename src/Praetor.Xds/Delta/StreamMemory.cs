@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Praetor.Foundation.Limits;
 using Praetor.Model.Rpc;
+using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Delta;
 
@@ -8,11 +9,15 @@ namespace Praetor.Xds.Delta;
 /// Charges the memory account for an xDS stream. The stream of a transparent proxy grows with the mesh, long after it
 /// was admitted. Only the stream's loop may call it.
 /// </summary>
+/// <remarks>
+/// Streams can share a rendered cluster, and only one of them pays for it. After that stream has closed, another stream
+/// pays from its next update.
+/// </remarks>
 /// <param name="client">Null if the stream has not passed through the fair queue.</param>
 internal sealed class StreamMemory(QueueClient? client) : IDisposable
 {
     // The charge changes in steps, so that the stream needs few leases.
-    private const int UpstreamsPerLease = 8;
+    private const int LeaseBytes = 16 * 1024;
 
     // Limits the initial estimate, so that one huge gateway does not keep small proxies from connecting.
     private const int ExpectedMax = 256;
@@ -24,6 +29,7 @@ internal sealed class StreamMemory(QueueClient? client) : IDisposable
 
     private readonly Stack<MemoryLease> _leases = [];
     private bool _isMeasured;
+    private volatile bool _isDisposed;
 
     /// <summary>
     /// Charges an estimate until the first call of <see cref="Resize"/>. Otherwise an agent that is short of memory
@@ -34,30 +40,49 @@ internal sealed class StreamMemory(QueueClient? client) : IDisposable
     {
         if (!_isMeasured)
         {
-            Charge(Math.Min(upstreams, ExpectedMax));
+            var count = Math.Min(upstreams, ExpectedMax);
+            Charge(count, paidCount: count);
         }
     }
 
     /// <exception cref="RpcException">
     /// The memory account is full. The proxy keeps its last configuration, and reconnects.
     /// </exception>
-    public void Resize(int upstreams)
+    public void Resize(IEnumerable<XdsResource> clusters)
     {
         _isMeasured = true;
-        Charge(Math.Min(upstreams, ChargedMax));
+        var count = 0;
+        var paidCount = 0;
+        foreach (var cluster in clusters.Take(ChargedMax))
+        {
+            if (cluster.Payer is null or { _isDisposed: true })
+            {
+                cluster.Payer = this;
+            }
+
+            count++;
+            paidCount += cluster.Payer == this ? 1 : 0;
+        }
+
+        Charge(count, paidCount);
     }
 
-    public void Dispose() => ShrinkTo(0);
-
-    private void Charge(int upstreams)
+    public void Dispose()
     {
-        var wanted = 1 + ((upstreams + UpstreamsPerLease - 1) / UpstreamsPerLease);
+        _isDisposed = true;
+        ShrinkTo(0);
+    }
+
+    private void Charge(int count, int paidCount)
+    {
+        var bytes =
+            MemoryCosts.Proxy + (count * MemoryCosts.ProxyUpstream) + (paidCount * MemoryCosts.RenderedUpstream);
+        var wanted = (bytes + LeaseBytes - 1) / LeaseBytes;
         ShrinkTo(wanted);
         while (client is not null && _leases.Count < wanted)
         {
-            var bytes = _leases.Count == 0 ? MemoryCosts.Proxy : UpstreamsPerLease * MemoryCosts.ProxyUpstream;
             _leases.Push(
-                client.TryLease(RequestKind.Stream, bytes)
+                client.TryLease(RequestKind.Stream, LeaseBytes)
                     ?? throw new RpcException(new Status(StatusCode.ResourceExhausted, OverloadErrors.TooManyOpen.Text))
             );
         }

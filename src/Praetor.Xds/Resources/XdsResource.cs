@@ -75,6 +75,9 @@ internal sealed record XdsResource
     /// </summary>
     public TrafficKey? TrafficKey { get; init; }
 
+    /// <summary>The stream that is charged for this cluster. If two streams set it at once, both pay for a while.</summary>
+    public StreamMemory? Payer { get; set; }
+
     /// <exception cref="RenderException">Envoy would reject the resource, or it is too large.</exception>
     public static XdsResource Create(ResourceType type, string name, IMessage value, RenderBudget budget)
     {

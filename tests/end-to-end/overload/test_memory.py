@@ -219,8 +219,7 @@ async def test_transparent_proxies():
             await asyncio.sleep(0.05)
 
     await add(180)
-    # The server may reject some sidecars, so this wait may time out.
-    await asyncio.to_thread(happens_within, lambda: count_served() == 180, seconds=30, pause=0.5)
+    await wait_in_thread(lambda: count_served() == 180, "the server serves 180 sidecars", show=count_served)
     assert any(it and len(it.endpoints) > 80 for it in sidecars), "at least one sidecar gets its upstreams"
     end = now() + 130
     while len(tasks) < len(sidecars) and server.is_running() and now() < end:
@@ -230,12 +229,13 @@ async def test_transparent_proxies():
     assert not await asyncio.to_thread(happens_within, has_failed, seconds=15, pause=0.5), (
         f"the server does not run out of memory with {len(tasks)} sidecars"
     )
+    print(f"{count_served()} of {len(tasks)} sidecars are served before the restart")
     server.kill()
     server.start(wait=False)
     assert not await asyncio.to_thread(happens_within, has_failed, seconds=45, pause=0.5), (
         "the server does not run out of memory when the sidecars reconnect"
     )
-    assert count_served() >= 50, "the restarted server serves at least 50 sidecars"
+    assert count_served() >= 110, "the restarted server serves at least 110 sidecars"
     print(f"{count_served()} of {len(tasks)} sidecars are served")
 
 

@@ -1,6 +1,9 @@
+using Envoy.Config.Cluster.V3;
 using Grpc.Core;
 using Praetor.Foundation.Limits;
 using Praetor.Xds.Delta;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Resources;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Delta;
@@ -19,11 +22,14 @@ public sealed class StreamMemoryTests
         using (var memory = new StreamMemory(queue.GetClient("", address: null)))
         {
             memory.Expect(upstreams: 2000);
-            memory.Resize(upstreams: 80);
+            memory.Resize(Render(80));
             memory.Expect(upstreams: 200);
-            Assert.Equal(MemoryCosts.Proxy + (80 * MemoryCosts.ProxyUpstream), queue.Memory.Leased);
+            Assert.Equal(
+                MemoryCosts.Proxy + (80 * (MemoryCosts.ProxyUpstream + MemoryCosts.RenderedUpstream)),
+                queue.Memory.Leased
+            );
 
-            var rejection = Assert.Throws<RpcException>(() => memory.Resize(upstreams: 2000));
+            var rejection = Assert.Throws<RpcException>(() => memory.Resize(Render(2000)));
             Assert.Equal(StatusCode.ResourceExhausted, rejection.StatusCode);
         }
 
@@ -39,8 +45,43 @@ public sealed class StreamMemoryTests
         queue.Rebalance(MemoryShares.State.ToBytes(HeapBytes), restoringBytes: 0);
         using var memory = new StreamMemory(queue.GetClient("", address: null));
 
-        memory.Resize(upstreams: 10_000);
+        memory.Resize(Render(10_000));
 
         Assert.InRange(queue.Memory.Leased, 1, queue.Memory.Capacity / 2);
     }
+
+    /// <summary>Bug: each proxy of a service paid for the shared clusters, so a server served half as many proxies.</summary>
+    [Fact]
+    public void One_open_stream_pays_for_the_clusters_that_streams_share()
+    {
+        var queue = new FairQueue(processors: 1, new MemoryAccount(10 << 20, buffersMax: 0), TimeProvider.System);
+        var clusters = Render(64);
+        const long Own = MemoryCosts.Proxy + (64 * MemoryCosts.ProxyUpstream);
+        const long Shared = 64 * MemoryCosts.RenderedUpstream;
+        using var second = new StreamMemory(queue.GetClient("", address: null));
+        using (var first = new StreamMemory(queue.GetClient("", address: null)))
+        {
+            first.Resize(clusters);
+            second.Resize(clusters);
+            Assert.Equal((2 * Own) + Shared, queue.Memory.Leased);
+        }
+
+        second.Resize(clusters);
+
+        Assert.Equal(Own + Shared, queue.Memory.Leased);
+    }
+
+    private static List<XdsResource> Render(int count) =>
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(static n =>
+                    XdsResource.Create(
+                        ResourceType.Cluster,
+                        $"c{n}",
+                        new Cluster { Name = $"c{n}" },
+                        new RenderBudget(1 << 20)
+                    )
+                ),
+        ];
 }
