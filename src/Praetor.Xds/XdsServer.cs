@@ -191,7 +191,25 @@ public sealed class XdsServer
             }
         }
 
+        ForgetDeregistered();
         StatusChanged();
+    }
+
+    /// <summary>
+    /// The proxy of a short job disconnects before it is deregistered, and never returns. Each later disconnection
+    /// cleans up, so that the memory for such proxies does not grow with the number of jobs.
+    /// </summary>
+    private void ForgetDeregistered()
+    {
+        var view = _agent.Local.View;
+        Kept.Release(id => view.Service(id) is null);
+        lock (_gate)
+        {
+            foreach (var id in _disconnectedAt.Keys.Where(id => view.Service(id) is null).ToList())
+            {
+                _disconnectedAt.Remove(id);
+            }
+        }
     }
 
     internal void StatusChanged() => Interlocked.Increment(ref _statusChanges);
@@ -241,6 +259,7 @@ public sealed class XdsServer
     /// </summary>
     private Dictionary<string, GoTime> DisconnectionTimes()
     {
+        ForgetDeregistered();
         var view = _agent.Local.View;
         var now = GoTime.From(Time.GetUtcNow());
         var gateways = view.LiveServices.Where(static it =>
@@ -251,11 +270,6 @@ public sealed class XdsServer
             foreach (var gateway in gateways)
             {
                 _disconnectedAt.TryAdd(gateway.Service.ID, now);
-            }
-
-            foreach (var id in _disconnectedAt.Keys.Where(id => view.Service(id) is null).ToList())
-            {
-                _disconnectedAt.Remove(id);
             }
 
             return new(_disconnectedAt, StringComparer.Ordinal);

@@ -48,16 +48,6 @@ public sealed class AgentCache(
     /// </summary>
     private const int RequestLengthMax = 8 * 1024;
 
-    /// <summary>
-    /// Limits the memory of all requests and replies, to about 60,000 typical instances on an agent with 2 GiB. At the
-    /// limit, the least recently used entries are evicted.
-    /// </summary>
-    private static readonly long BytesMax = Math.Clamp(
-        MemoryShares.OfCaches.Responses.Bytes,
-        16 * 1024 * 1024,
-        128 * 1024 * 1024
-    );
-
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
     private readonly ChildTasks _followers = new(logger);
@@ -67,6 +57,13 @@ public sealed class AgentCache(
     private readonly Lock _gate = new();
     private readonly Dictionary<CacheKey, CacheEntry> _entries = [];
     private long _bytes;
+
+    /// <summary>
+    /// Limits the memory of all entries, to about 60,000 typical instances on an agent with 2 GiB. At the limit, the
+    /// least recently used entries are evicted.
+    /// </summary>
+    internal long BytesMax { get; set; } =
+        Math.Clamp(MemoryShares.OfCaches.Responses.Bytes, 16 * 1024 * 1024, 128 * 1024 * 1024);
 
     /// <summary>Refreshes the entries until the agent stops.</summary>
     public Task RunAsync(CancellationToken stopping)
@@ -306,8 +303,8 @@ public sealed class AgentCache(
     /// <summary>Records the size of an entry's new reply, and evicts entries until the cache fits its limit.</summary>
     private void Measure(CacheKey key, CacheEntry entry, RpcMethod method, object? reply)
     {
-        var bytes =
-            key.Request.Length + Math.Max(reply is null ? 0 : method.MemoryOf(reply), ReplyCopies.BytesOf(reply));
+        var replyBytes = Math.Max(reply is null ? 0 : method.MemoryOf(reply), ReplyCopies.BytesOf(reply));
+        var bytes = key.Request.Length + replyBytes + entry.QueryBytes;
         lock (_gate)
         {
             if (_entries.GetValueOrDefault(key) != entry)

@@ -1,6 +1,7 @@
 using Praetor.Acl.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Catalog;
@@ -25,9 +26,12 @@ internal abstract class CacheEntry
     public long LastUse { get; set; }
 
     /// <summary>
-    /// The memory of the request and the decoded reply; 0 until there is a reply. The cache guards it.
+    /// The memory of the request, the decoded reply and the query; 0 until there is a reply. The cache guards it.
     /// </summary>
     public long Bytes { get; set; }
+
+    /// <summary>The memory of the blocking query that refreshes the entry, which exceeds that of a small reply.</summary>
+    public virtual int QueryBytes => 0;
 
     /// <summary>Called when the entry is removed from the cache.</summary>
     public abstract void End();
@@ -81,6 +85,8 @@ internal sealed class FollowedReply<TReply>(
     private RpcResult<TReply> _result = RpcError.NoLeader;
     private long? _lostContact;
     private TimeSpan _unusedMax = UnusedMax;
+
+    public override int QueryBytes => MemoryCosts.Request;
 
     /// <summary>
     /// Refreshes the reply until the agent stops, the entry expires or the token's permissions change. Also returns if

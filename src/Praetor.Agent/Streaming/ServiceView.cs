@@ -166,8 +166,8 @@ internal sealed partial class ServiceView(
             if (--_callers == 0 && !_isOver)
             {
                 // Empty views are not kept. Any client can create them, for services that do not exist or that it may
-                // not read.
-                var isKept = mayBeKept && _content.Bytes > 0 && _kept.TryResize(_content.Bytes);
+                // not read. For a small service, the subscription takes more memory than the content.
+                var isKept = mayBeKept && _content.Bytes > 0 && _kept.TryResize(_content.Bytes + MemoryCosts.Request);
                 _unused.Restart(isKept ? UnusedMax : UnusedBriefly);
             }
         }

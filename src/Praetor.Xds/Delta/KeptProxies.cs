@@ -23,12 +23,15 @@ internal sealed class KeptProxies(TimeProvider time)
     }
 
     /// <summary>Releases the leases of all disconnected proxies.</summary>
-    public void Clear()
+    public void Clear() => Release(static _ => true);
+
+    /// <summary>Releases the leases of the disconnected proxies whose IDs match.</summary>
+    public void Release(Func<string, bool> matches)
     {
         List<(string Id, NodeLease Lease)> all;
         lock (_gate)
         {
-            all = [.. _kept.Select(static it => (it.Key, it.Value.Lease))];
+            all = [.. _kept.Where(it => matches(it.Key)).Select(static it => (it.Key, it.Value.Lease))];
         }
 
         all.ForEach(it => Replace(it.Id, null, it.Lease));

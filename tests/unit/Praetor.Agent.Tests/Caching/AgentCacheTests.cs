@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Caching;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
@@ -200,6 +201,21 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
         Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
         Assert.Null((await FillAsync("hidden", Services(6))).Age);
+    }
+
+    /// <summary>Bug: the uncounted queries of 8,000 small replies filled most of a small agent's heap.</summary>
+    [Fact]
+    public async Task Blocking_query_of_a_small_reply_counts_for_the_size_of_the_cache()
+    {
+        _cache.BytesMax = 3 * MemoryCosts.Request;
+        foreach (var service in (string[])["a", "b", "c"])
+        {
+            await FillAsync(service, Services(5) with { ServiceNodes = [new ServiceNode()] });
+            _clock.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.NotNull((await RequestAsync("b")).Age);
+        Assert.Null((await FillAsync("a", Services(6))).Age);
     }
 
     /// <summary>Bug: replies counted by their encoded length, here 3 MB each for 51 MB of memory.</summary>

@@ -158,6 +158,22 @@ public sealed class RenderGraphTests : IAsyncDisposable
         Assert.StartsWith("the capitals", Assert.Single(lease.Read().Notes), StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the agent kept the proxy of each short job for ten minutes after its deregistration.</summary>
+    [Fact]
+    public async Task Releasing_a_deregistered_proxy_keeps_the_other_disconnected_proxies()
+    {
+        var kept = new KeptProxies(TimeProvider.System);
+        kept.Keep("deregistered", Follow("first", Authorizer.DenyAll));
+        var (_, ofDeregistered) = await AskedAsync();
+        kept.Keep("restarting", Follow("second", Authorizer.DenyAll));
+        var (_, ofRestarting) = await AskedAsync();
+
+        kept.Release(static id => id == "deregistered");
+
+        Assert.Equal((true, false), (ofDeregistered.IsCancellationRequested, ofRestarting.IsCancellationRequested));
+        kept.Clear();
+    }
+
     [Fact]
     public async Task Clearing_disconnected_proxies_does_not_stop_the_queries_of_connected_proxies()
     {
