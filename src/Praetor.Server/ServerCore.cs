@@ -50,12 +50,12 @@ internal sealed class ServerCore
 
         // The path of a request.
         Probe = new SelfProbe(this);
-        Forwarding = new(Directory, seams.Remote, Raft, Probe, settings, Metrics.Requests, Time, leaving);
+        Forwarding = new(Directory, seams.Remote, Store, Raft, Probe, settings, Metrics.Requests, Time, leaving);
         Primary = new PrimaryLink(Forwarding, settings);
         FollowerReads = new(Raft, Directory, seams.Remote, settings, Metrics.Queries, Time, Logger<FollowerReads>());
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
-        Callers = new CallerPermissions(Tokens, Store, namesAuthors: settings.Journal.IsOn);
+        Callers = new CallerPermissions(Tokens, namesAuthors: settings.Journal.IsOn);
         Limiter = new RequestLimiter(Raft, Metrics.Requests, Time, Logger<RequestLimiter>());
         Limiter.Apply(settings.RequestLimits);
 

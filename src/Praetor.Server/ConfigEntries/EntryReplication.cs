@@ -63,6 +63,12 @@ internal sealed partial class EntryReplication(
             return RpcError.Invalid("no replication token is set");
         }
 
+        if (store.View().IsLocalToken(token))
+        {
+            // The request would be anonymous in the primary datacenter, with the same result.
+            return RpcError.Invalid("the replication token is a local token. Set a global token instead");
+        }
+
         var request = new ConfigEntryListAllRequest
         {
             Token = token,

@@ -1,7 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Model.Rpc;
-using Praetor.State;
 
 namespace Praetor.Server.Requests;
 
@@ -14,7 +13,7 @@ namespace Praetor.Server.Requests;
 /// token changed just before the query returned. The whole method then runs again without blocking, so no method has to
 /// repeat its own checks.
 /// </remarks>
-internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, bool namesAuthors)
+internal sealed class CallerPermissions(TokenResolver tokens, bool namesAuthors)
 {
     public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
@@ -29,27 +28,6 @@ internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, 
         return tokens.IsEnabled && method.ResolvesToken
             ? ResolveAndRunAsync(method, request, caller, cancellationToken)
             : method.Run(request, caller, cancellationToken);
-    }
-
-    /// <summary>
-    /// Removes a local token from a request for another datacenter, so the request is anonymous there.
-    /// </summary>
-    public TRequest WithoutLocalToken<TRequest>(TRequest request)
-    {
-        if (
-            request is not IServerRequest { Token: { Length: > 0 } secret }
-            || store.View().AclTokenBySecret(secret) is not { Local: true }
-        )
-        {
-            return request;
-        }
-
-        return request switch
-        {
-            QueryOptions read => (TRequest)(object)(read with { Token = "" }),
-            WriteRequest write => (TRequest)(object)(write with { Token = "" }),
-            _ => request,
-        };
     }
 
     private async ValueTask<RpcResult<TReply>> ResolveAndRunAsync<TRequest, TReply>(

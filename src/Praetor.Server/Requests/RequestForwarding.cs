@@ -10,12 +10,14 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 using Praetor.Server.Probing;
+using Praetor.State;
 
 namespace Praetor.Server.Requests;
 
 /// <summary>Forwards requests to the leader, or to a server of another datacenter.</summary>
 /// <param name="directory">The servers that gossip knows.</param>
 /// <param name="remote">Calls other servers.</param>
+/// <param name="store">Knows which ACL tokens are local.</param>
 /// <param name="raft">Knows the leader.</param>
 /// <param name="probe">Knows which servers work, including this one.</param>
 /// <param name="settings">This datacenter, and how long requests are held.</param>
@@ -25,6 +27,7 @@ namespace Praetor.Server.Requests;
 internal sealed class RequestForwarding(
     ServerDirectory directory,
     IRemoteServers remote,
+    StateStore store,
     RaftNode raft,
     SelfProbe probe,
     ServerSettings settings,
@@ -113,6 +116,7 @@ internal sealed class RequestForwarding(
             return rejection;
         }
 
+        request = store.View().RemoveLocalTokens(request);
         metrics.SentTo(name);
         return await FirstResponseAsync(known.Where(static it => it.IsAlive))
             ?? await FirstResponseAsync(await FailedThatRespondAsync(name, cancellationToken))

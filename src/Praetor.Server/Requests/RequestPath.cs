@@ -50,12 +50,7 @@ internal sealed class RequestPath(
         request = entry.Redirect is { } redirect ? redirect(request) : request;
         if (request is IServerRequest { Datacenter: var datacenter } && settings.IsOtherDatacenter(datacenter))
         {
-            return forwarding.ToDatacenterAsync(
-                datacenter,
-                method,
-                permissions.WithoutLocalToken(request),
-                cancellationToken
-            );
+            return forwarding.ToDatacenterAsync(datacenter, method, request, cancellationToken);
         }
 
         // Most requests complete synchronously, and need no async state machine.

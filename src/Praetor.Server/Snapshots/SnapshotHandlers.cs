@@ -12,6 +12,7 @@ using Praetor.Model.Snapshots;
 using Praetor.Server.Backups;
 using Praetor.Server.Commands;
 using Praetor.Server.Journal;
+using Praetor.Server.Requests;
 using Praetor.Server.Versions;
 
 namespace Praetor.Server.Snapshots;
@@ -52,7 +53,7 @@ internal sealed class SnapshotHandlers(
         long? failedAt = null;
         while (!await IsForThisServerAsync(request, cancellationToken))
         {
-            var result = await others.SaveAsync(request, cancellationToken);
+            var result = await others.SaveAsync(PrepareForwarding(request), cancellationToken);
             failedAt ??= time.GetTimestamp();
             if (
                 result.Error is not { Kind: RpcErrorKind.Unavailable }
@@ -109,7 +110,7 @@ internal sealed class SnapshotHandlers(
 
         if (!await IsForThisServerAsync(request, cancellationToken))
         {
-            return await others.RestoreAsync(request, archive, cancellationToken);
+            return await others.RestoreAsync(PrepareForwarding(request), archive, cancellationToken);
         }
 
         if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var permissions, out var rejection))
@@ -157,6 +158,9 @@ internal sealed class SnapshotHandlers(
             return new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {failure.Message}");
         }
     }
+
+    private SnapshotRequest PrepareForwarding(SnapshotRequest request) =>
+        settings.IsOtherDatacenter(request.Datacenter) ? store.View().RemoveLocalTokens(request) : request;
 
     /// <summary>
     /// The error for a server that has applied nothing. A server learns the commit index only from a leader, so it can

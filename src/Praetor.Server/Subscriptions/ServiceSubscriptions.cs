@@ -18,6 +18,7 @@ internal sealed partial class ServiceSubscriptions(
     ChangeFeeds feeds,
     ListSubscriptions lists,
     TokenResolver tokens,
+    StateStore store,
     StateWait state,
     RequestForwarding forwarding,
     IRemoteSubscriptions remote,
@@ -44,6 +45,7 @@ internal sealed partial class ServiceSubscriptions(
     {
         if (settings.IsOtherDatacenter(request.Datacenter))
         {
+            request = store.View().RemoveLocalTokens(request);
             return forwarding.ServerForSubscription(request.Datacenter) is var (server, faultOfServer)
                 ? remote.SubscribeWhileCurrentAsync(server, request, faultOfServer, time, cancellationToken)
                 : EndAsync(NoAddresses);

@@ -36,6 +36,7 @@ internal static class SubscriptionsFeature
             feeds,
             lists,
             core.Tokens,
+            core.Store,
             core.StateWait,
             core.Forwarding,
             core.Seams.RemoteSubscriptions,
