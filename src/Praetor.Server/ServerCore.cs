@@ -191,7 +191,7 @@ internal sealed class ServerCore
                 )
                 {
                     ClusterVersionMax = Settings.ClusterVersionMax,
-                    Published = Feeds.Advance,
+                    Feeds = Feeds,
                 },
                 Time = Time,
                 Random = Seams.Random,

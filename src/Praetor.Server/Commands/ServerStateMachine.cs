@@ -5,11 +5,13 @@ using Praetor.Consensus.Log;
 using Praetor.Foundation;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Journal;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
 using Praetor.Server.Journal;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
+using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
 using Praetor.State;
 
@@ -36,8 +38,8 @@ internal sealed partial class ServerStateMachine(
     /// <inheritdoc cref="ServerSettings.ClusterVersionMax"/>
     public int ClusterVersionMax { get; init; } = ClusterVersions.Latest;
 
-    /// <summary>Receives the index of the last entry of each batch, once readers can see the batch.</summary>
-    public Action<ulong>? Published { get; init; }
+    /// <summary>Keeps the history of the change stream.</summary>
+    public ChangeFeeds? Feeds { get; init; }
 
     /// <summary>Sees each whole command before it is applied. Only <see cref="ScratchState"/> sets this.</summary>
     public Action<ReadOnlySpan<byte>>? Inspect { get; init; }
@@ -63,6 +65,7 @@ internal sealed partial class ServerStateMachine(
             return CommandResult.Done;
         }
 
+        Feeds?.AppendedAt = entry.AppendedAt;
         var response = ApplyOrRollBack(entry);
         if (response.IsRejected && !entry.Extensions.IsEmpty)
         {
@@ -79,7 +82,7 @@ internal sealed partial class ServerStateMachine(
     {
         journal?.Publish(applied.Value);
         store.Publish();
-        Published?.Invoke(applied.Value);
+        Feeds?.Advance(applied.Value);
         _applied = applied;
     }
 
@@ -162,12 +165,18 @@ internal sealed partial class ServerStateMachine(
 
         Invariant.Check(command.Length > 0, "A command has a type.");
         Inspect?.Invoke(command);
-        using (metrics.Begin((MessageType)(command[0] & ~Command.IgnoreUnknownFlag)))
+        var type = (MessageType)(command[0] & ~Command.IgnoreUnknownFlag);
+        using (metrics.Begin(type))
         {
             var response = _commands.Apply(transaction, command) ?? Unknown(command[0]);
             if (command[0] == (byte)MessageType.SystemMetadata)
             {
                 AdoptVersion(transaction.View.ClusterVersion, entry.Index);
+            }
+
+            if (type == MessageType.Journal && JournalCore.IsPurge(WireRecords.Decode<JournalEvent>(command[1..])))
+            {
+                Feeds?.PurgeKeys();
             }
 
             if (!response.IsRejected)

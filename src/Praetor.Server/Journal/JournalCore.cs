@@ -59,9 +59,11 @@ internal sealed class JournalCore(JournalSettings settings)
         }
     }
 
+    public static bool IsPurge(JournalEvent it) => it is { Action: Purged or PurgedTree, Kind: JournalKinds.Key };
+
     public void Add(JournalEvent added)
     {
-        if (added is { Action: Purged or PurgedTree, Kind: JournalKinds.Key })
+        if (IsPurge(added))
         {
             Purge(added);
         }

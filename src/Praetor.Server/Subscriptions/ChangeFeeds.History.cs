@@ -1,4 +1,5 @@
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
@@ -7,9 +8,14 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 // The part of the feeds that serves the change stream. While the state has an epoch (see HistoryEpochs), the writes of
-// all subjects stay in a history, for as long as the slowest allowed subscriber would keep them.
+// all subjects stay in a history, for as long as the slowest allowed subscriber would keep them, and at most for
+// HistoryAgeMax.
 internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordObserver<SystemMetadataEntry>
 {
+    // A client that was away for longer reads the state again. Without this limit, a quiet cluster would return a
+    // deleted secret for months.
+    private static readonly TimeSpan HistoryAgeMax = TimeSpan.FromHours(1);
+
     // The number of feeds for each length of a KV prefix.
     private readonly Dictionary<int, int> _prefixLengths = [];
 
@@ -19,6 +25,12 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
     // Only the apply loop writes the epoch, so that loop may read it without the lock.
     private ulong _epoch;
     private bool _isRestored;
+
+    /// <summary>
+    /// The time of the log entry that the apply loop is applying. The server's own clock would make old writes new
+    /// again when the server replays its log.
+    /// </summary>
+    public GoTime AppendedAt { private get; set; }
 
     public ChangeHistory<DirEntry> Entries { get; } = new();
 
@@ -62,6 +74,7 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
     {
         lock (_gate)
         {
+            ExpireLocked();
             return history.View is { } view && !_isRestored
                 ? new(_epoch, history.Floor, history.Index, view, history.FindAfter(after))
                 : null;
@@ -126,6 +139,18 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
         }
     }
 
+    /// <summary>
+    /// Drops the history of all keys. A search for the purged keys would stall the apply loop, and the history cannot
+    /// have gaps anyway. Streams that are waiting for a change lose nothing.
+    /// </summary>
+    public void PurgeKeys()
+    {
+        lock (_gate)
+        {
+            Entries.DropBefore(long.MaxValue);
+        }
+    }
+
     /// <summary>The apply loop calls this after each batch, when it has reported all writes up to the index.</summary>
     public void Advance(ulong index)
     {
@@ -136,6 +161,7 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
             {
                 Entries.Advance(index, view);
                 Instances.Advance(index, view);
+                ExpireLocked();
             }
         }
     }
@@ -206,9 +232,18 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
     {
         if (KeepsHistory && writes.Count > 0)
         {
-            history.Append(new HistoryEntry<T>(index, _weight, writes));
+            history.Append(
+                new HistoryEntry<T>(index, _weight, AppendedAt.ToDateTimeOffset().ToUnixTimeSeconds(), writes)
+            );
             history.Advance(index, store.View());
         }
+    }
+
+    private void ExpireLocked()
+    {
+        var oldest = (time.GetUtcNow() - HistoryAgeMax).ToUnixTimeSeconds();
+        Entries.DropBefore(weight: 0, oldest);
+        Instances.DropBefore(weight: 0, oldest);
     }
 
     private void RestartHistoryLocked(ulong index)

@@ -46,9 +46,10 @@ internal sealed class ChangeHistory<T>
         _entries.Add(entry);
     }
 
-    public void DropBefore(long weight)
+    /// <summary>Drops the oldest entries, for as long as they are below the weight or before the time.</summary>
+    public void DropBefore(long weight, long unixSeconds = long.MinValue)
     {
-        while (Oldest is { } oldest && oldest.Weight < weight)
+        while (Oldest is { } oldest && (oldest.Weight < weight || oldest.UnixSeconds < unixSeconds))
         {
             Floor = oldest.Index;
             _entries[_first++] = null;
@@ -84,12 +85,15 @@ internal sealed class ChangeHistory<T>
 
 /// <summary>The writes of one log entry to one table. Any thread may use it.</summary>
 /// <param name="weight">The sum of <see cref="FeedWeight"/> over all earlier log entries.</param>
-internal sealed class HistoryEntry<T>(ulong index, long weight, IReadOnlyList<RecordWrite<T>> writes)
+/// <param name="unixSeconds">When the leader appended the log entry.</param>
+internal sealed class HistoryEntry<T>(ulong index, long weight, long unixSeconds, IReadOnlyList<RecordWrite<T>> writes)
     where T : class
 {
     public ulong Index => index;
 
     public long Weight => weight;
+
+    public long UnixSeconds => unixSeconds;
 
     public IReadOnlyList<RecordWrite<T>> Writes => writes;
 

@@ -1,5 +1,6 @@
 using Praetor.Foundation.Storage;
 using Praetor.Model.Acl;
+using Praetor.Model.Journal;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
@@ -248,6 +249,54 @@ public sealed class ChangeStreamTests
             return server;
         }
     }
+
+    [Fact]
+    public void Purge_drops_the_old_values_also_after_a_restart_and_keeps_current_cursors() =>
+        RunWithRestart(
+            async (server, old) =>
+            {
+                var current = await ContinueAsync(server, old);
+                await server.CallAsync(JournalMethods.Purge, new() { Token = Root, Key = "app/secret" });
+                await PutAsync(server, "app/later");
+
+                Assert.Single((await ReadAsync(server, current)).Changes!);
+            }
+        );
+
+    [Fact]
+    public void Old_values_expire_after_an_hour_and_a_restart_does_not_renew_them() =>
+        RunWithRestart(
+            async (server, old) =>
+            {
+                await Task.Delay(TimeSpan.FromMinutes(59), _world);
+                Assert.Equal(2, (await ReadAsync(server, old)).Changes?.Count);
+                await Task.Delay(TimeSpan.FromMinutes(2), _world);
+            }
+        );
+
+    /// <summary>Overwrites a secret and runs the test. A cursor from before the secret must then be useless.</summary>
+    private void RunWithRestart(Func<RunningServer, ChangeRequest, Task> test) =>
+        _world.Run(
+            async () =>
+            {
+                var disk = new MemoryDisk();
+                ChangeRequest old;
+                await using (var server = await RunningServer.StartAsync(_world, disk, Settings))
+                {
+                    await server.AwaitFirstRoundAsync(Root);
+                    old = await ContinueAsync(server, First);
+                    await PutAsync(server, "app/secret", 9);
+                    await PutAsync(server, "app/secret");
+                    await test(server, old);
+                    Assert.Equal(ResetReasons.History, (await ReadAsync(server, old)).Reset);
+                }
+
+                await using var restarted = await RunningServer.StartAsync(_world, disk, Settings);
+                await restarted.AwaitFirstRoundAsync(Root);
+                Assert.Equal(ResetReasons.History, (await ReadAsync(restarted, old)).Reset);
+            },
+            TimeSpan.FromHours(2)
+        );
 
     private void Run(Func<RunningServer, Task> test) =>
         _world.Run(
