@@ -1,8 +1,10 @@
+using System.Net;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
 using Praetor.Configuration;
 using Praetor.Configuration.Report;
+using Praetor.Foundation.Network;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
@@ -35,6 +37,12 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
     private async ValueTask SelfAsync(ApiExchange exchange)
     {
+        if (exchange.Query.Has("grpc-ports"))
+        {
+            // This needs no permission. A port scan would show the same, but not that the ports belong to this agent.
+            exchange.Headers["X-Praetor-Grpc-Ports"] = DescribeGrpcPorts(exchange.LocalAddress ?? IPAddress.Loopback);
+        }
+
         if (await _permissions.ResolveAsync(exchange) is not { } permissions)
         {
             return;
@@ -42,13 +50,30 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
         if (permissions.Require(AclResource.Agent, AclAccess.Read, agent.NodeName) is { } denial)
         {
-            // Each starting proxy requests the gRPC port here with its service's token, and then tries the default.
+            // Each starting proxy requests the gRPC port here with its service's token.
             exchange.IsDenialExpected = permissions.AllowsAny(AclResource.Service, AclAccess.Write);
             await exchange.RespondWithErrorAsync(denial);
             return;
         }
 
         await exchange.RespondWithJsonAsync(agent, WriteSelf);
+    }
+
+    /// <summary>Omits a port that is open only on other addresses, because any program can have it on this address.</summary>
+    private string DescribeGrpcPorts(IPAddress local)
+    {
+        var config = agent.Agent.Config;
+        var requiresCertificate = config.Tls.Grpc.VerifiesIncoming ? "true" : "false";
+        return FormattableString.Invariant(
+            $$"""{"Plaintext":{{FindPort(config.Addresses.Grpc)}},"TLS":{{FindPort(config.Addresses.GrpcTls)}},"VerifyIncoming":{{requiresCertificate}}}"""
+        );
+
+        int FindPort(IEnumerable<ListenAddress> listeners) =>
+            listeners
+                .Select(static it => it.EndPoint)
+                .FirstOrDefault(it => it is not null && (it.Address.IsUnspecified() || it.Address.Equals(local)))
+                ?.Port
+            ?? -1;
     }
 
     private async ValueTask HostAsync(ApiExchange exchange)

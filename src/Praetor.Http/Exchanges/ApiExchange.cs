@@ -118,14 +118,15 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>The client's address, or null for a Unix socket. An IPv4-mapped address is converted to IPv4.</summary>
     public IPAddress? ClientAddress { get; private set; }
 
+    /// <summary>The address to which the client has connected, or null for a Unix socket.</summary>
+    public IPAddress? LocalAddress => _features.Get<IHttpConnectionFeature>()?.LocalIpAddress?.Unmap();
+
     /// <summary>
     /// Whether the connection comes from a Unix socket, from a loopback address, or from the address that it has
     /// connected to. HTTP headers never count, because the client chooses them.
     /// </summary>
     public bool IsFromLocalHost =>
-        ClientAddress is not { } client
-        || client.IsLoopback()
-        || client.Equals(_features.Get<IHttpConnectionFeature>()?.LocalIpAddress?.Unmap());
+        ClientAddress is not { } client || client.IsLoopback() || client.Equals(LocalAddress);
 
     /// <summary>Begins the next request of the connection.</summary>
     public void Begin(IFeatureCollection features)

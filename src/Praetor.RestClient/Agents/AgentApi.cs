@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text;
 using System.Text.Json;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
@@ -18,6 +20,32 @@ public sealed class AgentApi
     /// <summary>Reads the agent's configuration and statistics.</summary>
     public async Task<AgentSelf> SelfAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/agent/self"), cancellationToken)).Record<AgentSelf>().Value;
+
+    /// <summary>
+    /// Reads the agent's gRPC ports. Returns null if the agent does not tell. Consul needs <c>agent:read</c>, which the
+    /// token of a service lacks.
+    /// </summary>
+    public async Task<AgentSelfXdsPorts?> FindGrpcPortsAsync(CancellationToken cancellationToken)
+    {
+        var response = await _transport.SendAsync(
+            ApiRequest.Get("/v1/agent/self").With("grpc-ports", "1"),
+            cancellationToken
+        );
+        if (response.GrpcPorts is { } ports)
+        {
+            return new ApiResponse(HttpStatusCode.OK, null, Encoding.UTF8.GetBytes(ports))
+                .Record<AgentSelfXdsPorts>()
+                .Value;
+        }
+
+        if (response.Status == HttpStatusCode.Forbidden)
+        {
+            return null;
+        }
+
+        // An agent without a gRPC port omits the whole member. Older Consul agents omit only the ports.
+        return response.Record<AgentSelf>().Value.Xds is { } xds ? xds.Ports : new();
+    }
 
     /// <summary>The members that the agent knows.</summary>
     /// <param name="segment">The network segment; <c>_all</c> for all of them.</param>

@@ -34,6 +34,9 @@ public sealed partial record AgentSelfXdsPorts
 
     [FieldName("TLS")]
     public int Tls { get; init; }
+
+    /// <summary>Whether the TLS port requires a client certificate. Consul does not report this.</summary>
+    public bool VerifyIncoming { get; init; }
 }
 
 /// <summary>The part of an agent's configuration that API clients use.</summary>

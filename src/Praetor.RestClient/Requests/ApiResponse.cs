@@ -32,6 +32,9 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
     /// <summary>The header <c>X-Praetor-Warning</c>; null where there is none.</summary>
     public string? Warning { get; init; }
 
+    /// <summary>The header <c>X-Praetor-Grpc-Ports</c>; null where there is none.</summary>
+    public string? GrpcPorts { get; init; }
+
     /// <summary>The body as text.</summary>
     public string Text => Encoding.UTF8.GetString(Body);
 

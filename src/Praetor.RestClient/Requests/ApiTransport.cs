@@ -161,6 +161,7 @@ public sealed class ApiTransport : IDisposable
         {
             IsFiltered = FindHeader(response, "Results-Filtered-By-ACLs") == "true",
             Warning = response.Headers.TryGetValues("X-Praetor-Warning", out var warnings) ? warnings.First() : null,
+            GrpcPorts = response.Headers.TryGetValues("X-Praetor-Grpc-Ports", out var ports) ? ports.First() : null,
             DeniesByDefault = FindHeader(response, "Default-ACL-Policy") == "deny",
             LastContact = uint.TryParse(FindHeader(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
                 ? TimeSpan.FromMilliseconds(age)

@@ -330,10 +330,7 @@ internal sealed class ProxyCommand : ApiCommand
 
     private static XdsSource XdsSourceOf(XdsAddress agent, ApiClient client, ProxyChoice choice, string service)
     {
-        // If no CA certificates are configured, a loopback address is trusted without verification, like the HTTP port.
-        // Other addresses are verified with the system's CAs.
         var isOffHost = agent.Port is { } resolved && !IPText.ParseHost(resolved.Host).IsLoopback();
-        var isRemote = isOffHost && agent.CACertificates is "";
         EndPoint address = agent.Port switch
         {
             null => ParseSocket(agent.SocketPath),
@@ -345,24 +342,28 @@ internal sealed class ProxyCommand : ApiCommand
             ),
             { } port => IPText.ParseEndPoint($"{port}"),
         };
+
+        // Only a Unix socket can lack a name. Without CA certificates and -tls-server-name, a loopback address is
+        // trusted without verification, like the HTTP port.
         var serverName = client.Tls.ServerName.Length > 0 ? client.Tls.ServerName : agent.HostName;
+        var mustVerify = isOffHost || client.Tls.ServerName.Length > 0;
         return new XdsSource(choice.Id, service)
         {
             Agent = address,
-            ServerName = isRemote ? serverName : "",
+            ServerName = serverName,
             Token = client.Transport.Secret,
             Node = choice.Node,
             Tls = agent.CACertificates is not { } caCertificates
                 ? null
                 : TlsOptions.Of(client.Tls) with
                 {
-                    Trust = TrustOf(caCertificates, isRemote),
-                    VerifiesHost = isRemote,
+                    Trust = TrustOf(caCertificates, mustVerify),
+                    VerifiesHost = serverName.Length > 0 || agent.Port is not null,
                 },
         };
     }
 
-    private static CertificateTrust? TrustOf(string caCertificates, bool isRemote)
+    private static CertificateTrust? TrustOf(string caCertificates, bool mustVerify)
     {
         if (caCertificates.Length > 0)
         {
@@ -370,7 +371,7 @@ internal sealed class ProxyCommand : ApiCommand
                 ?? throw new CommandException("Error loading CA: no certificate can be used");
         }
 
-        return isRemote ? CertificateTrust.Machine : null;
+        return mustVerify ? CertificateTrust.Machine : null;
     }
 
     private static async Task<IPEndPoint?> AddressOfAsync(

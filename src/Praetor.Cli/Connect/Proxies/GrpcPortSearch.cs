@@ -14,14 +14,12 @@ public sealed record GrpcPortResult(string Address, string Advice);
 
 /// <summary>
 /// Finds the gRPC port for the built-in proxy, on the host of the agent's HTTP address. The gRPC connection carries
-/// the ACL token and private keys. It therefore crosses the network without TLS only if the HTTP requests do so too.
+/// the ACL token and private keys. The search therefore accepts only a port that the agent has reported, and the
+/// connection crosses the network without TLS only if the HTTP requests do so too.
 /// </summary>
 /// <param name="Host">The host of the HTTP address: a name, or an IP address without brackets.</param>
 public sealed record GrpcPortSearch(string Host)
 {
-    private const int PlainPortDefault = 8502;
-    private const int TlsPortDefault = 8503;
-
     // A firewall may drop the connection attempt without a response.
     private static readonly TimeSpan ProbeTimeMax = TimeSpan.FromSeconds(5);
 
@@ -31,13 +29,15 @@ public sealed record GrpcPortSearch(string Host)
     /// <summary>Whether the user has given CA certificates with which the proxy can verify the agent.</summary>
     public bool HasCACertificates { get; init; }
 
+    public bool HasClientCertificate { get; init; }
+
     private bool IsLocal => Host == "localhost" || (IPText.TryParseHost(Host, out var ip) && ip.IsLoopback());
 
     private bool RequiresTls => IsHttps && !IsLocal;
 
     public async Task<GrpcPortResult> RunAsync(ApiClient client, TimeProvider time, CancellationToken cancellationToken)
     {
-        return await ChooseAsync(await PortsOfAsync(client, cancellationToken), AcceptsAsync);
+        return await ChooseAsync(await client.Agent.FindGrpcPortsAsync(cancellationToken), AcceptsAsync);
 
         async Task<bool> AcceptsAsync(int port)
         {
@@ -60,52 +60,46 @@ public sealed record GrpcPortSearch(string Host)
     {
         if (ports is null)
         {
-            var usual = RequiresTls ? TlsPortDefault : PlainPortDefault;
-            return await accepts(usual)
-                ? Found(usual, RequiresTls)
-                : NotFound(
-                    "the agent does not report its gRPC port (the ACL token may lack agent:read), and "
-                        + $"{new HostAndPort(Host, usual)} accepts no connection. Pass the port with -grpc-addr, or "
-                        + "set ports.grpc or ports.grpc_tls if the agent has no gRPC port"
-                );
-        }
-
-        if (ports is { Plaintext: <= 0, Tls: <= 0 })
-        {
-            return NotFound("the agent has no gRPC port. Set ports.grpc or ports.grpc_tls on the agent");
-        }
-
-        if (RequiresTls && ports.Tls <= 0)
-        {
             return NotFound(
-                $"the gRPC port of the agent at {Host} has no TLS, although its HTTP port has. Set ports.grpc_tls on "
-                    + "the agent, or pass -grpc-addr to use the port without TLS"
+                "the agent does not report its gRPC port (the ACL token may lack agent:read). Pass the port with -grpc-addr"
             );
         }
 
-        // Without CA certificates, the proxy can rarely verify an agent on another host.
-        var usesTls = ports.Tls > 0 && (IsLocal || IsHttps || HasCACertificates || ports.Plaintext <= 0);
-        var port = usesTls ? ports.Tls : ports.Plaintext;
-        return IsLocal || await accepts(port)
-            ? Found(port, usesTls)
-            : NotFound(
-                $"the agent's gRPC port {new HostAndPort(Host, port)} accepts no connection. Make that port reachable "
-                    + "(see the agent's client_addr and addresses), or pass another address with -grpc-addr"
-            );
-    }
+        var advice =
+            $"the agent has no gRPC port on {Host}. Set ports.grpc or ports.grpc_tls on the agent, or pass another address with -grpc-addr";
 
-    private static async Task<AgentSelfXdsPorts?> PortsOfAsync(ApiClient client, CancellationToken cancellationToken)
-    {
-        try
+        // Without CA certificates, the proxy can rarely verify the agent, so TLS is only the second choice.
+        bool[] choices = IsHttps || HasCACertificates ? [true, false] : [false, true];
+        foreach (var usesTls in choices)
         {
-            // An agent without a gRPC port omits the whole member. Older Consul agents omit only the ports.
-            return (await client.Agent.SelfAsync(cancellationToken)).Xds is { } xds ? xds.Ports : new();
+            var port = usesTls ? ports.Tls : ports.Plaintext;
+            if (port <= 0)
+            {
+                continue;
+            }
+
+            var name = $"the agent's gRPC port {new HostAndPort(Host, port)}";
+            if (!usesTls && RequiresTls)
+            {
+                advice =
+                    $"{name} has no TLS, although its HTTP port has. Make ports.grpc_tls usable, or pass -grpc-addr to use the port without TLS";
+            }
+            else if (usesTls && ports.VerifyIncoming && !HasClientCertificate)
+            {
+                advice = $"{name} requires a client certificate. Pass -client-cert and -client-key";
+            }
+            else if (!await accepts(port))
+            {
+                advice =
+                    $"{name} accepts no connection. Make that port reachable, or pass another address with -grpc-addr";
+            }
+            else
+            {
+                return Found(port, usesTls);
+            }
         }
-        catch (ApiException)
-        {
-            // A service's token usually lacks agent:read. If the agent is unreachable, the next request reports that.
-            return null;
-        }
+
+        return NotFound(advice);
     }
 
     private GrpcPortResult Found(int port, bool usesTls) =>

@@ -74,6 +74,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         {
             IsHttps = client.Transport.UsesTls,
             HasCACertificates = CAPathsOf(context, client) is not ("", "", _),
+            HasClientCertificate = client.Tls.CertificateFile.Length > 0,
         };
         var (address, advice) = GivenAddress(context) is { Length: > 0 } given
             ? new GrpcPortResult(given, "")

@@ -5,8 +5,6 @@ import socket
 import threading
 from pathlib import Path
 
-import pytest
-
 from harness.acl import ROOT_TOKEN
 from traffic.wire import Backend
 
@@ -41,20 +39,6 @@ def test_agent_on_another_address(mesh):
             f"{name} carries HTTP, which needs xDS"
         )
     assert other.accepted == 0, "no proxy connects to the gRPC port on localhost"
-
-
-@pytest.mark.full(reason="CI has time for only a sample of the scenarios")
-def test_agent_on_an_unusual_port(mesh):
-    """If the token cannot read the agent's ports and the usual port is closed, the warning recommends -grpc-addr."""
-    agent = mesh.start_agent(acl=True, ports={"grpc": 9502, "grpc_tls": -1})
-    web = agent.add_service("web", start=False)
-    start_sidecar(mesh, "web", "-sidecar-for", "web", "-http-addr", f"{agent.address}:8500", "-token", web.token)
-    mesh.wait_until(
-        lambda: (
-            f"{agent.address}:8502 accepts no connection. Pass the port with -grpc-addr" in Path("web.log").read_text()
-        ),
-        "the log recommends -grpc-addr",
-    )
 
 
 def test_agent_through_a_grpc_socket(mesh):

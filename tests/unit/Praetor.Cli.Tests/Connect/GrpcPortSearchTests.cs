@@ -7,7 +7,7 @@ namespace Praetor.Cli.Tests.Connect;
 public sealed class GrpcPortSearchTests
 {
     [Theory]
-    [InlineData("127.0.0.2", false, false, 1, 2, "https://127.0.0.2:2")]
+    [InlineData("127.0.0.2", false, false, 1, 2, "http://127.0.0.2:1")]
     [InlineData("localhost", true, false, 1, -1, "http://localhost:1")]
     [InlineData("agent", false, false, 1, 2, "http://agent:1")]
     [InlineData("agent", false, true, 1, 2, "https://agent:2")]
@@ -33,21 +33,36 @@ public sealed class GrpcPortSearchTests
     }
 
     [Theory]
-    [InlineData(false, 8502, "http://agent:8502")]
-    [InlineData(true, 8503, "https://agent:8503")]
-    [InlineData(true, 8502, "")]
-    public async Task Usual_port_is_tried_if_the_agent_reports_none(bool isHttps, int open, string expected)
+    [InlineData("localhost", 2, false, "https://localhost:2")]
+    [InlineData("localhost", 1, false, "http://localhost:1")]
+    [InlineData("localhost", 2, true, "")]
+    [InlineData("localhost", 0, false, "")]
+    [InlineData("agent", 1, false, "")]
+    public async Task Unusable_port_is_skipped_but_TLS_to_another_host_is_not_given_up(
+        string host,
+        int open,
+        bool requiresCertificate,
+        string expected
+    )
     {
-        var search = new GrpcPortSearch("agent") { IsHttps = isHttps };
+        var search = new GrpcPortSearch(host) { IsHttps = true };
 
-        var result = await search.ChooseAsync(ports: null, port => Task.FromResult(port == open));
+        var result = await search.ChooseAsync(
+            new()
+            {
+                Plaintext = 1,
+                Tls = 2,
+                VerifyIncoming = requiresCertificate,
+            },
+            port => Task.FromResult(port == open)
+        );
 
         Assert.Equal(expected, result.Address);
     }
 
     [Theory]
-    [InlineData(false, null, false, "agent:read), and agent:8502 accepts no connection. Pass the port with -grpc-addr")]
-    [InlineData(false, -1, true, "the agent has no gRPC port. Set ports.grpc")]
+    [InlineData(false, null, true, "agent:read). Pass the port with -grpc-addr")]
+    [InlineData(false, -1, true, "the agent has no gRPC port on agent. Set ports.grpc")]
     [InlineData(false, 1, false, "agent:1 accepts no connection")]
     [InlineData(true, 1, true, "has no TLS, although its HTTP port has")]
     public async Task Advice_names_the_real_cause(bool isHttps, int? plain, bool isOpen, string expected)
