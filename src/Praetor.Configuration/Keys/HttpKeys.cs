@@ -10,7 +10,8 @@ internal static class HttpKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> BlockEndpoints = Keys.List(
             "http_config.block_endpoints",
-            "Path prefixes of the HTTP API for which the agent rejects every request with status 403."
+            "Path prefixes of the HTTP API for which the agent rejects every request with status 403. The agent also rejects "
+                + "requests to Praetor's own endpoints for the same data. For example, /v1/kv also blocks the change stream of keys."
         )
         .HasEffect();
 

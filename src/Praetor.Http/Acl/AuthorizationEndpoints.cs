@@ -19,7 +19,10 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
     public IEnumerable<Route> Routes =>
         [
             AclRoute.Create(agent, "/v1/internal/acl/authorize", ["POST"], AuthorizeAsync),
-            AclRoute.Create(agent, "/v1/acl/explain", ["GET"], ExplainAsync),
+            AclRoute.Create(agent, "/v1/acl/explain", ["GET"], ExplainAsync) with
+            {
+                ConsulPaths = static _ => ["/v1/acl/policy/", "/v1/acl/token/"],
+            },
         ];
 
     private async ValueTask AuthorizeAsync(ApiExchange exchange)

@@ -20,7 +20,10 @@ internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent
                 "/v1/praetor/agent-command",
                 ["PUT"],
                 LargeBodies.Guard(agent, SubmitAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
-            ),
+            )
+            {
+                ConsulPaths = static _ => ["/v1/agent/service/", "/v1/agent/maintenance", "/v1/agent/force-leave/"],
+            },
         ];
 
     private async ValueTask SubmitAsync(ApiExchange exchange)

@@ -16,7 +16,19 @@ internal sealed class ClusterStatusEndpoints(ApiAgent agent)
     private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/praetor/status", ["GET"], ReadAsync) { Admission = Admission.Exempt }];
+        [
+            new Route("/v1/praetor/status", ["GET"], ReadAsync)
+            {
+                Admission = Admission.Exempt,
+                ConsulPaths = static _ =>
+                    [
+                        "/v1/agent/members",
+                        "/v1/health/state/",
+                        "/v1/operator/autopilot/health",
+                        "/v1/operator/raft/configuration",
+                    ],
+            },
+        ];
 
     // Requires agent:read, which the agent recovery token has. Only that token works when no server responds.
     private async ValueTask ReadAsync(ApiExchange exchange)

@@ -15,7 +15,7 @@ internal sealed class FindingEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/findings", ["GET"], ListAsync),
+            new Route("/v1/praetor/findings", ["GET"], ListAsync) { ConsulPaths = static _ => ["/v1/health/state/"] },
             new Route("/v1/praetor/findings/dismiss", ["PUT"], DismissAsync),
         ];
 

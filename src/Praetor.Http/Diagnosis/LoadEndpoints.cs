@@ -17,8 +17,11 @@ internal sealed class LoadEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/load/agent", ["GET"], OwnAsync),
-            new Route("/v1/praetor/load/leader", ["GET"], LeaderAsync),
+            new Route("/v1/praetor/load/agent", ["GET"], OwnAsync) { ConsulPaths = static _ => ["/v1/agent/metrics"] },
+            new Route("/v1/praetor/load/leader", ["GET"], LeaderAsync)
+            {
+                ConsulPaths = static _ => ["/v1/agent/metrics"],
+            },
         ];
 
     private async ValueTask OwnAsync(ApiExchange exchange)

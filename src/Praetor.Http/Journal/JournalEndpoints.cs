@@ -19,14 +19,37 @@ internal sealed class JournalEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/journal", ["GET"], ListAsync),
-            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync),
+            new Route("/v1/praetor/journal", ["GET"], ListAsync) { ConsulPaths = ListConsulPaths },
+            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync) { ConsulPaths = static _ => ["/v1/kv/"] },
             new Route(
                 "/v1/praetor/journal/prefixes",
                 ["GET", "PUT"],
                 LargeBodies.Guard(agent, PrefixesAsync, AclAccess.Write, AclResource.Operator)
-            ),
+            )
+            {
+                ConsulPaths = static _ => ["/v1/kv/"],
+            },
         ];
+
+    private static IEnumerable<string> ListConsulPaths(QueryParameters query) =>
+        (SelectionOf(query).Kinds is { Count: > 0 } kinds ? kinds : JournalKinds.All).SelectMany<string, string>(
+            static kind =>
+                kind switch
+                {
+                    JournalKinds.Key => ["/v1/kv/"],
+                    JournalKinds.Node => ["/v1/catalog/nodes"],
+                    JournalKinds.Service => ["/v1/catalog/service/"],
+                    JournalKinds.Member or JournalKinds.Check => ["/v1/health/state/"],
+                    JournalKinds.ConfigEntry => ["/v1/config/"],
+                    JournalKinds.Intention => ["/v1/connect/intentions/"],
+                    JournalKinds.Token => ["/v1/acl/tokens", "/v1/acl/token/"],
+                    JournalKinds.Policy => ["/v1/acl/policies", "/v1/acl/policy/"],
+                    JournalKinds.Role => ["/v1/acl/roles", "/v1/acl/role/"],
+                    JournalKinds.AuthMethod => ["/v1/acl/auth-methods", "/v1/acl/auth-method/"],
+                    JournalKinds.BindingRule => ["/v1/acl/binding-rules", "/v1/acl/binding-rule/"],
+                    _ => [],
+                }
+        );
 
     private ValueTask ListAsync(ApiExchange exchange)
     {

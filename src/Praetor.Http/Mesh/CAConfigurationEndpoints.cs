@@ -20,7 +20,10 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
                 ["GET", "PUT"],
                 LargeBodies.Guard(agent, RespondAsync, AclAccess.Write, AclResource.Operator)
             ),
-            new Route("/v1/praetor/ca/rotate", ["PUT"], RotateAsync),
+            new Route("/v1/praetor/ca/rotate", ["PUT"], RotateAsync)
+            {
+                ConsulPaths = static _ => ["/v1/connect/ca/configuration"],
+            },
         ];
 
     private ValueTask RespondAsync(ApiExchange exchange) =>

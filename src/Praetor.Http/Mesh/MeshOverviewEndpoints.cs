@@ -33,9 +33,18 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/mesh/explain", ["GET"], ExplainAsync),
-            new Route("/v1/praetor/mesh/proxies", ["GET"], ProxiesAsync),
-            new Route("/v1/praetor/mesh/topology", ["GET"], TopologyAsync),
+            new Route("/v1/praetor/mesh/explain", ["GET"], ExplainAsync)
+            {
+                ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
+            },
+            new Route("/v1/praetor/mesh/proxies", ["GET"], ProxiesAsync)
+            {
+                ConsulPaths = static _ => ["/v1/health/connect/"],
+            },
+            new Route("/v1/praetor/mesh/topology", ["GET"], TopologyAsync)
+            {
+                ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
+            },
         ];
 
     private async ValueTask ExplainAsync(ApiExchange exchange)

@@ -12,7 +12,13 @@ namespace Praetor.Http.Operations;
 /// </summary>
 internal sealed class DowngradeEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/praetor/downgrade-check", ["GET"], ReadAsync)];
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/downgrade-check", ["GET"], ReadAsync)
+            {
+                ConsulPaths = static _ => ["/v1/kv/", "/v1/config/", "/v1/catalog/service/"],
+            },
+        ];
 
     private ValueTask ReadAsync(ApiExchange exchange) =>
         Reads.ReadAsync(

@@ -17,7 +17,13 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
 
     private readonly AgentPermissions _permissions = new(agent);
 
-    public IEnumerable<Route> Routes => [new Route("/v1/praetor/readers", ["GET"], ListAsync)];
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/readers", ["GET"], ListAsync)
+            {
+                ConsulPaths = static query => [query.Has("key") ? "/v1/kv/" : "/v1/health/service/"],
+            },
+        ];
 
     /// <summary>Wraps a route to record its readers, if it serves KV entries or service instances.</summary>
     public Route Recording(Route route) =>

@@ -37,6 +37,13 @@ internal sealed partial record Route(string Pattern, IReadOnlyList<string> Metho
     /// <summary>Whether only a token in a header counts.</summary>
     public bool IgnoresTokenParameter { get; init; }
 
+    /// <summary>
+    /// For a route that Consul lacks, returns Consul's endpoints for the data or the action of a request. If
+    /// <c>block_endpoints</c> blocks one of them, it also blocks the request. A path that ends in a slash stands for
+    /// all paths below it.
+    /// </summary>
+    public Func<QueryParameters, IEnumerable<string>>? ConsulPaths { get; init; }
+
     public bool Takes(string method)
     {
         if (TakesAll)

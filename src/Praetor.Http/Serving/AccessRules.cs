@@ -1,12 +1,15 @@
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Praetor.Http.Exchanges;
+using Praetor.Http.Routing;
 
 namespace Praetor.Http.Serving;
 
 /// <summary>Enforces blocked endpoints, and the restrictions on where write requests may come from.</summary>
 internal static class AccessRules
 {
+    public const string Blocked = "Endpoint is blocked by agent configuration";
+
     /// <summary>Returns why the request is rejected, or null. Rules that Consul also has use Consul's text.</summary>
     public static string? Validate(ApiExchange exchange, ApiSettings settings)
     {
@@ -14,7 +17,7 @@ internal static class AccessRules
         {
             if (exchange.Target.Path.StartsWith(Encoding.UTF8.GetBytes(prefix)))
             {
-                return "Endpoint is blocked by agent configuration";
+                return Blocked;
             }
         }
 
@@ -35,6 +38,18 @@ internal static class AccessRules
 
         return "Access is restricted";
     }
+
+    /// <summary>Whether the request would bypass the block of one of Consul's endpoints.</summary>
+    public static bool BypassesBlock(Route route, QueryParameters query, IReadOnlyList<string> blocked) =>
+        blocked.Count > 0 && route.ConsulPaths is { } listPaths && Overlap(listPaths(query), blocked);
+
+    private static bool Overlap(IEnumerable<string> paths, IReadOnlyList<string> blocked) =>
+        paths.Any(path =>
+            blocked.Any(prefix =>
+                path.StartsWith(prefix, StringComparison.Ordinal)
+                || (path.EndsWith('/') && prefix.StartsWith(path, StringComparison.Ordinal))
+            )
+        );
 
     private static bool Reads(string method) =>
         HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsOptions(method);

@@ -238,6 +238,11 @@ internal sealed partial class ApiApplication(
             return exchange.RespondAsync(StatusCodes.Status500InternalServerError);
         }
 
+        if (AccessRules.BypassesBlock(route, exchange.Query, settings.BlockedPrefixes))
+        {
+            return exchange.RespondWithTextAsync(StatusCodes.Status403Forbidden, AccessRules.Blocked);
+        }
+
         settings.Audit?.Begin(exchange);
         if (EnterpriseInput.Find(exchange, route.Pattern) is { } rejection)
         {

@@ -21,9 +21,18 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
                     exchange.Method == "PUT"
                         ? SetAsync<StoredBackupPlan>(exchange, static it => it.Fault(), StoreAsync)
                         : GetAsync(exchange)
-            ),
-            new Route("/v1/praetor/backup-plan/pause", ["PUT", "DELETE"], SetPausedAsync),
-            new Route("/v1/praetor/backup-plan/recovery-key", ["PUT"], SetRecoveryKeyAsync),
+            )
+            {
+                ConsulPaths = static _ => ["/v1/snapshot"],
+            },
+            new Route("/v1/praetor/backup-plan/pause", ["PUT", "DELETE"], SetPausedAsync)
+            {
+                ConsulPaths = static _ => ["/v1/snapshot"],
+            },
+            new Route("/v1/praetor/backup-plan/recovery-key", ["PUT"], SetRecoveryKeyAsync)
+            {
+                ConsulPaths = static _ => ["/v1/snapshot"],
+            },
             new Route(
                 "/v1/praetor/external-checks",
                 ["GET", "PUT"],
@@ -31,7 +40,10 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
                     exchange.Method == "PUT"
                         ? SetAsync<ExternalCheckSetting>(exchange, static it => it.Fault(), StoreAsync)
                         : GetExternalChecksAsync(exchange)
-            ),
+            )
+            {
+                ConsulPaths = static _ => ["/v1/health/state/"],
+            },
         ];
 
     private ValueTask GetAsync(ApiExchange exchange) =>

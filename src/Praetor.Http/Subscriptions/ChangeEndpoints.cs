@@ -17,7 +17,13 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
     private static readonly string[] Unsupported = ["filter", "passing", "tag", "node-meta", "peer", "consistent"];
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/praetor/watch", ["GET"], WatchAsync) { Admission = Admission.Watch }];
+        [
+            new Route("/v1/praetor/watch", ["GET"], WatchAsync)
+            {
+                Admission = Admission.Watch,
+                ConsulPaths = static query => [query.Has("prefix") ? "/v1/kv/" : "/v1/health/service/"],
+            },
+        ];
 
     private ValueTask WatchAsync(ApiExchange exchange)
     {

@@ -16,7 +16,13 @@ namespace Praetor.Http.WebUi;
 internal sealed class SummaryEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/praetor/summary", ["GET"], SummaryAsync), new Route("/v1/praetor/keys", ["GET"], KeysAsync)];
+        [
+            new Route("/v1/praetor/summary", ["GET"], SummaryAsync)
+            {
+                ConsulPaths = static _ => ["/v1/catalog/nodes", "/v1/catalog/services", "/v1/health/state/"],
+            },
+            new Route("/v1/praetor/keys", ["GET"], KeysAsync) { ConsulPaths = static _ => ["/v1/kv/"] },
+        ];
 
     private async ValueTask SummaryAsync(ApiExchange exchange)
     {
