@@ -38,8 +38,11 @@ internal sealed class AccessRules
             var other => throw RejectedResourceException.Unsupported($"the RBAC action {other}"),
         };
         _policies = Any(
-            rules.Policies.Values.Select(static it =>
-                All([Any(it.Principals.Select(Compile)), Any(it.Permissions.Select(Compile))])
+            rules.Policies.Values.Select(it =>
+                All([
+                    Any(it.Principals.Select(Compile)),
+                    Any(it.Permissions.Select(rule => Compile(rule, denies: !_allowsMatches))),
+                ])
             )
         );
     }
@@ -99,15 +102,22 @@ internal sealed class AccessRules
             _ => throw new RejectedResourceException("a principal is empty"),
         };
 
-    private static Rule Compile(Permission permission) =>
+    /// <param name="permission">The condition on requests.</param>
+    /// <param name="denies">
+    /// Whether a match counts against the request. Such a condition also matches the other ways in which an application
+    /// can read the request. A condition that allows must not, or a client could add the value that it needs.
+    /// </param>
+    private static Rule Compile(Permission permission, bool denies) =>
         permission switch
         {
             { Any: true } => Fixed(Always),
-            { AndRules: { } all } => All(all.Rules.Select(Compile)),
-            { OrRules: { } any } => Any(any.Rules.Select(Compile)),
-            { NotRule: { } other } => Not(Compile(other)),
-            { UrlPath: { } path } => AtPath(CompiledMatchers.Compile(path.Path)),
-            { Header: { } header } => Fixed(CompiledMatchers.Compile(header)),
+            { AndRules: { } all } => All(all.Rules.Select(it => Compile(it, denies))),
+            { OrRules: { } any } => Any(any.Rules.Select(it => Compile(it, denies))),
+            { NotRule: { } other } => Not(Compile(other, !denies)),
+            { UrlPath: { } path } => AtPath(CompiledMatchers.Compile(path.Path), denies),
+            { Header: { } header } => Fixed(
+                CompiledMatchers.Compile(header, matchesElements: denies != header.InvertMatch)
+            ),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
             _ => throw new RejectedResourceException("a permission is empty"),
         };
@@ -133,7 +143,11 @@ internal sealed class AccessRules
 
     private static Rule Fixed(Condition condition) => _ => condition;
 
-    private static Rule AtPath(TextCondition matches) => Fixed(request => matches(request.Path, request));
+    private static Rule AtPath(TextCondition matches, bool denies) =>
+        Fixed(request =>
+            matches(request.Path, request)
+            || (denies && request.PathWithoutParameters is { } bare && matches(bare, request))
+        );
 
     private static Rule Identified(TextCondition matches) =>
         caller => caller.Length > 0 && matches(caller, null) ? Always : Never;

@@ -3,6 +3,7 @@ using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Proxy.Matching;
+using Praetor.Proxy.Tls;
 using SlashAction = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.PathWithEscapedSlashesAction;
 using UnderscoreAction = Envoy.Config.Core.V3.HttpProtocolOptions.Types.HeadersWithUnderscoresAction;
 
@@ -22,6 +23,18 @@ internal static class IncomingRequest
     )
         .Split(' ')
         .ToFrozenSet(StringComparer.Ordinal);
+
+    // Envoy removes these headers from the requests of external clients, so applications and later proxies trust them.
+    // https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_conn_man/header_sanitizing
+    private static readonly FrozenSet<string> InternalHeaders = (
+        "decorator-operation downstream-service-cluster downstream-service-node expected-rq-timeout-ms force-trace "
+        + "hedge-on-per-try-timeout internal ip-tags max-retries original-host original-path original-url "
+        + "retriable-header-names retriable-status-codes retry-grpc-on retry-on upstream-alt-stat-name "
+        + "upstream-rq-per-try-timeout-ms upstream-rq-timeout-alt-response upstream-rq-timeout-ms upstream-stream-duration-ms"
+    )
+        .Split(' ')
+        .Select(static it => $"x-envoy-{it}")
+        .ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
     /// Sets the call's <see cref="HttpCall.Request"/>. Returns the reply for a rejected request, or null if the request
@@ -212,6 +225,7 @@ internal static class IncomingRequest
 
         var underscores =
             call.Table.Settings.CommonHttpProtocolOptions?.HeadersWithUnderscoresAction ?? UnderscoreAction.Allow;
+        var isExternal = call.Downstream.Identity == DownstreamIdentity.Anonymous;
         List<string>? dropped = null;
         foreach (var (name, _) in headers)
         {
@@ -223,7 +237,7 @@ internal static class IncomingRequest
                 );
             }
 
-            if (hasUnderscore)
+            if (hasUnderscore || (isExternal && InternalHeaders.Contains(name)))
             {
                 (dropped ??= []).Add(name);
             }

@@ -21,6 +21,13 @@ internal static class RequestPath
         return decoded.Contains("/.;", StringComparison.Ordinal) || decoded.Contains("/..;", StringComparison.Ordinal);
     }
 
+    /// <summary>Drops the parameters, and then the empty segments and dot segments that this has uncovered.</summary>
+    public static string RemoveParameters(string path)
+    {
+        var bare = WithSlashesMerged(string.Join('/', path.Split('/').Select(static it => it.Split(';', 2)[0])));
+        return Normalized(bare) ?? bare;
+    }
+
     public static string WithSlashesUnescaped(string path) =>
         path.Replace("%2f", "/", StringComparison.OrdinalIgnoreCase)
             .Replace("%5c", "\\", StringComparison.OrdinalIgnoreCase);

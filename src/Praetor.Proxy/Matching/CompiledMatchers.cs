@@ -33,13 +33,15 @@ internal static class CompiledMatchers
         );
         return All([
             request => path(request.Path, request),
-            .. match.Headers.Select(Compile),
+            .. match.Headers.Select(static it => Compile(it)),
             .. match.QueryParameters.Select(Compile),
         ]);
     }
 
     /// <summary>By default, a missing header fails every condition on its value, even an inverted one.</summary>
-    public static Func<RequestAttributes, bool> Compile(HeaderMatcher header)
+    /// <param name="header">The condition.</param>
+    /// <param name="matchesElements">Whether one element of a list, or one of several values, is enough for a match.</param>
+    public static Func<RequestAttributes, bool> Compile(HeaderMatcher header, bool matchesElements = false)
     {
         var (name, inverts) = (header.Name.ToLowerInvariant(), header.InvertMatch);
         if (header.HeaderMatchSpecifierCase is HeaderCase.PresentMatch or HeaderCase.None)
@@ -60,6 +62,7 @@ internal static class CompiledMatchers
                 _ => header.StringMatch,
             }
         );
+        matches = matchesElements ? IncludeElements(matches, name == "cookie" ? ';' : ',') : matches;
         var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
         return request => (request.Header(name) ?? missing) is { } value && matches(value, request) != inverts;
     }
@@ -97,6 +100,21 @@ internal static class CompiledMatchers
 
     public static Func<RequestAttributes, bool> Any(Func<RequestAttributes, bool>[] conditions) =>
         Until(conditions, decisive: true);
+
+    /// <summary>The proxy has joined the values of a repeated header, and the application may split them again.</summary>
+    private static TextCondition IncludeElements(TextCondition matches, char separator) =>
+        (text, request) =>
+        {
+            foreach (var element in text.AsSpan().Split(separator))
+            {
+                if (text[element] is var part && part.Length < text.Length && matches(part.Trim(' ', '\t'), request))
+                {
+                    return true;
+                }
+            }
+
+            return matches(text, request);
+        };
 
     private static Func<RequestAttributes, bool> Until(Func<RequestAttributes, bool>[] conditions, bool decisive) =>
         conditions is [var only]

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Jwt;
 using Praetor.Foundation.Limits;
+using Praetor.Proxy.Http;
 
 namespace Praetor.Proxy.Matching;
 
@@ -22,6 +23,10 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
     /// <summary>The target without the query.</summary>
     public string Path { get; } =
         Target.IndexOf('?', StringComparison.Ordinal) is >= 0 and var end ? Target[..end] : Target;
+
+    /// <summary>The path as a servlet container reads it, or null if it has no parameter such as <c>;x</c>.</summary>
+    public string? PathWithoutParameters =>
+        Path.Contains(';', StringComparison.Ordinal) ? field ??= RequestPath.RemoveParameters(Path) : null;
 
     public string Scheme { get; init; } = "http";
 

@@ -50,6 +50,40 @@ public sealed class AccessRulesTests
         }
     }
 
+    /// <summary>The request has the values "admin" and "guest", and the rule names "admin".</summary>
+    [Theory]
+    [InlineData("DENY", false, false)]
+    [InlineData("DENY", false, true)]
+    [InlineData("DENY", true, false)]
+    [InlineData("ALLOW", false, false)]
+    [InlineData("ALLOW", false, true)]
+    [InlineData("ALLOW", true, false)]
+    [InlineData("ALLOW", true, true)]
+    [InlineData("DENY", true, true)]
+    public void Repeated_header_is_denied_if_one_of_its_values_is(string action, bool negates, bool inverts)
+    {
+        var header = new Permission
+        {
+            Header = new()
+            {
+                Name = "role",
+                ExactMatch = "admin",
+                InvertMatch = inverts,
+            },
+        };
+        var policy = new Policy
+        {
+            Principals = { new Principal { Any = true } },
+            Permissions = { negates ? new Permission { NotRule = header } : header },
+        };
+        var rules = new AccessRules(
+            new RBAC { Action = Enum.Parse<RBAC.Types.Action>(action, ignoreCase: true), Policies = { ["p"] = policy } }
+        );
+        var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["role"] = "admin,guest" });
+
+        Assert.NotNull(rules.Authorize(new DownstreamIdentity("web", null), "db", request));
+    }
+
     /// <summary>Evaluating the rules allocates, and finding the earlier result does not.</summary>
     [Fact]
     public void Second_connection_of_a_caller_does_not_evaluate_the_rules_again()

@@ -47,6 +47,27 @@ public sealed class HttpIntentionTests
     }
 
     [Theory]
+    [InlineData(DefaultAllow, "api", "/v1;x/users", 403)]
+    [InlineData(DefaultAllow, "api", "/;x/v1/users", 403)]
+    [InlineData(DefaultAllow, "api", "/v2/..;/v1/users", 403)]
+    [InlineData(DefaultAllow, "api", "/v2/cart;jsessionid=1", 200)]
+    [InlineData(DefaultDeny, "api", "/v1;x/users", 403)]
+    [InlineData(DefaultDeny, "other", "/public/a;x", 200)]
+    [InlineData(DefaultDeny, "other", "/;x/public/a", 403)]
+    public async Task Path_parameter_neither_passes_a_deny_nor_gains_an_allow(
+        string recording,
+        string source,
+        string path,
+        int expected
+    )
+    {
+        await using var proxy = await TestProxy.StartAsync(new ProxyConfig(recording));
+        var client = await proxy.ConnectAsAsync(source);
+
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync(path));
+    }
+
+    [Theory]
     [InlineData("/v2/users", 200)]
     [InlineData("/v1/users", 403)]
     public async Task Intentions_apply_to_HTTP2(string path, int expected)
@@ -61,6 +82,8 @@ public sealed class HttpIntentionTests
     [InlineData("x-b: other", 200)]
     [InlineData("x-b: e", 403)]
     [InlineData("X-B: e", 403)]
+    [InlineData("x-b: other\r\nx-b: e", 403)]
+    [InlineData("x-b: e , other", 403)]
     [InlineData("x-b: \te ", 403)]
     public async Task Intentions_match_a_header_in_any_spelling(string header, int expected)
     {

@@ -52,6 +52,28 @@ public sealed class IncomingRequestTests
     }
 
     [Theory]
+    [InlineData(false, "X-Envoy-Internal: true", false)]
+    [InlineData(false, "x-envoy-original-path: /admin", false)]
+    [InlineData(false, "x-envoy-external-address: 10.0.0.1", true)]
+    [InlineData(true, "x-envoy-original-path: /admin", true)]
+    public async Task Only_another_proxy_can_send_the_internal_headers_of_Envoy(
+        bool isProxy,
+        string header,
+        bool isForwarded
+    )
+    {
+        var config = ProxyConfig.HttpSidecar();
+        await using var proxy = await TestProxy.StartAsync(
+            isProxy ? config : config.With("filterChains", "'transportSocket':null")
+        );
+        var client = await (isProxy ? proxy.ConnectAsAsync("api") : proxy.ConnectAsync(tls: null));
+
+        await proxy.AssertOutcomeAsync(200, await client.GetAsync("/", header));
+        var request = Assert.Single((await proxy.StopAsync()).Requests);
+        Assert.Equal(isForwarded, request.Contains(header, StringComparison.OrdinalIgnoreCase));
+    }
+
+    [Theory]
     [InlineData("ALLOW", "x_role: admin", 200, true)]
     [InlineData("DROP_HEADER", "x_role: admin", 200, false)]
     [InlineData("REJECT_REQUEST", "x-role: admin", 200, true)]
