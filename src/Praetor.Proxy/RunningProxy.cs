@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Net;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
+using Praetor.Model.Proxies;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
@@ -18,6 +19,9 @@ namespace Praetor.Proxy;
 /// </summary>
 internal sealed class RunningProxy : IDisposable
 {
+    // Polling also sees a file that was replaced through a symbolic link or a mount, which inotify would miss.
+    private static readonly TimeSpan SecretInterval = TimeSpan.FromSeconds(2);
+
     private readonly ProxySource _source;
     private readonly ProxyServices _services;
     private readonly ProxyLog _log;
@@ -44,7 +48,8 @@ internal sealed class RunningProxy : IDisposable
         _client = new UpstreamClient(services.Time);
         _requests = new RequestHandler(Tables, reports, _client, services.Time) { Spans = spans };
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
-        source.Calls?.ListenError = () => Ports.Select(static it => it.BindError).Max(StringComparer.Ordinal) ?? "";
+        source.Calls?.ListenError = FindListenError;
+        source.Calls?.Certificate = FindFirstToExpire;
     }
 
     public string Id => _source.Id;
@@ -98,21 +103,55 @@ internal sealed class RunningProxy : IDisposable
 
     public void Dispose() => _client.Dispose();
 
+    private GatewayCertificate? FindFirstToExpire() =>
+        Tables.Secrets.Values.Select(static it => it.Validity).MinBy(static it => it?.NotAfter);
+
+    private string FindListenError() =>
+        Ports
+            .Select(static it => it.BindError)
+            .Concat(Tables.Secrets.Values.Where(static it => it.Certificate is null).Select(static it => it.Fault))
+            .Max(StringComparer.Ordinal)
+        ?? "";
+
     private async Task FollowListenersAsync(Background loops, CancellationToken stopping)
     {
         IReadOnlyDictionary<EndPoint, ListenerTable>? known = null;
         while (true)
         {
             var changed = Tables.Changed;
-            if (Tables.Listeners is var listeners && listeners != known)
+            var hasNewSecrets = ReloadSecrets();
+            if (Tables.Listeners is var listeners && (listeners != known || hasNewSecrets))
             {
                 known = listeners;
                 MatchPorts(listeners, loops, stopping);
                 ReauthorizeConnections();
             }
 
-            await changed.WaitAsync(stopping);
+            var timeout = Tables.Secrets.Count > 0 ? SecretInterval : Timeout.InfiniteTimeSpan;
+            await changed
+                .WaitAsync(timeout, _services.Time, stopping)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            stopping.ThrowIfCancellationRequested();
         }
+    }
+
+    /// <summary>Returns whether a certificate or its fault has changed.</summary>
+    private bool ReloadSecrets()
+    {
+        var changed = Tables.Secrets.Values.Where(static it => it.Reload()).ToList();
+        foreach (var secret in changed)
+        {
+            _source.Calls?.Wake();
+            if (secret.Fault is { Length: > 0 } fault)
+            {
+                _log.Failed(
+                    "certificate",
+                    secret.Certificate is null ? fault : $"{fault}. The old certificate stays in use"
+                );
+            }
+        }
+
+        return changed.Count > 0;
     }
 
     private void MatchPorts(
@@ -132,7 +171,7 @@ internal sealed class RunningProxy : IDisposable
             _ports.TryRemove(address, out _);
         }
 
-        foreach (var (address, listener) in listeners.Where(it => !_isDraining && !_ports.ContainsKey(it.Key)))
+        foreach (var (address, listener) in listeners.Where(it => !_ports.ContainsKey(it.Key) && MayOpen(it.Value)))
         {
             var port = new ListeningPort(
                 _source.Owner,
@@ -149,6 +188,11 @@ internal sealed class RunningProxy : IDisposable
             _ports[address] = port;
             loops.Run($"port {address}", port.RunAsync, stopping);
         }
+
+        // An open port would pass its health check although every handshake fails.
+        bool MayOpen(ListenerTable listener) =>
+            !_isDraining
+            && listener.SecretNames.All(it => Tables.Secrets.GetValueOrDefault(it)?.Certificate is not null);
 
         // As in Envoy, a proxy may have a listener for each address family on the same port.
         bool IsDualStack(EndPoint address) =>

@@ -74,7 +74,7 @@ internal static class GatewaySteps
 
         var (status, verb) =
             left > TimeSpan.Zero ? (HealthStatus.Warning, "expires") : (HealthStatus.Critical, "expired");
-        var detail = $"The inline-certificate {certificate.Name} {verb} at {certificate.NotAfter}";
+        var detail = $"The certificate {certificate.Name} {verb} at {certificate.NotAfter}";
         return StepKinds.GatewayCertificate.About(gateway, detail) with { Status = status };
     }
 }

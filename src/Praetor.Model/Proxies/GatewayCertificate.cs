@@ -6,7 +6,7 @@ namespace Praetor.Model.Proxies;
 [WireRecord]
 public sealed partial record GatewayCertificate
 {
-    /// <summary>The name of the <c>inline-certificate</c> config entry.</summary>
+    /// <summary>The name of the <c>inline-certificate</c> or <c>file-system-certificate</c> config entry.</summary>
     public string Name { get; init; } = "";
 
     public GoTime NotBefore { get; init; } = GoTime.Zero;

@@ -34,6 +34,10 @@ public sealed partial record ProxyTraffic
     [WireField(OmitEmpty = true)]
     public string ListenError { get; init; } = "";
 
+    /// <summary>The first to expire of the certificates that the proxy has read from files; null for none.</summary>
+    [WireField(OmitEmpty = true)]
+    public GatewayCertificate? Certificate { get; init; }
+
     /// <summary>Null if the text is malformed or exceeds a limit.</summary>
     public static ProxyTraffic? FromText(string text)
     {
@@ -43,6 +47,7 @@ public sealed partial record ProxyTraffic
                 text.Length <= TextLengthMax
                 && WireRecords.Decode<ProxyTraffic>(Convert.FromBase64String(text))
                     is { Counts.Count: <= CountsMax, ListenError.Length: <= CallCount.ErrorLengthMax } traffic
+                && traffic.Certificate is null or { Name.Length: <= NamesLengthMax }
                 ? traffic
                 : null;
         }

@@ -48,11 +48,11 @@ internal sealed class ListenerTable
         Logs = AccessLogFormat.AllOf(listener.AccessLog);
         foreach (var chain in _chains.Append(_default))
         {
-            if (chain?.Tls is { } tls)
+            if (chain?.Tls?.Identity is { } identity)
             {
                 foreach (var name in chain.ServerNames.DefaultIfEmpty(""))
                 {
-                    _identitiesByServerName.TryAdd(name, tls.Identity);
+                    _identitiesByServerName.TryAdd(name, identity);
                 }
             }
         }
@@ -74,6 +74,9 @@ internal sealed class ListenerTable
 
     public IEnumerable<string> RouteNames =>
         _chains.Append(_default).Select(static it => it?.Http?.RoutesName).OfType<string>();
+
+    public IEnumerable<string> SecretNames =>
+        _chains.Append(_default).SelectMany(static it => it?.Tls?.SecretNames ?? []);
 
     /// <summary>
     /// Returns the usable certificate of a chain that has one of these SNI values, or null. An empty list finds a chain

@@ -26,6 +26,9 @@ internal sealed class CallCounts
     /// <summary>Provides <see cref="ProxyTraffic.ListenError"/>. Call <see cref="Wake"/> after a change.</summary>
     public Func<string> ListenError { get; set; } = static () => "";
 
+    /// <summary>Provides <see cref="ProxyTraffic.Certificate"/>. Call <see cref="Wake"/> after a change.</summary>
+    public Func<GatewayCertificate?> Certificate { get; set; } = static () => null;
+
     public void Wake() => _wakes.Writer.TryWrite(true);
 
     /// <summary>Counts a call. A call of a new series is ignored while the table is full.</summary>
@@ -65,16 +68,24 @@ internal sealed class CallCounts
     {
         // The calls from before this stream have no known interval, and so no rate.
         var seconds = double.PositiveInfinity;
-        var sentError = "";
+        (string Error, GatewayCertificate? Certificate) sent = ("", null);
         while (true)
         {
             var counts = Take(seconds, time.GetUtcNow());
             var began = time.GetTimestamp();
             var error = string.Concat(ListenError().Take(CallCount.ErrorLengthMax));
-            if (counts.Count > 0 || error != sentError)
+            var certificate = Certificate();
+            if (counts.Count > 0 || (error, certificate) != sent)
             {
-                await send(new ProxyTraffic { Counts = counts, ListenError = error });
-                sentError = error;
+                await send(
+                    new ProxyTraffic
+                    {
+                        Counts = counts,
+                        ListenError = error,
+                        Certificate = certificate,
+                    }
+                );
+                sent = (error, certificate);
             }
 
             if (!counts.Exists(static it => it.Rate > 0) && !_wakes.Reader.TryRead(out _))

@@ -5,6 +5,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
 using Envoy.Service.Discovery.V3;
 using Google.Protobuf;
 using Praetor.Proxy.Clusters;
@@ -35,6 +36,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     private readonly ConcurrentDictionary<string, UpstreamCluster> _clusters = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, RouteTable> _routes = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, CertificateSecret> _secrets = new(StringComparer.Ordinal);
 
     // The newest listener is last. It wins if two listeners have the same address.
     private readonly OrderedDictionary<string, ListenerTable> _listeners = new(StringComparer.Ordinal);
@@ -49,6 +51,8 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     public IReadOnlyDictionary<EndPoint, ListenerTable> Listeners => _byAddress;
 
     public IReadOnlyDictionary<(string Type, string Name), HeldResource> Held => _held;
+
+    public IReadOnlyDictionary<string, CertificateSecret> Secrets => _secrets;
 
     /// <summary>Whether the source has sent its list of listeners, even an empty one.</summary>
     public bool HasListeners => _hasListeners;
@@ -87,12 +91,12 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     }
 
     /// <summary>
-    /// The names of the endpoints or the routes that clusters and listeners refer to. Only the source calls this.
+    /// The names of the endpoints, routes or secrets that clusters and listeners refer to. Only the source calls this.
     /// </summary>
     public HashSet<string> Wanted(string type) =>
         type == TypeUrls.Endpoints
             ? [.. _clusters.Values.Select(static it => it.EndpointsName).OfType<string>()]
-            : [.. _listeners.Values.SelectMany(static it => it.RouteNames)];
+            : [.. _listeners.Values.SelectMany(it => type == TypeUrls.Routes ? it.RouteNames : it.SecretNames)];
 
     /// <summary>
     /// Adds, replaces and removes resources of one type. Returns an error for each rejected resource.
@@ -103,7 +107,10 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
         var context = new TableContext(
             services,
             log,
-            new TlsMaterials(cause => log.Failed("certificate", cause)),
+            new TlsMaterials(cause => log.Failed("certificate", cause))
+            {
+                FindSecret = name => _secrets.GetValueOrDefault(name),
+            },
             FindCluster
         );
         foreach (var name in removed)
@@ -166,6 +173,9 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
             case (TypeUrls.Routes, RouteConfiguration routes):
                 _routes[name] = new RouteTable(routes, context);
                 break;
+            case (TypeUrls.Secrets, Secret { TlsCertificate: { } source }):
+                _secrets.GetOrAdd(name, new CertificateSecret(name, source)).Replace(source);
+                break;
             default:
                 throw new RejectedResourceException($"a {message.Descriptor.Name} is not of the type {type}");
         }
@@ -186,6 +196,9 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
                 break;
             case TypeUrls.Routes:
                 _routes.TryRemove(name, out _);
+                break;
+            case TypeUrls.Secrets:
+                _secrets.TryRemove(name, out _);
                 break;
         }
     }

@@ -30,6 +30,7 @@ internal sealed class ResourceReader(Action<string> ignored)
             Extensions.Filters.Listener.HttpInspector.V3.HttpInspector.Descriptor,
             Extensions.Filters.Listener.OriginalDst.V3.OriginalDst.Descriptor,
             Extensions.Filters.Listener.TlsInspector.V3.TlsInspector.Descriptor,
+            Extensions.TransportSockets.Tls.V3.Secret.Descriptor,
             Extensions.TransportSockets.Tls.V3.SPIFFECertValidatorConfig.Descriptor,
             Extensions.TransportSockets.Tls.V3.UpstreamTlsContext.Descriptor,
             Extensions.Upstreams.Http.V3.HttpProtocolOptions.Descriptor,

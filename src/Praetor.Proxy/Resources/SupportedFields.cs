@@ -122,6 +122,9 @@ internal static class SupportedFields
         transport_sockets.tls.DownstreamTlsContext common_tls_context require_client_certificate
         transport_sockets.tls.UpstreamTlsContext common_tls_context sni
         transport_sockets.tls.CommonTlsContext tls_params tls_certificates validation_context alpn_protocols
+            tls_certificate_sds_secret_configs
+        transport_sockets.tls.SdsSecretConfig name sds_config
+        transport_sockets.tls.Secret name tls_certificate
         transport_sockets.tls.TlsParameters tls_minimum_protocol_version tls_maximum_protocol_version cipher_suites
         transport_sockets.tls.TlsCertificate certificate_chain private_key
         transport_sockets.tls.CertificateValidationContext trusted_ca match_subject_alt_names match_typed_subject_alt_names

@@ -10,7 +10,7 @@ namespace Praetor.Proxy.Sources;
 /// next.
 /// </summary>
 /// <remarks>
-/// The session subscribes to all clusters and listeners, and by name to the endpoints and routes that they refer to.
+/// The session subscribes to all clusters and listeners, and by name to the endpoints, routes and secrets that they name.
 /// See https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds.
 /// </remarks>
 internal sealed class DeltaClientSession(ProxyTables tables)
@@ -26,6 +26,7 @@ internal sealed class DeltaClientSession(ProxyTables tables)
             .. Resubscribe(TypeUrls.Endpoints),
             First(TypeUrls.Listeners),
             .. Resubscribe(TypeUrls.Routes),
+            .. Resubscribe(TypeUrls.Secrets),
         ];
         requests[0].Node = node;
         return requests;
@@ -52,7 +53,7 @@ internal sealed class DeltaClientSession(ProxyTables tables)
         return type switch
         {
             TypeUrls.Clusters => [.. Resubscribe(TypeUrls.Endpoints), reply],
-            TypeUrls.Listeners => [.. Resubscribe(TypeUrls.Routes), reply],
+            TypeUrls.Listeners => [.. Resubscribe(TypeUrls.Routes), .. Resubscribe(TypeUrls.Secrets), reply],
             _ => [reply],
         };
     }

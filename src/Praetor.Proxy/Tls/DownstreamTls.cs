@@ -13,7 +13,9 @@ namespace Praetor.Proxy.Tls;
 /// <summary>How a filter chain accepts TLS. Immutable.</summary>
 internal sealed class DownstreamTls
 {
-    private readonly TlsServer _server;
+    private readonly CertificateTrust? _trust;
+    private readonly Func<X509Certificate2, CertificateTrust?>? _trustFor;
+    private readonly Func<string, CertificateSecret?> _findSecret;
     private readonly string[] _origins;
     private readonly SslProtocols _versions;
     private readonly CipherSuitesPolicy? _suites;
@@ -35,27 +37,27 @@ internal sealed class DownstreamTls
             throw RejectedResourceException.Unsupported("matching the subject alternative names of clients");
         }
 
-        var own =
-            materials.ChooseIdentity(common, previous)
-            ?? throw new RejectedResourceException("a TLS listener has no certificate");
+        SecretNames = [.. common.TlsCertificateSdsSecretConfigs.Select(static it => it.Name)];
+        _findSecret = materials.FindSecret;
+        if (SecretNames.Count == 0 || common.TlsCertificates.Count > 0 || context.RequireClientCertificate == true)
+        {
+            Identity =
+                materials.ChooseIdentity(common, previous)
+                ?? throw new RejectedResourceException("a TLS listener has no certificate");
+        }
+
         var domains = materials.DomainsOf(common);
-        var trust =
+        _trust =
             context.RequireClientCertificate != true
                 ? null
                 : materials.TrustOf(common)
                     ?? domains?.Values.FirstOrDefault()
                     ?? throw new RejectedResourceException("an mTLS listener has no root certificates");
-        _server = new TlsServer
-        {
-            Certificate = own.Certificate,
-            ClientTrust = trust,
-            TrustFor = domains is null ? null : shown => DomainTrustOf(domains, shown),
-        };
-        Identity = own;
-        (OwnService, OwnDomain) = DownstreamIdentity.NamesOf(own.Uri);
+        _trustFor = domains is null ? null : shown => DomainTrustOf(domains, shown);
+        (OwnService, OwnDomain) = DownstreamIdentity.NamesOf(OwnUri);
         _origins =
         [
-            .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(own.Uri, out var id, out _) ? [id.Host] : [])).Select(
+            .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(OwnUri, out var id, out _) ? [id.Host] : [])).Select(
                 static it => $"spiffe://{it}/"
             ),
         ];
@@ -66,16 +68,20 @@ internal sealed class DownstreamTls
         _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ProtocolsOf(common);
     }
 
-    public OwnIdentity Identity { get; }
+    /// <summary>Null if the certificates are secrets.</summary>
+    public OwnIdentity? Identity { get; }
+
+    /// <summary>The names of the certificates that arrive as separate xDS resources.</summary>
+    public IReadOnlyList<string> SecretNames { get; }
 
     /// <summary>The SPIFFE ID that clients see; empty for a certificate from outside the mesh.</summary>
-    public string OwnUri => Identity.Uri;
+    public string OwnUri => Identity?.Uri ?? "";
 
     public string OwnService { get; }
 
     public string? OwnDomain { get; }
 
-    public bool RequiresCertificate => _server.ClientTrust is not null;
+    public bool RequiresCertificate => _trust is not null;
 
     /// <summary>
     /// Whether a client belongs to the proxy's trust domain, or to a peer whose root certificates the chain has.
@@ -88,12 +94,13 @@ internal sealed class DownstreamTls
     public async Task<DownstreamIdentity> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
     {
         UntrustedPeerException? untrusted = null;
-        var options = _server.Options(rejection => untrusted = rejection);
-        (options.EnabledSslProtocols, options.CipherSuitesPolicy) = (_versions, _suites);
-        options.ApplicationProtocols = _protocols;
         try
         {
-            await stream.AuthenticateAsServerAsync(options, cancellationToken);
+            await stream.AuthenticateAsServerAsync(
+                (_, hello, _, _) => new(CreateOptions(hello.ServerName, rejection => untrusted = rejection)),
+                state: null,
+                cancellationToken
+            );
         }
         catch (AuthenticationException) when (untrusted is not null)
         {
@@ -111,6 +118,29 @@ internal sealed class DownstreamTls
         }
 
         throw new AuthenticationException("the client's certificate does not have exactly one URI");
+    }
+
+    private SslServerAuthenticationOptions CreateOptions(string serverName, Action<UntrustedPeerException> rejected)
+    {
+        var server = new TlsServer
+        {
+            Certificate = Identity?.Certificate ?? ChooseSecret(serverName),
+            ClientTrust = _trust,
+            TrustFor = _trustFor,
+        };
+        var options = server.Options(rejected);
+        options.EnabledSslProtocols = _versions;
+        options.CipherSuitesPolicy = _suites;
+        options.ApplicationProtocols = _protocols;
+        return options;
+    }
+
+    /// <summary>As in Envoy, the first certificate serves the clients whose SNI no certificate covers.</summary>
+    private OwnCertificate ChooseSecret(string serverName)
+    {
+        var usable = SecretNames.Select(_findSecret).Where(static it => it?.Certificate is not null).ToList();
+        return (usable.Find(it => it?.Covers(serverName) == true) ?? usable.FirstOrDefault())?.Certificate
+            ?? throw new AuthenticationException("the listener has no usable certificate");
     }
 
     /// <summary>

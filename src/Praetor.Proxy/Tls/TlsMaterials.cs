@@ -22,6 +22,9 @@ internal sealed class TlsMaterials(Action<string> warn)
     private readonly Dictionary<(string Chain, string Key), OwnIdentity> _identities = [];
     private readonly Dictionary<string, CertificateTrust> _trusts = [];
 
+    /// <summary>Finds the secret that has a name at the time of the call.</summary>
+    public Func<string, CertificateSecret?> FindSecret { get; init; } = static _ => null;
+
     /// <summary>Returns the certificate to present, or null if the context has none.</summary>
     /// <param name="context">The new settings.</param>
     /// <param name="previous">The certificate that has served the same connections until now, or null.</param>
@@ -50,6 +53,11 @@ internal sealed class TlsMaterials(Action<string> warn)
 
     private OwnIdentity? ParseIdentity(CommonTlsContext context)
     {
+        if (context.TlsCertificateSdsSecretConfigs.Count > 0)
+        {
+            throw RejectedResourceException.Unsupported("a certificate from SDS for mTLS or for an upstream");
+        }
+
         if (context.TlsCertificates is not [var only])
         {
             return context.TlsCertificates.Count == 0

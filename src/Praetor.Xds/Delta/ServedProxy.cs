@@ -204,7 +204,7 @@ internal sealed class ServedProxy : IDisposable
             ValidBefore = _acknowledged.Leaf.ValidBefore,
             Traffic = _traffic?.Counts,
             HasNoListener = _hasNoListener || ListenError.Length > 0,
-            Certificate = _certificate,
+            Certificate = new[] { _certificate, _traffic?.Certificate }.MinBy(static it => it?.NotAfter),
         };
 
     public void Dispose()

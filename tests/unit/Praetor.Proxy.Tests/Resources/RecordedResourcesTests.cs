@@ -24,7 +24,7 @@ public sealed class RecordedResourcesTests
         ("extension-lua*", "lua.v3.Lua is not implemented"),
         ("extension-envoy-version", "lua.v3.Lua is not implemented"),
         ("extension-wasm-*", "wasm.v3.Wasm is not implemented"),
-        ("ingress-gateway-tls-sds", "tls_certificate_sds_secret_configs is not implemented"),
+        ("ingress-gateway-tls-sds", "api_config_source is not implemented"),
         ("jwt-cache-duration", "ca_certificate_provider_instance is not implemented"),
         ("jwt-provider-remote", "cannot read a file"),
         ("terminating-gateway-destination", "cannot read a file"),

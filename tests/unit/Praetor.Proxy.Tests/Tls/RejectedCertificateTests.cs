@@ -32,7 +32,7 @@ public sealed class RejectedCertificateTests
         Assert.NotSame(oldA, FindChain("a.test").Tls?.Identity);
         Assert.Same(oldB, FindChain("b.test").Tls?.Identity);
         Assert.NotNull(FindChain("b.test").Authorize(DownstreamIdentity.Anonymous));
-        Assert.NotNull(FindChain("c.test").Tls?.Identity.Certificate.Fault);
+        Assert.NotNull(FindChain("c.test").Tls?.Identity?.Certificate.Fault);
     }
 
     [Theory]
