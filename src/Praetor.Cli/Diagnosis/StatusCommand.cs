@@ -149,7 +149,7 @@ internal sealed class StatusCommand : ApiCommand
             throw new CommandException(
                 $"""
                 Error examining the cluster: {denied.Message}
-                The ACL token needs agent:read and operator:read, for example from the policy builtin/global-read-only.
+                The ACL token needs agent:read and operator:read.
                 If the token has these permissions and the servers are down, use this agent's acl.tokens.agent_recovery, which init and join write to praetor-secrets.hcl.
                 """
             );

@@ -3,6 +3,7 @@ using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
 using Praetor.Cli.Services;
 using Praetor.Foundation.Flags;
+using Praetor.Model.Catalog;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Gateways;
@@ -27,7 +28,8 @@ internal sealed class GatewayAddCommand : NewGatewayCommand
             writes the gateway's config entries, creates its ACL token, registers it with a
             health check, and starts it as a systemd service. Run the command as root. If a
             step fails, the command undoes the earlier steps. If the gateway already has
-            config entries, the new instance uses them unchanged.
+            config entries, the new instance uses them unchanged. The private key of an API
+            gateway stays on this host.
 
             The command needs acl:write, mesh:write, agent:read, service:write for the
             gateway, and service:read for its services. It does not keep your token. On a
@@ -41,16 +43,32 @@ internal sealed class GatewayAddCommand : NewGatewayCommand
     protected override HostAndPort? WanAddress =>
         _wanAddress.IsSet ? HostAndPort.Require(_wanAddress.Value, "-wan-address") : null;
 
-    protected override Task<string> FinishAsync(
+    protected override async Task<string> FinishAsync(
         CommandContext context,
         ApiClient client,
         NewGateway gateway,
         Rollback rollback,
         CancellationToken cancellationToken
-    ) =>
-        new ServiceSetup(client, HostSystem.From(context), SetupKind.Gateway, gateway.Name).AddAsync(
-            gateway,
-            rollback,
-            cancellationToken
-        );
+    )
+    {
+        var host = HostSystem.From(context);
+        var setup = new ServiceSetup(client, host, SetupKind.Gateway, gateway.Name);
+        if (
+            gateway.Kind == ServiceKinds.ApiGateway
+            && await new GatewayConfig(client, gateway.Name).UsesCertificateFileAsync(cancellationToken)
+        )
+        {
+            var certificate =
+                gateway.Certificate
+                ?? throw new CommandException("Each instance of an API gateway needs -cert and -key.");
+            setup.BeforeStart = () =>
+            {
+                var file = new CertificateFile(host, gateway.Name);
+                rollback.Add(() => Task.FromResult(file.Delete()));
+                file.Write(certificate);
+            };
+        }
+
+        return await setup.AddAsync(gateway, rollback, cancellationToken);
+    }
 }

@@ -1,29 +1,35 @@
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Praetor.Certificates.Connections;
 using Praetor.Cli.Running;
 using Praetor.Files;
 using Praetor.Foundation.Flags;
-using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Gateways;
 
-/// <summary>The certificate chain and the private key of an API gateway, as PEM. The servers validate them.</summary>
+/// <summary>The certificate chain and the private key of an API gateway, as PEM.</summary>
 internal sealed class GatewayCertificate
 {
     public required string Chain { get; init; }
 
     public required string Key { get; init; }
 
-    /// <summary>The servers accept an expired certificate, as Consul does.</summary>
-    /// <exception cref="CommandException">The certificate has expired.</exception>
-    public void RequireUnexpired(DateTimeOffset now)
+    /// <exception cref="CommandException">The certificate has expired, or cannot complete a handshake.</exception>
+    public void RequireUsable(DateTimeOffset now)
     {
-        var end = new InlineCertificate { Certificate = Chain }
-            .Validity()
-            ?.NotAfter;
-        if (end?.ToDateTimeOffset() < now)
+        try
         {
-            throw new CommandException($"The certificate expired at {end}. Pass a current certificate with -cert.");
+            if (OwnCertificate.FromPem(Chain, Key).ValidUntil is var end && end < now)
+            {
+                throw new CommandException(
+                    $"The certificate expired at {end:u}. Pass a current certificate with -cert."
+                );
+            }
+        }
+        catch (CryptographicException unusable)
+        {
+            throw new CommandException($"The files of -cert and -key cannot be used: {unusable.Message}");
         }
     }
 

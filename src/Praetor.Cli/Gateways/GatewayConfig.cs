@@ -27,6 +27,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         ConfigEntryKinds.HttpRoute,
         ConfigEntryKinds.TcpRoute,
         ConfigEntryKinds.ApiGateway,
+        ConfigEntryKinds.FileSystemCertificate,
         ConfigEntryKinds.InlineCertificate,
         ConfigEntryKinds.TerminatingGateway,
     ];
@@ -62,12 +63,17 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         }
     }
 
-    public async Task ReplaceCertificateAsync(GatewayCertificate certificate, CancellationToken cancellationToken)
+    /// <summary>False for a gateway whose certificate the servers store, as earlier versions have set it up.</summary>
+    public async Task<bool> UsesCertificateFileAsync(CancellationToken cancellationToken) =>
+        $"{(await FindAsync(ConfigEntryKinds.FileSystemCertificate, cancellationToken))?["PrivateKey"]}"
+        == CertificateFile.MountedPath;
+
+    public async Task ReplaceInlineCertificateAsync(GatewayCertificate certificate, CancellationToken cancellationToken)
     {
         var entry =
             await FindAsync(ConfigEntryKinds.InlineCertificate, cancellationToken)
             ?? throw new CommandException(
-                $"There is no inline-certificate {name}. Pass the name of an API gateway that `praetor gateway add` has set up."
+                $"This host has no certificate of a gateway {name}. Run the command as root on each host of that gateway."
             );
         await client.ConfigEntries.WriteAsync(BytesOf(certificate.PutInto(entry)), index: null, cancellationToken);
     }
@@ -171,6 +177,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
 
         if (
             gateway.Certificate is { } given
+            && !await UsesCertificateFileAsync(cancellationToken)
             && $"{(await FindAsync(ConfigEntryKinds.InlineCertificate, cancellationToken))?["Certificate"]}"
                 != given.Chain
         )
@@ -183,8 +190,6 @@ internal sealed class GatewayConfig(ApiClient client, string name)
 
     private async Task CreateApiEntriesAsync(NewGateway gateway, Rollback rollback, CancellationToken cancellationToken)
     {
-        var certificate = gateway.Certificate ?? throw new CommandException("A new API gateway needs -cert and -key.");
-
         // The servers bind a route only if the listener, the route and the service have the same protocol.
         var protocol = await client.ConfigEntries.ProtocolAsync(gateway.Services[0], cancellationToken);
         var target = new JsonObject { ["Services"] = References(gateway.Services) };
@@ -197,14 +202,22 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             ),
         };
         route["Parents"] = References([name]);
+        var reference = new JsonObject { ["Kind"] = ConfigEntryKinds.FileSystemCertificate, ["Name"] = name };
         var listener = new JsonObject
         {
             ["Name"] = "public",
             ["Port"] = gateway.Port,
             ["Protocol"] = protocol,
-            ["TLS"] = new JsonObject { ["Certificates"] = References([name]) },
+            ["TLS"] = new JsonObject { ["Certificates"] = new JsonArray(reference) },
         };
-        await CreateAsync(ConfigEntryKinds.InlineCertificate, certificate.PutInto(new JsonObject()), rollback);
+
+        // Every token with mesh:read or operator:read could read an inline certificate's private key.
+        var paths = new JsonObject
+        {
+            ["Certificate"] = CertificateFile.MountedPath,
+            ["PrivateKey"] = CertificateFile.MountedPath,
+        };
+        await CreateAsync(ConfigEntryKinds.FileSystemCertificate, paths, rollback);
         await CreateAsync(gateway.Kind, new JsonObject { ["Listeners"] = new JsonArray(listener) }, rollback);
         await CreateAsync(routeKind, route, rollback);
     }

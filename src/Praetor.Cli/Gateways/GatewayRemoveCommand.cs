@@ -34,9 +34,16 @@ internal sealed class GatewayRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                 "Error removing the gateway",
                 async client =>
                 {
-                    var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Gateway, name);
+                    var host = HostSystem.From(context);
+                    var setup = new ServiceSetup(client, host, SetupKind.Gateway, name);
                     var config = new GatewayConfig(client, name);
                     var hadInstance = await setup.RemoveAsync(context.Output.WriteLine, cancellationToken);
+                    if (new CertificateFile(host, name).Delete())
+                    {
+                        context.Output.WriteLine("Deleted this host's copy of the certificate and the private key.");
+                        hadInstance = true;
+                    }
+
                     var hadConfig = await config.RemoveIfUnusedAsync(context.Output.WriteLine, cancellationToken);
                     return hadInstance || hadConfig
                         ? ExitCodes.Success

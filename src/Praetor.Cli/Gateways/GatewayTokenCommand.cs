@@ -21,7 +21,8 @@ internal sealed class GatewayTokenCommand : NewGatewayCommand
             Writes the config entries of a gateway, creates an ACL token for one instance,
             and prints the token's secret. "gateway add" then needs only that token, so your
             own token stays off the gateway's host. Run this command on a server, with the
-            arguments of "gateway add" and with -node.
+            arguments of "gateway add" and with -node. Leave out -cert and -key, which this
+            command only validates.
 
                 $ praetor gateway token terminating egress -port 8444 -service db -node gw-1
             """;

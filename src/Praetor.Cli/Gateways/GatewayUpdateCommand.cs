@@ -1,4 +1,6 @@
+using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
+using Praetor.Cli.Services;
 
 namespace Praetor.Cli.Gateways;
 
@@ -14,9 +16,12 @@ internal sealed class GatewayUpdateCommand : ApiCommand
 
     protected override string Description =>
         """
-            Replaces the certificate of an API gateway. All instances of the gateway use
-            the new certificate for new connections, without a restart. You can run the
-            command on any node. It needs mesh:write.
+            Replaces the certificate of an API gateway on this host. The gateway uses the
+            new certificate for new connections, without a restart. Run the command as root
+            on each host of the gateway. It needs no ACL token.
+
+            If the gateway has an inline-certificate config entry, the command replaces that
+            config entry for all instances instead, and needs mesh:write.
 
                 $ praetor gateway update edge -cert fullchain.pem -key privkey.pem
             """;
@@ -27,7 +32,7 @@ internal sealed class GatewayUpdateCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if (arguments is not [{ Length: > 0 } name, ..])
+        if (arguments is not [var name, ..] || !NewService.IsName(name))
         {
             return FailWithHelp(context, "Pass the name of the gateway.");
         }
@@ -38,13 +43,28 @@ internal sealed class GatewayUpdateCommand : ApiCommand
         }
 
         var certificate = _certificate.Read() ?? throw new CommandException("Pass -cert and -key.");
-        certificate.RequireUnexpired(context.Clock.GetUtcNow());
+        certificate.RequireUsable(context.Clock.GetUtcNow());
+        if (new CertificateFile(HostSystem.From(context), name) is { Exists: true } file)
+        {
+            try
+            {
+                file.Write(certificate);
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+            {
+                throw new CommandException($"Error replacing the certificate: {failure.Message}");
+            }
+
+            context.Output.WriteLine($"Replaced the certificate of the gateway {name} on this host.");
+            return ExitCodes.Success;
+        }
+
         return await RequestAsync(
             context,
             "Error replacing the certificate",
             async client =>
             {
-                await new GatewayConfig(client, name).ReplaceCertificateAsync(certificate, cancellationToken);
+                await new GatewayConfig(client, name).ReplaceInlineCertificateAsync(certificate, cancellationToken);
                 context.Output.WriteLine($"Replaced the certificate of the gateway {name}.");
                 return ExitCodes.Success;
             }

@@ -21,7 +21,7 @@ internal sealed record NewGateway : INewInstance
     /// <summary>The services to which the gateway forwards.</summary>
     public IReadOnlyList<string> Services { get; init; } = [];
 
-    /// <summary>Only the first instance of an API gateway needs a certificate.</summary>
+    /// <summary>Each instance of an API gateway keeps its certificate on its own host.</summary>
     public GatewayCertificate? Certificate { get; init; }
 
     public HostAndPort? WanAddress { get; init; }

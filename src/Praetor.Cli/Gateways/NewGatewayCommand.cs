@@ -59,6 +59,7 @@ internal abstract class NewGatewayCommand : ApiCommand
             return Fail(context, fault);
         }
 
+        gateway.Certificate?.RequireUsable(context.Clock.GetUtcNow());
         using var signal = new EndSignal(context, cancellationToken);
         return await RequestAsync(
             context,

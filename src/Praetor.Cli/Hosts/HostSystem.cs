@@ -73,6 +73,16 @@ internal sealed record HostSystem
     /// <summary>Writes a file that only its owner can read.</summary>
     public void WriteSecret(string path, string text) => Write(path, text, FileModes.Private);
 
+    /// <summary>Creates a directory that only its owner can enter, or restricts an existing one.</summary>
+    public void CreatePrivateDirectory(string path)
+    {
+        var directory = Directory.CreateDirectory(Root + path);
+        if (!OperatingSystem.IsWindows())
+        {
+            directory.UnixFileMode = FileModes.Private | UnixFileMode.UserExecute;
+        }
+    }
+
     /// <returns>The standard output.</returns>
     /// <exception cref="CommandException">systemctl has failed.</exception>
     public async Task<string> SystemctlAsync(params string[] arguments)

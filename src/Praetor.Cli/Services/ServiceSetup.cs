@@ -21,6 +21,9 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     /// <summary>How long a proxy may need to pass its health check, which runs every ten seconds.</summary>
     public TimeSpan StartTimeMax { get; init; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>Writes further files for a new proxy. It runs only if the instance did not exist before.</summary>
+    public Action? BeforeStart { get; set; }
+
     private string TokenAdvice =>
         _proxy.Exists
             ? $"To use the token of {id}, pass -token-file {_proxy.TokenFile}."
@@ -117,6 +120,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             .OrFailAsync($"Error registering the {kind.Noun}");
         if (service.ProxyCheckId is { } listens)
         {
+            BeforeStart?.Invoke();
             rollback.Add(_proxy.RemoveAsync);
             await _proxy.StartAsync(secret);
             if (

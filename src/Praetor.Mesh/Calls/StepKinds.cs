@@ -119,7 +119,7 @@ internal static class StepKinds
     public static readonly CallStep GatewayCertificate = Critical(
         FindingKinds.GatewayCertificate,
         "A certificate of the gateway must be replaced",
-        "Run `praetor gateway update`, or write a new certificate to the inline-certificate config entry. The gateway needs no restart"
+        "Run `praetor gateway update` on the gateway's host, or replace the certificate in its file or config entry. The gateway needs no restart"
     );
     public static readonly CallStep CallsPass = Passing("calls-pass", "The observed calls succeed");
     public static readonly CallStep CallsUnknown = new()

@@ -48,7 +48,8 @@ eventually "a gateway that was added with its own token forwards HTTP" shop_resp
 follow s1 'intention create edge web' /intention/d
 new_certificate
 fails shop_responds s1
-follow s1 'gateway update'
+follow 's1 c1' 'gateway update'
+fails at c1 runuser -u consul -- cat /etc/consul-proxy/tls/edge/tls.pem
 for host in s1 c1; do eventually "$host serves the new certificate" shop_responds "$host"; done
 output 'Kept the configuration' follow s1 'gateway remove'
 fails shop_responds s1
@@ -76,8 +77,8 @@ at c1 praetor gateway remove -token-file /etc/consul-proxy/edge.token edge | tee
 at s1 praetor acl token delete -accessor-id "$(grep -oE '[0-9a-f-]{36}' "$work/removed")"
 for name in edge egress border; do at s1 praetor gateway remove "$name"; done
 fails on west curl -fs localhost:9191
-for kind in api-gateway http-route tcp-route inline-certificate terminating-gateway; do
+for kind in api-gateway http-route tcp-route file-system-certificate terminating-gateway; do
   count 0 . at s1 praetor config list -kind "$kind"
 done
-count 0 'edge|egress|border' at s1 bash -ec 'praetor acl token list; praetor acl policy list; praetor catalog services; ls /etc/consul-proxy' >/dev/null
+count 0 'edge|egress|border' at s1 bash -ec 'praetor acl token list; praetor acl policy list; praetor catalog services; ls -R /etc/consul-proxy' >/dev/null
 followed

@@ -3,6 +3,7 @@
 command of its installed unit. The agent's start ends with its READY=1, as under systemd. The output goes to the file in SERVICE_LOG."""
 
 import contextlib
+import ctypes
 import os
 import pathlib
 import select
@@ -25,6 +26,7 @@ OTHERS = {
         "ExecStart": "prometheus --config.file=/etc/prometheus/prometheus.yml",
     },
 }
+CLONE_NEWNS = 0x20000
 TIMEOUT_SECONDS = 90  # systemd's default
 
 
@@ -48,8 +50,21 @@ def installed(name):
     return unit
 
 
+def bind_privately(paths):
+    """Applies an optional BindReadOnlyPaths to this process, and so to the service that it starts."""
+    source, target = paths.removeprefix("-").split(":")
+    if os.path.exists(source):
+        if ctypes.CDLL(None).unshare(CLONE_NEWNS) != 0:
+            sys.exit("cannot create a mount namespace")
+        os.makedirs(target, exist_ok=True)
+        subprocess.run(["mount", "--make-rslave", "/"], check=True)
+        subprocess.run(["mount", "--bind", "--read-only", source, target], check=True)
+
+
 def start(name, pid_file):
     unit = OTHERS.get(name) or installed(name)
+    if "BindReadOnlyPaths" in unit:
+        bind_privately(unit["BindReadOnlyPaths"])
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notices, open(os.environ["SERVICE_LOG"], "a") as log:
         notices.bind("\0notify")
         notices.settimeout(TIMEOUT_SECONDS)

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Praetor.Cli.Gateways;
 using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
+using Praetor.Cli.Tests.Hosts;
 using Praetor.Cli.Tests.Running;
 using Praetor.RestClient;
 using Xunit;
@@ -20,7 +21,7 @@ public sealed class GatewayConfigTests : IDisposable
         Name = "edge",
         Port = 8443,
         Services = ["web"],
-        Certificate = new() { Chain = "chain", Key = "key" },
+        Certificate = new() { Chain = "chain", Key = "the secret" },
     };
 
     private readonly EntryAgent _agent = new();
@@ -43,18 +44,80 @@ public sealed class GatewayConfigTests : IDisposable
     }
 
     [Fact]
-    public void Expired_certificate_is_rejected()
+    public void Expired_certificate_or_a_missing_key_is_rejected()
     {
         var end = DateTimeOffset.UnixEpoch.AddYears(50);
-        using var key = ECDsa.Create();
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using var issued = new CertificateRequest("CN=shop", key, HashAlgorithmName.SHA256).CreateSelfSigned(
             end.AddDays(-9),
             end
         );
-        var certificate = new GatewayCertificate { Chain = issued.ExportCertificatePem(), Key = "" };
+        var certificate = new GatewayCertificate
+        {
+            Chain = issued.ExportCertificatePem(),
+            Key = key.ExportPkcs8PrivateKeyPem(),
+        };
 
-        certificate.RequireUnexpired(end);
-        Assert.Throws<CommandException>(() => certificate.RequireUnexpired(end.AddSeconds(1)));
+        certificate.RequireUsable(end);
+        Assert.Throws<CommandException>(() => certificate.RequireUsable(end.AddSeconds(1)));
+        Assert.Throws<CommandException>(() =>
+            new GatewayCertificate { Chain = certificate.Chain, Key = "" }.RequireUsable(end)
+        );
+    }
+
+    [Fact]
+    public async Task Servers_get_only_the_path_of_the_private_key()
+    {
+        await EnsureAsync(Edge);
+
+        Assert.Contains(
+            CertificateFile.MountedPath,
+            _agent.Entries["file-system-certificate"],
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain("the secret", string.Concat(_agent.Entries.Values), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Private_key_is_below_a_directory_that_only_its_owner_can_enter()
+    {
+        using var host = new TestHost();
+        host.System.Write("/etc/consul-proxy/tls/other/tls.pem", "other");
+        var file = new CertificateFile(host.System, "edge");
+
+        file.Write(new() { Chain = "chain", Key = "key" });
+
+        Assert.Equal("chain\nkey", host.System.Read("/etc/consul-proxy/tls/edge/tls.pem"));
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
+                File.GetUnixFileMode($"{host.System.Root}/etc/consul-proxy/tls")
+            );
+        }
+
+        Assert.True(file.Delete());
+        Assert.Single(host.Files());
+    }
+
+    [Fact]
+    public async Task Gateway_with_an_inline_certificate_accepts_further_instances_but_no_other_certificate()
+    {
+        _agent.Entries["api-gateway"] = """{"Listeners": [{"Port": 8443}]}""";
+        _agent.Entries["inline-certificate"] = """{"Certificate": "chain"}""";
+
+        await EnsureAsync(Edge);
+        await EnsureAsync(Edge with { Certificate = null });
+        await Assert.ThrowsAsync<CommandException>(() =>
+            EnsureAsync(
+                Edge with
+                {
+                    Certificate = new() { Chain = "other", Key = "key" },
+                }
+            )
+        );
+
+        Assert.Equal(2, _agent.Entries.Count);
     }
 
     [Fact]
@@ -90,14 +153,6 @@ public sealed class GatewayConfigTests : IDisposable
         await EnsureAsync(Edge with { Certificate = null });
         await EnsureAsync(egress);
         await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge with { Port = 443 }));
-        await Assert.ThrowsAsync<CommandException>(() =>
-            EnsureAsync(
-                Edge with
-                {
-                    Certificate = new() { Chain = "other", Key = "key" },
-                }
-            )
-        );
         await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(egress with { Services = ["db"] }));
 
         Assert.Equal(before, [.. _agent.Entries]);
