@@ -147,7 +147,10 @@ internal sealed partial class MachineHandlers(
 
         var join = view.AclTokenBySecret(request.Token)!; // Authorize has found it.
         var description = $"Machine that joined with the token {join.AccessorID}";
-        var admitted = view.AclTokens().Count(it => it.Description == description);
+
+        // Revoked nodes count too. Otherwise a stolen server could join again with its used-up join token.
+        var admitted =
+            view.AclTokens().Count(it => it.Description == description) + Revocations.Count(description, view);
         if (admitted >= MachineTokens.CountOf(join, request.IsServer))
         {
             return RpcError.Invalid(

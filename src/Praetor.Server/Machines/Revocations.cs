@@ -25,6 +25,12 @@ internal sealed partial class Revocations(Proposals proposals, ServerDirectory s
     public static bool IsRevoked(AclToken token, StateView state) =>
         state.SystemMetadata(null, DeriveKey(token)).Value is not null;
 
+    /// <summary>Counts the revoked tokens with a description, which names the join token of a node.</summary>
+    public static int Count(string description, StateView state) =>
+        state
+            .ListSystemMetadata()
+            .Count(it => it.Value == description && it.Key.StartsWith(KeyPrefix, StringComparison.Ordinal));
+
     /// <summary>Call this before the deletion, so that the operator can repeat a revocation that fails halfway.</summary>
     public async ValueTask<RpcError?> RecordAsync(AclToken token, CancellationToken cancellationToken)
     {
@@ -43,7 +49,7 @@ internal sealed partial class Revocations(Proposals proposals, ServerDirectory s
         var command = new SystemMetadataRequest
         {
             Op = "upsert",
-            Entry = new() { Key = DeriveKey(token), Value = "true" },
+            Entry = new() { Key = DeriveKey(token), Value = token.Description },
         };
         return await proposals.WriteBetweenRestoresAsync(command, CommandAuthor.None, cancellationToken);
     }

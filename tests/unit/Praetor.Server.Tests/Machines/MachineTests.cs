@@ -264,6 +264,18 @@ public sealed class MachineTests : IAsyncLifetime
         );
     }
 
+    [Fact]
+    public async Task Revoking_a_server_does_not_revive_its_used_up_join_token()
+    {
+        Assert.Null((await JoinAsync(ForServers, "first", true)).Error);
+        await RevokeAsync(MachineTokens.AccessorOfMachine("first"));
+        Assert.Null((await JoinAsync(ForServers, "second", true)).Error);
+        await RevokeAsync(MachineTokens.AccessorOfMachine("second"));
+
+        Assert.Contains("used up", (await JoinAsync(ForServers, "third", true)).Error?.Text, StringComparison.Ordinal);
+        Assert.Null((await JoinAsync(ForClients, "third", false)).Error);
+    }
+
     [Theory]
     [InlineData(true, null, 2)]
     [InlineData(false, null, 1000)]
