@@ -157,7 +157,10 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             _proxy.Verify(service.ProxyAddresses.Except(before.ProxyAddresses));
         }
 
-        var secret = host.Read(_proxy.TokenFile)?.Trim() ?? ExistingSecretOf(service, found);
+        // The token file is empty if the service was added before ACLs were enabled.
+        var secret = host.Read(_proxy.TokenFile)?.Trim() is { Length: > 0 } stored
+            ? stored
+            : ExistingSecretOf(service, found);
         await client.Agent.RegisterServiceAsync(service.Definition(secret), cancellationToken);
         List<string> lines =
         [

@@ -82,13 +82,23 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
             Id = arguments[0],
             Check = _check.Value.Length > 0 ? _check.Value : $"tcp://{HostPort.Join(_address.Value, (int)_port.Value)}",
         };
-        return service.Fault() is { } fault
-            ? Fail(context, fault)
-            : await RequestAsync(
-                context,
-                "Error adding the service",
-                client => AddAsync(context, client, service, cancellationToken)
+        if (service.Fault() is { } fault)
+        {
+            return Fail(context, fault);
+        }
+
+        if (service.CheckUrl() is { UserInfo.Length: > 0 })
+        {
+            context.Error.WriteLine(
+                "Warning: the token of every service can read the credentials in -check. Use a URL that needs none."
             );
+        }
+
+        return await RequestAsync(
+            context,
+            "Error adding the service",
+            client => AddAsync(context, client, service, cancellationToken)
+        );
     }
 
     /// <param name="flag">The value of <c>-node</c>, which is empty by default.</param>

@@ -19,8 +19,11 @@ public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyLi
         IPText.ParseNetwork("fe80::/10"),
         // NAT64 (RFC 6052 and RFC 8215) would bypass the rules for IPv4.
         IPText.ParseNetwork("64:ff9b::/32"),
-        // The IPv6 address of AWS's metadata service is not link-local.
+        // These metadata services of AWS, Google Cloud, Alibaba Cloud and Azure are not link-local.
         IPText.ParseNetwork("fd00:ec2::254/128"),
+        IPText.ParseNetwork("fd20:ce::254/128"),
+        IPText.ParseNetwork("100.100.100.200/32"),
+        IPText.ParseNetwork("168.63.129.16/32"),
     ];
 
     /// <summary>Returns the reason why the address may not be probed, or null if it may.</summary>

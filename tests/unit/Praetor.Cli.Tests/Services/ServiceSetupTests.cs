@@ -228,6 +228,18 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Empty(_host.Commands);
     }
 
+    /// <summary>Bug: without a secret in the registration, the agent stored the operator's token.</summary>
+    [Fact]
+    public async Task Update_never_registers_with_the_empty_token_of_a_setup_without_ACLs()
+    {
+        await AddAsync();
+        _host.System.Write(TokenFile, "\n");
+
+        await UpdateAsync(new() { Port = 8081 });
+
+        Assert.Equal($"{_agent.Token?["SecretID"]}", $"{_agent.Registration?["Token"]}");
+    }
+
     [Fact]
     public async Task Update_fails_if_it_cannot_read_the_token_of_the_service()
     {
@@ -250,6 +262,16 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Equal([new("kept", 2001), new("moved", 2004), new("added", 2003)], change.ApplyTo(service).Upstreams);
         Assert.Throws<CommandException>(() => (change with { RemovedUpstreams = [] }).ApplyTo(service));
         Assert.Throws<CommandException>(() => new ServiceChange { RemovedUpstreams = ["unknown"] }.ApplyTo(service));
+    }
+
+    [Theory]
+    [InlineData("https://user:password@db/health", true)]
+    [InlineData("https://db/health?to=a@b", false)]
+    public async Task External_check_with_credentials_causes_a_warning(string url, bool warns)
+    {
+        var run = await CliRun.OfAsync(["services", "add-external", "db", "-address=db", "-port=1", $"-check={url}"]);
+
+        Assert.Equal(warns, run.Error.Contains("can read the credentials", StringComparison.Ordinal));
     }
 
     [Theory]
