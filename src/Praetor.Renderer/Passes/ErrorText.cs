@@ -111,7 +111,10 @@ internal static partial class ErrorText
             _ => [],
         };
 
-    /// <summary>Matches a value in an error's cause: in quotes, or after "iterate over".</summary>
-    [GeneratedRegex(@"""(?<value>(?:[^""\\]|\\.)*)""|(?<=iterate over )(?<value>.+)", RegexOptions.Singleline)]
+    /// <summary>Matches a value in an error's cause: in quotes, in backticks, or as the whole rest of the cause.</summary>
+    [GeneratedRegex(
+        @"(?<=iterate over |error calling sprig_fail: )(?<value>.+)|""(?<value>(?:[^""\\]|\\.)*)""|`(?<value>.*)`",
+        RegexOptions.Singleline
+    )]
     private static partial Regex ShownValue();
 }
