@@ -59,15 +59,15 @@ public sealed partial class RemoteServerLink
         if (
             reply is QueryMeta { KnownLeader: true } meta
             && meta.LastContact.ToTimeSpan() > BehindMax
-            && (
-                request is not IServerRequest { Datacenter: { Length: > 0 } requested }
-                || requested == server.Datacenter
-            )
+            && !IsForOtherDatacenter(server, request)
         )
         {
             Probes.NoteBehind(server);
         }
     }
+
+    private static bool IsForOtherDatacenter<TRequest>(ServerAddress server, TRequest request) =>
+        request is IServerRequest { Datacenter: { Length: > 0 } requested } && requested != server.Datacenter;
 
     /// <summary>Switches to the first other server that passes a probe.</summary>
     private async ValueTask<bool> TryChooseWorkingServerAsync(

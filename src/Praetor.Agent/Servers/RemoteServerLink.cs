@@ -241,19 +241,28 @@ public sealed partial class RemoteServerLink : IServerLink, IDisposable
         {
             Failed(server, fault);
         }
+        else if (error.Code == RpcErrorCode.Unavailable && IsForOtherDatacenter(server, request))
+        {
+            // Only this server may lack a path to that datacenter, which no probe shows.
+            SwitchFrom(server);
+        }
 
         var keepsText = fault?.Code == RpcErrorCode.ServerUnreachable || method.IsGrpc;
         return (keepsText ? error : error.ToForwarded(), server, fault);
     }
 
-    private void Failed(ServerAddress server, RpcError error)
+    private void SwitchFrom(ServerAddress server)
     {
         lock (_gate)
         {
             _choice.Failed(server);
             _choice.Prefer(Probes.Rank);
         }
+    }
 
+    private void Failed(ServerAddress server, RpcError error)
+    {
+        SwitchFrom(server);
         Probes.Suspect(server);
 
         // While the datacenter has no leader, every server returns this error, and none is at fault.

@@ -93,10 +93,16 @@ internal sealed partial class SelfProbe : IDisposable
 
     private async Task<bool> ReachesLeaderAsync(RaftView raft, CancellationToken stopping)
     {
+        if (raft is not { IsLeader: false, Leader: { } leader } || _directory.Find(leader) is not { } known)
+        {
+            return true;
+        }
+
+        // A firewall that blocks all ports of the leader also makes it fail in gossip, whose address may then be outdated.
+        var address = known.IsAlive ? known.Server.Address : known.Server.Address with { Address = leader.Address };
         var timeout = _view.UnreachableIn == raft.Term ? RetryTimeout : ServerProbe.ResponseTimeMax;
-        return raft is not { IsLeader: false, Leader: { } leader }
-            || _directory.Find(leader) is not { IsAlive: true } known
-            || await _remote.FindFaultAsync(known.Server, timeout, _time, stopping) != ServerFaults.NoResponse;
+        var fault = await _remote.FindFaultAsync(known.Server with { Address = address }, timeout, _time, stopping);
+        return fault != ServerFaults.NoResponse;
     }
 
     private void Step()
@@ -181,7 +187,7 @@ internal sealed partial class SelfProbe : IDisposable
     [LoggerMessage(
         EventId = 5441,
         Level = LogLevel.Warning,
-        Message = "This server cannot do its work, although other servers can. It wakes its blocking queries and closes the xDS streams of other nodes. Run `praetor status` on another server: fault={Fault}"
+        Message = "This server cannot do its work, and other servers are alive. It therefore wakes its blocking queries and closes the xDS streams of other nodes. Run `praetor status` on another server: fault={Fault}"
     )]
     private static partial void LogUseless(ILogger logger, string fault);
 

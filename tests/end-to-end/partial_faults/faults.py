@@ -20,6 +20,11 @@ def block_incoming_port(cluster):
     set_firewall(f"ip daddr {cluster.faulty.address} tcp dport 8300 drop")
 
 
+def block_all_incoming_ports(cluster):
+    """Gossip reports the server as failed, but its heartbeats still arrive."""
+    set_firewall(*(f"ip daddr {cluster.faulty.address} {it} dport 8300-8302 drop" for it in ("tcp", "udp")))
+
+
 def block_outgoing_port(cluster):
     """The connections that others open to the server still work."""
     set_firewall(f"ip saddr {cluster.faulty.address} tcp dport 8300 drop")
@@ -64,6 +69,7 @@ FAULTS = {
     "killed": kill,
     "cut": cut_from_peers,
     "port-in": block_incoming_port,
+    "firewall": block_all_incoming_ports,
     "port-out": block_outgoing_port,
     "deaf": block_incoming_packets,
     "mtu": drop_large_packets,

@@ -8,7 +8,7 @@ using Praetor.TestKit.Consensus;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// One server has a lasting fault, or the cluster is overloaded, while gossip reports every server as alive. The seed
+/// One server has a lasting fault, or the cluster is overloaded, while its process keeps running. The seed
 /// chooses the fault. A client agent must soon work again, and the leader must not change more often than is needed.
 /// </summary>
 public sealed class PartialFaultScenario
@@ -35,6 +35,7 @@ public sealed class PartialFaultScenario
         BusyCluster,
         EveryLeaderUnreachable,
         OldVoter,
+        LeaderFirewall,
     }
 
     private ulong Term => _world.Running.Max(static it => it.Server.Raft.Term.Value);
@@ -70,6 +71,7 @@ public sealed class PartialFaultScenario
                 Fault.LeaderMtu => ServeAroundAsync(leader, DropLargePackets(leader)),
                 Fault.FollowerPortOut => ServeAroundAsync(follower, (from, _, _) => from.Equals(follower.Address)),
                 Fault.FollowerMtu => ServeAroundAsync(follower, DropLargePackets(follower)),
+                Fault.LeaderFirewall => BlockAllPortsAsync(leader),
                 Fault.BusyLeader => OverloadAsync(IsLeader),
                 Fault.BusyCluster => OverloadAsync(static _ => true),
                 Fault.EveryLeaderUnreachable => BlockEveryLeaderAsync(),
@@ -167,6 +169,18 @@ public sealed class PartialFaultScenario
         }
 
         Require(Term == before, "overload causes no election");
+    }
+
+    /// <summary>Bug: the followers did not probe a leader that had failed in gossip, so it stayed in office.</summary>
+    private async Task BlockAllPortsAsync(ServerSlot leader)
+    {
+        await leader.Running!.StopLanGossipAsync(); // Not null: it leads.
+        await PassAsync(Grace);
+        Require(_world.Leader == leader, "a leader that fails only in gossip stays");
+
+        _world.Drops = (_, to, _) => to.Equals(leader.Address);
+        await PassAsync(Grace);
+        Require(_world.Leader is { } next && next != leader, "a leader behind a firewall is replaced");
     }
 
     /// <summary>No election can repair this fault, because it moves to each new leader.</summary>

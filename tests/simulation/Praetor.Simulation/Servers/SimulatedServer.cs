@@ -139,6 +139,9 @@ internal sealed class SimulatedServer
     /// <summary>The other members of the WAN pool will take it for failed, while it answers calls.</summary>
     public Task StopWanGossipAsync() => _wan?.StopAsync() ?? Task.CompletedTask;
 
+    /// <summary>The other members of the LAN pool will report it as failed, while its Raft node keeps running.</summary>
+    public Task StopLanGossipAsync() => _member.StopAsync();
+
     /// <summary>Ends it at once: from the first moment on nothing reaches its disk.</summary>
     public async Task CrashAsync()
     {

@@ -143,6 +143,20 @@ public sealed class ServerFailoverTests
             }
         );
 
+    /// <summary>Bug: the agent stayed with the only server that had no path to the other datacenter.</summary>
+    [Fact]
+    public void Agent_leaves_a_server_that_cannot_reach_another_datacenter() =>
+        Run(
+            async (link, servers, _) =>
+            {
+                servers.WithoutWan = link.Servers[0];
+                var read = new KeyRequest { Datacenter = "dc2" };
+
+                Assert.NotNull((await link.CallAsync(KvMethods.Get, read, default)).Error);
+                Assert.Null((await link.CallAsync(KvMethods.Get, read, default)).Error);
+            }
+        );
+
     private static async Task<bool> WritesAsync(RemoteServerLink link, TimeSpan timeout, TimeProvider time) =>
         (
             await CallDeadline.RunAsync(ended => link.CallAsync(KvMethods.Apply, Write, ended), timeout, time, default)
@@ -184,6 +198,8 @@ public sealed class ServerFailoverTests
 
         public HashSet<ServerAddress> Leaderless { get; } = [];
 
+        public ServerAddress? WithoutWan { get; set; }
+
         /// <summary>For how many more requests the connection breaks, each after ten seconds.</summary>
         public int Breaks { get; set; }
 
@@ -212,6 +228,11 @@ public sealed class ServerFailoverTests
                 Held++;
                 await Task.Delay(Hold, time, cancellationToken);
                 return RpcError.NoLeader;
+            }
+
+            if (server == WithoutWan)
+            {
+                return new RpcError(RpcErrorCode.Unavailable, WellKnownErrors.DatacenterUnreachable);
             }
 
             if (Breaks-- > 0)
