@@ -65,7 +65,8 @@ internal sealed class WalLog(IDisk disk, string directory, byte[] segmentList)
             Base: new LogIndex(GetNumber("BaseIndex")),
             Id: GetNumber("ID"),
             First: new LogIndex(GetNumber("MinIndex")),
-            Last: isOpen ? null : new LogIndex(GetNumber("MaxIndex"))
+            Last: isOpen ? null : new LogIndex(GetNumber("MaxIndex")),
+            PreallocatedBytes: isOpen ? json.GetProperty("SizeLimit").GetInt64() : 0
         );
 
         ulong GetNumber(string name) => json.GetProperty(name).GetUInt64();
@@ -81,7 +82,7 @@ internal sealed class WalLog(IDisk disk, string directory, byte[] segmentList)
 
         using var file = disk.OpenRead(path);
         var next = segment.Base;
-        foreach (var payload in new WalSegment(file).ReadPayloads(segment.Base, segment.Id))
+        foreach (var payload in new WalSegment(file, segment.PreallocatedBytes).ReadPayloads(segment.Base, segment.Id))
         {
             var entry = StoredEntries.DecodeWal(payload);
             if (entry.Index != next)
@@ -103,6 +104,9 @@ internal sealed class WalLog(IDisk disk, string directory, byte[] segmentList)
         }
     }
 
-    /// <summary>The file begins at <c>Base</c>, and the log at <c>First</c>. The open segment has no <c>Last</c>.</summary>
-    private sealed record Segment(LogIndex Base, ulong Id, LogIndex First, LogIndex? Last);
+    /// <summary>
+    /// The file begins at <c>Base</c>, and the log at <c>First</c>. The open segment has no <c>Last</c>, so only its
+    /// preallocated size can show that its end is missing.
+    /// </summary>
+    private sealed record Segment(LogIndex Base, ulong Id, LogIndex First, LogIndex? Last, long PreallocatedBytes);
 }

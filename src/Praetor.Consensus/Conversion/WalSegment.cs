@@ -8,7 +8,7 @@ namespace Praetor.Consensus.Conversion;
 /// Reads one segment of Consul's write-ahead log (WAL), and tells a torn last batch from damage. Headers, frames and
 /// padded payloads all consist of 8-byte words. docs/internals/conversion.md describes the format.
 /// </summary>
-internal sealed class WalSegment(IDiskFile file)
+internal sealed class WalSegment(IDiskFile file, long preallocatedBytes)
 {
     private const int WordBytes = 8;
     private const int HeaderBytes = 32;
@@ -63,6 +63,11 @@ internal sealed class WalSegment(IDiskFile file)
         // Consul syncs each batch before it writes the next one, so a later intact batch rules out a torn write. The
         // second search covers the case that the damaged word is the commit frame itself.
         file.Require(!HasBatchFrom(end) && !HasBatchFrom(last + WordBytes), "a synced batch is unreadable", end);
+
+        // A torn write does not shorten a preallocated file. A short file that ends between two batches is accepted,
+        // because Consul may have been killed before it had preallocated that file.
+        var endsBetweenBatches = end == file.Length || (end < _length && ReadWord(end) == 0);
+        file.Require(file.Length >= preallocatedBytes || endsBetweenBatches, "the file is truncated", file.Length);
         return end;
     }
 

@@ -50,10 +50,10 @@ internal static class ConsulFiles
         return BuildFile(root, branch, BuildLeaf(4, flags: 0, items[..2]), BuildLeaf(5, flags: 0, items[2..]));
     }
 
-    public static byte[] BuildWalMeta(int first = 1)
+    public static byte[] BuildWalMeta(int first = 1, int sizeLimit = 0)
     {
         var list =
-            $$"""{"Segments":[{"ID":0,"BaseIndex":{{first}},"MinIndex":{{first}},"Codec":1,"SealTime":"0001-01-01T00:00:00Z"}]}""";
+            $$"""{"Segments":[{"ID":0,"BaseIndex":{{first}},"MinIndex":{{first}},"Codec":1,"SizeLimit":{{sizeLimit}},"SealTime":"0001-01-01T00:00:00Z"}]}""";
         byte[] bucket = [.. new byte[16], .. BuildLeaf(0, flags: 0, ([.. "m"u8], Encoding.UTF8.GetBytes(list)))];
         return BuildFile(
             BuildLeaf(2, flags: 1, ([.. "stable"u8], BuildTerms(GetBytes(3UL))), ([.. "wal-meta"u8], bucket))

@@ -76,6 +76,26 @@ public sealed class ConsulStoreTests
         }
     }
 
+    /// <summary>A segment that Consul could not preallocate ends with a batch, so that length is no sign of damage.</summary>
+    [Fact]
+    public void Segment_that_is_cut_inside_a_batch_below_its_preallocated_size_is_rejected()
+    {
+        var files = BuildStore(isWal: true, Entries);
+        var whole = files[SegmentPath];
+        files[WalMetaPath] = BuildWalMeta(sizeLimit: 1024);
+        int[] ends = [0, .. Enumerable.Range(1, 5).Select(static it => BuildSegment(Entries[..it]).Length)];
+        for (var length = 0; length <= whole.Length; length++)
+        {
+            files[SegmentPath] = whole[..length];
+            Assert.True(TryRead(files) is not null == ends.Contains(length), $"The segment has {length} bytes.");
+        }
+
+        files[SegmentPath] = [.. whole, .. new byte[64]];
+        Assert.Equal(3, TryRead(files)?.Count);
+        files[SegmentPath] = [.. whole[..^8], .. new byte[1024 - whole.Length + 8]];
+        Assert.Equal(2, TryRead(files)?.Count);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
