@@ -18,6 +18,9 @@ public sealed partial class ConsulConversion
     )]
     private static partial void LogProgress(ILogger logger, string step, ulong index, long megabytes);
 
+    [LoggerMessage(EventId = 2074, Level = LogLevel.Information, Message = "Copying Consul's Raft data to a backup")]
+    private static partial void LogCopying(ILogger logger);
+
     [LoggerMessage(
         EventId = 2072,
         Level = LogLevel.Information,

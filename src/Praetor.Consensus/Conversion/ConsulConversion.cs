@@ -14,8 +14,8 @@ namespace Praetor.Consensus.Conversion;
 /// <remarks>
 /// 1. Lock Consul's store, as Consul does.
 /// 2. Load the snapshot and apply every entry to a scratch state. This step writes nothing.
-/// 3. Write the new log to a staging directory, and read it back as a start would.
-/// 4. Commit the conversion, and move the files (<see cref="ConversionFiles"/>).
+/// 3. Write the new log to a staging directory, and read it back as a start would. Copy Consul's files there.
+/// 4. Commit the conversion, and replace Consul's store (<see cref="ConversionFiles"/>).
 /// </remarks>
 public sealed partial class ConsulConversion(
     IDisk disk,
@@ -123,6 +123,7 @@ public sealed partial class ConsulConversion(
         {
             disk.DeleteDirectory(_files.Staging);
             await StageLogAsync(store, snapshot?.ToMark() ?? SnapshotMark.None, cancellationToken);
+            LogCopying(logger);
             await _files.StageBackupAsync(snapshot?.Id, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
             await _files.CommitAsync();
@@ -237,7 +238,8 @@ public sealed partial class ConsulConversion(
                 : failure.Message.TrimEnd('.');
         var state = _files.IsCommitted
             ? "Consul no longer starts on this directory. Remove the cause, and start Praetor again to finish"
-            : "Consul's Raft data is unchanged, so you can start Consul again";
+            : "Consul's Raft data is unchanged. Do not start Consul if a file is damaged or missing, "
+                + "because Consul can then run without acknowledged writes";
         return new StorageException(
             $"Cannot convert Consul's Raft data in {_place}: {cause}. {state}. See \"If the conversion fails\" in {Guide}",
             failure

@@ -1,7 +1,6 @@
 using System.Text;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Storage;
-using static System.FormattableString;
 
 namespace Praetor.Consensus.Conversion;
 
@@ -24,6 +23,9 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
         + "acknowledged since the conversion, and the cluster could lose those writes.\n"
         + "See \"Back to Consul\" in docs/howto/move-from-consul.md. Delete this directory after the migration.\n";
 
+    // Bounds the unwritten pages of a copy, which count against the memory limit of a container.
+    private const int SyncBytes = 16 << 20;
+
     /// <summary>Everything in this directory moves to the Raft directory after the commit.</summary>
     public string Staging => $"{directory}/conversion.tmp";
 
@@ -31,20 +33,23 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
 
     public bool IsCommitted => ReplacedFile.ReadText(disk, Marker, MarkerText.Length) == MarkerText;
 
-    public bool HasConsulStore => disk.FileExists(Bolt) || HasWal;
+    public bool HasConsulStore => disk.FileExists(Bolt) || ListWalFiles().Count > 0;
 
-    public bool HasOwnLog => disk.List(directory).Contains("log");
+    /// <summary>A start that fails because Consul's store is missing leaves an empty directory, which is no log.</summary>
+    public bool HasOwnLog => disk.List(OwnLog).Count > 0 || HardStateFile.Exists(disk, directory);
 
     /// <summary>The file that Consul locks. If both stores exist, Consul uses BoltDB.</summary>
-    public string StorePath => disk.FileExists(Bolt) ? Bolt : $"{Wal}/{ConsulStore.WalMetaName}";
+    public string StorePath => disk.FileExists(Bolt) ? Bolt : WalMeta;
 
     private string Bolt => $"{directory}/raft.db";
 
     private string Wal => $"{directory}/wal";
 
-    private string Marker => $"{directory}/peers.json";
+    private string WalMeta => $"{Wal}/{ConsulStore.WalMetaName}";
 
-    private bool HasWal => disk.List(Wal).Count > 0;
+    private string OwnLog => SegmentedLog.GetDirectory(directory);
+
+    private string Marker => $"{directory}/peers.json";
 
     /// <summary>Returns why the files do not permit a conversion, or null.</summary>
     public string? Validate()
@@ -62,7 +67,7 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
         return disk.FileExists(StorePath) ? null : $"{StorePath} is missing";
     }
 
-    /// <summary>Copies the snapshot that Consul's log continues, because the server will prune the original.</summary>
+    /// <summary>Copies Consul's store, and the snapshot that its log continues, which the server will prune.</summary>
     public async ValueTask StageBackupAsync(string? snapshotId, CancellationToken cancellationToken)
     {
         // The backup has a guard of its own, so that Consul does not start on it after a rename.
@@ -72,10 +77,26 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
         {
             var snapshot = $"snapshots/{snapshotId}";
             disk.CreateDirectory($"{backup}/{snapshot}");
-            await CopyAsync($"{snapshot}/meta.json", cancellationToken);
-            await CopyAsync($"{snapshot}/state.bin", cancellationToken);
+            await CopyAsync($"{directory}/{snapshot}/meta.json", $"{backup}/{snapshot}/meta.json", cancellationToken);
+            await CopyAsync($"{directory}/{snapshot}/state.bin", $"{backup}/{snapshot}/state.bin", cancellationToken);
             disk.SyncDirectory($"{backup}/{snapshot}");
             disk.SyncDirectory($"{backup}/snapshots");
+        }
+
+        if (disk.FileExists(Bolt))
+        {
+            await CopyAsync(Bolt, $"{backup}/raft.db.1", cancellationToken);
+        }
+
+        if (ListWalFiles() is { Count: > 0 } names)
+        {
+            disk.CreateDirectory($"{backup}/wal.1");
+            foreach (var name in names)
+            {
+                await CopyAsync($"{Wal}/{name}", $"{backup}/wal.1/{name}", cancellationToken);
+            }
+
+            disk.SyncDirectory($"{backup}/wal.1");
         }
 
         await ReplacedFile.WriteAsync(disk, $"{backup}/README", Encoding.UTF8.GetBytes(BackupWarning));
@@ -87,12 +108,14 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
         PeersFile.WriteInfo(disk, directory);
         disk.OpenRead($"{directory}/peers.info").Dispose();
 
+        // An empty directory would be in the way of the new log. The caller has checked HasOwnLog.
+        disk.DeleteDirectory(OwnLog);
         disk.SyncDirectory(Staging);
         disk.SyncDirectory(directory);
         await ReplacedFile.WriteAsync(disk, Marker, Encoding.UTF8.GetBytes(MarkerText));
     }
 
-    /// <summary>Completes a committed conversion. It can be repeated after a crash, and deletes no data.</summary>
+    /// <summary>Completes a committed conversion. It can be repeated after a crash.</summary>
     public void Finish()
     {
         // A killed process may have left a marker that is not durable yet.
@@ -103,19 +126,23 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
         }
 
         disk.SyncDirectory(directory);
-        if (HasWal)
+        if (!HasOwnLog || disk.List(Backup).Count == 0)
         {
-            MoveToBackup("wal");
+            throw new InvalidDataException($"the files of the interrupted conversion are missing from {Staging}");
         }
 
-        if (disk.FileExists(Bolt))
-        {
-            MoveToBackup("raft.db");
-        }
-
-        disk.SyncDirectory(Backup);
-        disk.DeleteDirectory(Staging);
+        // Consul creates an empty store before it exits at the marker, so either store may exist.
+        DeleteStore(Bolt);
         CreateGuard();
+        DeleteStore(WalMeta);
+        if (disk.List(directory).Contains("wal"))
+        {
+            // The directory stays, because it may be a mount point.
+            ListWalFiles().ForEach(name => disk.Delete($"{Wal}/{name}"));
+            disk.SyncDirectory(Wal);
+        }
+
+        disk.DeleteDirectory(Staging);
         disk.Delete(Marker);
         disk.SyncDirectory(directory);
     }
@@ -126,28 +153,52 @@ internal sealed class ConversionFiles(IDisk disk, string directory)
         disk.SyncDirectory(directory);
     }
 
-    private async ValueTask CopyAsync(string path, CancellationToken cancellationToken)
+    /// <summary>Skips other names, such as the <c>lost+found</c> of a mount point.</summary>
+    private List<string> ListWalFiles() =>
+        [
+            .. disk.List(Wal)
+                .Where(static it => it == ConsulStore.WalMetaName || it.EndsWith(".wal", StringComparison.Ordinal)),
+        ];
+
+    private async ValueTask CopyAsync(string from, string to, CancellationToken cancellationToken)
     {
-        using var source = disk.OpenRead($"{directory}/{path}");
-        using var copy = disk.OpenAppend($"{Staging}/{BackupName}/{path}");
+        using var source = disk.OpenRead(from);
+        using var copy = disk.OpenAppend(to);
         var buffer = new byte[64 << 10];
         while (source.ReadAt(copy.Length, buffer) is > 0 and var count)
         {
             cancellationToken.ThrowIfCancellationRequested();
             copy.Append(buffer.AsSpan(0, count));
+            if (copy.Length % SyncBytes == 0)
+            {
+                await copy.SyncAsync();
+            }
         }
 
         await copy.SyncAsync();
     }
 
     /// <summary>
-    /// Numbers the backups, because Consul creates an empty store before it exits at the marker. That store must not
-    /// replace the real one.
+    /// A Consul that waits for the lock has the file open already, and would run on it even after a deletion. The file
+    /// therefore becomes invalid first. It keeps one byte, because Consul turns an empty file into a new store.
     /// </summary>
-    private void MoveToBackup(string name)
+    private void DeleteStore(string path)
     {
-        var taken = disk.List(Backup);
-        var free = Enumerable.Range(1, taken.Count + 1).Select(it => Invariant($"{name}.{it}")).Except(taken).First();
-        disk.Rename($"{directory}/{name}", $"{Backup}/{free}");
+        if (!disk.FileExists(path))
+        {
+            return;
+        }
+
+        using (var file = disk.OpenAppend(path))
+        {
+            if (file.Length == 0)
+            {
+                file.Append([0]);
+            }
+
+            file.Truncate(1);
+        }
+
+        disk.Delete(path);
     }
 }

@@ -50,6 +50,78 @@ public sealed class ConsulConversionTests
         }
     }
 
+    /// <summary>
+    /// Goal: a Consul that has opened its store and waits for the lock never runs beside Praetor. Method: stop at each
+    /// file operation. The open file must be invalid, or have a name by which the next Praetor finds Consul's lock.
+    /// </summary>
+    [Theory]
+    [InlineData(BoltPath)]
+    [InlineData(WalMetaPath)]
+    public async Task Consul_that_waits_for_the_lock_cannot_use_a_converted_store(string path)
+    {
+        var store = BuildStore(path != BoltPath, Entries);
+        var wasStopped = true;
+        for (var changes = 0; wasStopped; changes++)
+        {
+            var disk = await CreateDiskAsync(store, new Random(1), renamesAsWindows: false);
+            using var waiting = disk.OpenRead(path);
+            disk.ChangesUntilPowerFails = changes;
+            wasStopped = await Record.ExceptionAsync(() => ConvertAsync(disk)) is not null;
+
+            // Consul would turn an empty file into a new store.
+            var length = waiting.Length;
+            disk.Kill();
+            Assert.True(length == 1 || (length == store[path].Length && disk.FileExists(path)), $"Stop {changes}");
+        }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Store_that_is_put_back_after_a_failed_start_is_converted(bool isWal)
+    {
+        var store = BuildStore(isWal, Entries);
+        var disk = await CreateDiskAsync(store, new Random(1));
+        var path = isWal ? "raft/wal" : BoltPath;
+        disk.Rename(path, "raft/saved");
+        await Assert.ThrowsAsync<StorageException>(async () => await LogTesting.OpenAsync(disk));
+        disk.Rename("raft/saved", path);
+
+        await ConvertAsync(disk);
+
+        await AssertConvertedAsync(disk, store);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task WAL_directory_stays_because_it_may_be_a_mount_point(bool isWal)
+    {
+        var store = BuildStore(isWal, Entries);
+        var disk = await CreateDiskAsync(store, new Random(1));
+        disk.CreateDirectory("raft/wal/lost+found");
+
+        await ConvertAsync(disk);
+
+        Assert.Equal(["lost+found"], disk.List("raft/wal"));
+        await AssertConvertedAsync(disk, store);
+    }
+
+    [Fact]
+    public async Task Store_is_kept_if_an_operator_has_deleted_the_files_of_a_committed_conversion()
+    {
+        var store = BuildStore(isWal: false, Entries);
+        var disk = await CreateDiskAsync(store, new Random(1));
+        var files = new ConversionFiles(disk, "raft");
+        disk.CreateDirectory(files.Staging);
+        await files.CommitAsync();
+        disk.DeleteDirectory(files.Staging);
+
+        await Assert.ThrowsAsync<StorageException>(() => ConvertAsync(disk));
+
+        Assert.Equal(store[BoltPath], ReadAll(disk, BoltPath));
+    }
+
     [Fact]
     public async Task Full_disk_leaves_the_store_to_Consul()
     {
@@ -73,7 +145,9 @@ public sealed class ConsulConversionTests
     [InlineData("raft/peers.json", "requests a recovery")]
     [InlineData("raft/consul-backup/raft.db.1", "an earlier conversion")]
     [InlineData("raft/log/00000000000000000001.log", "move only raft.db and wal")]
+    [InlineData("raft/term", "move only raft.db and wal")]
     [InlineData(BoltPath, "raft.db is damaged")]
+    [InlineData(BoltPath, "Do not start Consul if a file is damaged")]
     public async Task Unusable_file_is_reported_before_any_write(string path, string error)
     {
         var store = BuildStore(isWal: false, Entries);
@@ -108,9 +182,13 @@ public sealed class ConsulConversionTests
         await AssertConvertedAsync(disk, store);
     }
 
-    private static async Task<SimDisk> CreateDiskAsync(Dictionary<string, byte[]> files, Random random)
+    private static async Task<SimDisk> CreateDiskAsync(
+        Dictionary<string, byte[]> files,
+        Random random,
+        bool renamesAsWindows = true
+    )
     {
-        var disk = new SimDisk(random) { RenamesAsWindows = true, KeepsReservedSpace = true };
+        var disk = new SimDisk(random) { RenamesAsWindows = renamesAsWindows, KeepsReservedSpace = true };
         var peers = new ServerConfiguration([new RaftServer(new ServerId("a"), "host:8300", Suffrage.Voter)]);
         var mark = new SnapshotMark(new LogIndex(2), new Term(2), peers, new LogIndex(1));
         using var writer = new SnapshotStore(disk, "raft", 2).Create(mark, DateTimeOffset.UnixEpoch);
@@ -178,8 +256,9 @@ public sealed class ConsulConversionTests
         Assert.Equal(["raft"], disk.List(""));
         Assert.Equal(
             ["consul-backup", "durable", "log", "peers.info", "raft.db", "snapshots", "term"],
-            disk.List("raft")
+            disk.List("raft").Except(["lock", "wal"])
         );
+        Assert.Empty(disk.List("raft/wal").Except(["lost+found"]));
         Assert.NotNull(new SnapshotStore(disk, "raft/consul-backup", 2).RequireNewest());
         foreach (var (path, bytes) in store)
         {
