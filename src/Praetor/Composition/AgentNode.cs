@@ -109,18 +109,18 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var pools = new NodePools(machine.Servers.AddTo(_config), _loggers, _telemetry.Metrics);
         _pools = _parts.Add(await pools.OpenAsync(NodeId, data.Disk));
 
-        // 3. The role: a server reads its log and state, then its loops start.
+        // 3. The role. The local agent comes first, so that an invalid service prevents a conversion of Consul's data.
         var report = ReportOf(_pools, certificates);
-        var role = await StartRoleAsync(data.Disk, _pools, certificates, access, report);
-        var links = new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics);
-        _parts.Add(links, static it => it.EndWaits()).Run(_background, _parts.Stopping);
+        var role = CreateRole(data.Disk, _pools, certificates, access, report);
+        var links = CreateLinks(role);
+        var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
+        await StartRoleAsync(role, links, data.Disk, _pools);
 
         // 4. The loops of the pools: from now on other members see this agent.
         _pools.Run(_background, _parts.Stopping);
         machine.Run(_pools, _background, _parts.Stopping);
 
-        // 5. The local agent. It loads its services before it receives events, which may be addressed to one of them.
-        var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
+        // 5. The loops of the local agent.
         pools.RunEvents(_pools, role, agent, _background, _parts.Stopping);
         agent.Run(_background, _parts.Stopping);
         RunRenewal(enrollment, role, agent);
@@ -246,7 +246,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         return enrollment;
     }
 
-    private async ValueTask<IAgentRole> StartRoleAsync(
+    private IAgentRole CreateRole(
         IDisk disk,
         AgentPools pools,
         AgentCertificates certificates,
@@ -254,23 +254,36 @@ internal sealed partial class AgentNode : IAsyncDisposable
         OwnReport report
     )
     {
-        await using var extension = _systemd.ExtendStartTimeout();
         var tls = new ServerPortTls(certificates, _config.Node);
         _role = _config.Node.Server
             ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
             : new ClientRole(_config, disk, pools, tls, _loggers, _telemetry.Metrics);
-        _parts.Add(_role, static it => it.EndWaits());
-        if (_role is ServerRole { NeedsConversion: true })
+        return _parts.Add(_role, static it => it.EndWaits());
+    }
+
+    private ServerLinkChain CreateLinks(IAgentRole role) =>
+        _parts.Add(new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics), static it => it.EndWaits());
+
+    private async ValueTask StartRoleAsync(IAgentRole role, ServerLinkChain links, IDisk disk, AgentPools pools)
+    {
+        await using var extension = _systemd.ExtendStartTimeout();
+        var converts = role is ServerRole { NeedsConversion: true };
+        if (converts)
         {
+            NodeInterfaces.RequireFreePorts(_config.Addresses);
+
             // Stop buffering the log for the banner, so that the operator sees the progress.
             _log.Open(banner: "");
         }
 
-        await _role.StartAsync(_signals.Stop);
-        pools.IsInOwnCluster = _role.IsInOwnCluster;
+        // A request to leave normally waits for the start, but must not wait for a conversion, which cannot be undone.
+        var leave = converts ? _signals.Leave : CancellationToken.None;
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, leave);
+        await role.StartAsync(ended.Token);
+        pools.IsInOwnCluster = role.IsInOwnCluster;
         await NodeIdentity.KeepAsync(NodeId, disk);
-        _role.Run(_background, _parts.Stopping);
-        return _role;
+        role.Run(_background, _parts.Stopping);
+        links.Run(_background, _parts.Stopping);
     }
 
     private async ValueTask<LocalAgent> StartAgentAsync(AgentSeams seams)

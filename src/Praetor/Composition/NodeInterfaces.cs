@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Configuration;
@@ -8,6 +9,7 @@ using Praetor.Http.Requests;
 using Praetor.Http.Serving;
 using Praetor.Links;
 using Praetor.Platform.Tls;
+using Praetor.Sockets;
 
 namespace Praetor.Composition;
 
@@ -34,6 +36,31 @@ internal sealed partial class NodeInterfaces(
     // Guards the settings of DNS, which a reload and a change of a token may replace at the same time.
     private readonly Lock _dnsGate = new();
     private DnsServer? _dns;
+
+    /// <summary>Binds and closes each port that <see cref="StartAsync"/> will need.</summary>
+    /// <exception cref="StartException">An address is in use, or does not belong to this host.</exception>
+    public static void RequireFreePorts(AddressesConfig addresses)
+    {
+        RequireFree("DNS", addresses.Dns, SocketType.Dgram);
+        RequireFree("DNS", addresses.Dns, SocketType.Stream);
+        RequireFree("HTTP", addresses.Http.Concat(addresses.Https), SocketType.Stream);
+        RequireFree("gRPC", addresses.Grpc.Concat(addresses.GrpcTls), SocketType.Stream);
+
+        static void RequireFree(string name, IEnumerable<ListenAddress> listeners, SocketType type)
+        {
+            foreach (var address in listeners.Select(static it => it.EndPoint).OfType<IPEndPoint>())
+            {
+                try
+                {
+                    ListenSockets.Bind(address, type).Dispose();
+                }
+                catch (SocketException failure)
+                {
+                    throw new StartException($"{name} cannot listen on {address}: {failure.Message}");
+                }
+            }
+        }
+    }
 
     public async ValueTask StartAsync(
         ProcessControl control,
