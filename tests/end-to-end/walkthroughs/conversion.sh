@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Real Consul servers with ACLs, TLS and gossip encryption move to Praetor under writes, and only their executables are replaced.
-# The argument selects one server, three in turn, or three at once. `eng/setup.sh consul` installs Consul 1.7.3.
+# The argument selects one server, three in turn, three at once, or the steps of the Helm guide in both directions.
+# `eng/setup.sh consul` installs Consul 1.7.3.
 if [ $# -eq 0 ]; then
-  "$0" single && "$0" in-turn && "$0" at-once
+  "$0" single && "$0" in-turn && "$0" at-once && "$0" helm
   exit
 fi
 source "$(dirname "$0")/guides.bash"
@@ -61,6 +62,17 @@ wait_for_conversion() {
   eventually "the voters have their old IDs" has_old_voters "$1"
   wait_for_writes
 }
+# convert_slowly [FLAG...]: starts Praetor on s1, and returns before the commit. The process ID is in `converting`.
+convert_slowly() {
+  : >s1.log
+  on s1 strace -f --seccomp-bpf -o /dev/null -P "$work/linked/conversion.tmp/consul-backup/README.tmp" -e inject=fdatasync,fsync:delay_enter=5s \
+    "$binary" agent -data-dir=s1 -config-file=common.hcl -config-file=s1.hcl -pid-file=converting.pid "$@" >>s1.log 2>&1 &
+  started+=($!)
+  echo $! >s1.pid
+  logs s1 "Converting Consul's Raft data"
+  converting=$(cat converting.pid)
+  started+=("$converting")
+}
 
 # The Raft directory of one server is a link.
 mkdir s1 linked
@@ -95,6 +107,12 @@ has_all_writes() {
   sort acknowledged >expected
   api "$1" 'kv/load/?keys&stale' | jq -r '.[]' | sort >stored && count 0 . comm -23 expected stored
 }
+check_writes() {
+  touch finished
+  wait "$load"
+  for host in "${servers[@]}"; do eventually "$host has all $(wc -l <acknowledged) acknowledged writes" has_all_writes "$host"; done
+  eventually "the client still holds its lock" output "$session" api c1 kv/lock
+}
 wait_for_writes
 # A snapshot of Consul 1.7.3 lacks the indexes of nodes, so servers with different snapshots would get different state hashes.
 [ "$1" != single ] || eventually "the server has a snapshot" api s1 'snapshot?stale' -o state.snap
@@ -111,13 +129,44 @@ single)
   checksums s1 >sums
   run "$binary" s1 -node-id=00000000-1111-4222-8333-444444444444
   exits s1 'A server must keep its ID.*unchanged'
+  run "$binary" s1 -hcl 'check { name = "script", args = ["true"], interval = "1s" }'
+  exits s1 'Failed to register check'
+  for port in http dns grpc; do
+    on s1 python3 -c 'import socket, time; busy = socket.create_server(("127.0.0.1", 9000)); print("bound", flush=True); time.sleep(600)' >busy.log &
+    started+=($!)
+    echo $! >busy.pid
+    logs busy bound
+    run "$binary" s1 "-$port-port=9000"
+    exits s1 ':9000'
+    stop busy KILL
+  done
+  checksums s1 | diff sums -
+
+  echo "- SIGTERM cancels a conversion, even if it means to leave."
+  convert_slowly -hcl 'leave_on_terminate = true'
+  kill -TERM "$converting"
+  wait "$(cat s1.pid)" || true
   checksums s1 | diff sums -
   run "$real" s1
   wait_for_writes
-  restart "$binary" s1
-  wait_for_conversion s1
 
-  echo "- A kill has come after the move of Consul's store, and before the guard."
+  echo "- A Consul that starts on another host during the conversion waits for the lock, and then exits."
+  stop s1 KILL
+  convert_slowly
+  kill -STOP "$converting"
+  on s2 "$real" agent -data-dir=s1 -config-file=common.hcl -config-file=s1.hcl >s2.log 2>&1 &
+  started+=($!)
+  echo $! >s2.pid
+  eventually "Consul has opened its store" output raft.db ls -l "/proc/$!/fd"
+  kill -CONT "$converting"
+  logs s1 "Converted Consul's Raft data"
+  exits s2 'Failed to start Raft: (file size too small|invalid database)'
+  kill -KILL "$converting"
+  wait "$(cat s1.pid)" || true
+  run "$binary" s1
+  wait_for_writes
+
+  echo "- A kill has come after the deletion of Consul's store, and before the guard."
   stop s1 KILL
   rmdir s1/raft/raft.db
   echo 'Praetor is converting this directory. Do not delete this file. Start Praetor to finish the conversion.' >s1/raft/peers.json
@@ -133,6 +182,38 @@ in-turn)
     wait_for_conversion "$host"
   done
   ;;
+helm)
+  # The steps with server.updatePartition in docs/howto/use-consuls-helm-chart.md. A new pod has a new address.
+  wait_seconds=180
+  address=20
+  replace_pod() {
+    on "$2" ip address flush dev eth0
+    on "$2" ip address add "10.77.14.$((++address))/24" dev eth0
+    run "$@" -retry-join=10.77.14.14
+    eventually "$2 is ready" is_ready "$2"
+    eventually "$2 votes at its new address" output "$(cat "$2/node-id") +10.77.14.$address:8300 .* true" on "$2" consul operator raft list-peers
+    eventually "there are three voters" count 3 . voters "$2"
+    wait_for_writes
+  }
+  migrate() {
+    voters s1 >voters.before
+    for host in "$@"; do
+      stop "$host" TERM
+      replace_pod "$binary" "$host"
+      wait_for_conversion "$host"
+    done
+  }
+  # Consul 1.7.3 cannot join after its last server has left, so the way back begins before s1 is migrated.
+  migrate s3 s2
+  for host in s3 s2; do
+    stop "$host" TERM
+    rm -r "$host"
+    replace_pod "$real" "$host" -encrypt="$key"
+  done
+  migrate s3 s2 s1
+  check_writes
+  exit
+  ;;
 at-once)
   for host in "${servers[@]}"; do stop "$host" KILL; done
   for host in "${servers[@]}"; do run "$binary" "$host"; done
@@ -146,10 +227,7 @@ exits s1 'raft.db: is a directory'
 run "$binary" s1
 eventually "s1 is ready" is_ready s1
 
-touch finished
-wait "$load"
-for host in "${servers[@]}"; do eventually "$host has all $(wc -l <acknowledged) acknowledged writes" has_all_writes "$host"; done
-eventually "the client still holds its lock" output "$session" api c1 kv/lock
+check_writes
 eventually "the servers have the same state" on s1 consul operator state-hash
 
 status() { on s1 consul status || [ $? -ne 1 ]; }

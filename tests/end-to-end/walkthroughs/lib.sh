@@ -69,9 +69,9 @@ stop() {
   wait "$pid" 2>/dev/null || true
 }
 
-# eventually WHAT COMMAND...: repeats a command until it succeeds; fails after a minute.
+# eventually WHAT COMMAND...: repeats a command until it succeeds; fails after `wait_seconds`, or after a minute.
 eventually() {
-  local what=$1 deadline=$((SECONDS + 60))
+  local what=$1 deadline=$((SECONDS + ${wait_seconds:-60}))
   shift
   until "$@" >"$work/last" 2>&1; do
     if [ "$SECONDS" -ge "$deadline" ]; then
