@@ -104,20 +104,20 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
     /// While more than half of the budget is in use, lets one costly connection read for each round of the thread pool.
     /// Their new streams would otherwise fill the pool's queue, and each step of a session renewal would wait there.
     /// </summary>
-    internal async ValueTask WaitToReadAsync()
+    internal async ValueTask WaitToReadAsync(CancellationToken closed)
     {
         if (Held > getLimit() / 2)
         {
-            await _reader.AcquireAsync(CancellationToken.None);
+            await _reader.AcquireAsync(closed);
             await Task.Yield();
             _reader.Release();
         }
 
-        await WaitForClosedAsync();
+        await WaitForClosedAsync(closed);
     }
 
     /// <summary>Waits while the budget is exceeded only because closed connections have not freed their memory.</summary>
-    private async ValueTask WaitForClosedAsync()
+    private async ValueTask WaitForClosedAsync(CancellationToken cancellationToken)
     {
         if (Held + Volatile.Read(ref _closing) <= getLimit())
         {
@@ -136,7 +136,7 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
         }
 
         await closed
-            .WaitAsync(ClosingWaitMax, time)
+            .WaitAsync(ClosingWaitMax, time, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
     }
 

@@ -7,6 +7,12 @@ namespace Praetor.Foundation.Limits;
 public sealed class ConnectionCharge : IDisposable
 {
     private readonly ConnectionBudget _budget;
+    private readonly Action _close;
+
+    // Never disposed. It has no timer or wait handle, and may be cancelled after the connection has ended.
+#pragma warning disable CA2213
+    private readonly CancellationTokenSource _closed = new();
+#pragma warning restore CA2213
 
     // Guards the writes of Bytes and IsClosed.
     private readonly Lock _gate = new();
@@ -14,7 +20,7 @@ public sealed class ConnectionCharge : IDisposable
     internal ConnectionCharge(ConnectionBudget budget, Action close)
     {
         _budget = budget;
-        Close = close;
+        _close = close;
         Place = new(this);
     }
 
@@ -22,8 +28,6 @@ public sealed class ConnectionCharge : IDisposable
 
     /// <summary>Whether the budget has closed the connection, or the connection has ended.</summary>
     public bool IsClosed { get; private set; }
-
-    internal Action Close { get; }
 
     internal LinkedListNode<ConnectionCharge> Place { get; }
 
@@ -57,10 +61,36 @@ public sealed class ConnectionCharge : IDisposable
     /// Slows down a costly connection while the budget is short. A connection with only a few ordinary requests, such as
     /// session renewals, never waits.
     /// </summary>
-    internal ValueTask WaitForRoomAsync() =>
-        IsClosed || Bytes < ConnectionBudget.CostStep ? default : _budget.WaitToReadAsync();
+    internal async ValueTask WaitForRoomAsync()
+    {
+        if (IsClosed || Bytes < ConnectionBudget.CostStep)
+        {
+            return;
+        }
+
+        try
+        {
+            await _budget.WaitToReadAsync(_closed.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            // A closed connection must not wait, because only its end frees its memory.
+        }
+
+        if (IsClosed)
+        {
+            // The thread that has closed this connection may hold the locks of another connection.
+            await Task.Yield();
+        }
+    }
 
     public void Dispose() => _budget.Remove(this);
+
+    internal void Close()
+    {
+        _close();
+        _closed.Cancel();
+    }
 
     /// <summary>Ignores all later changes, and returns the bytes.</summary>
     internal long Freeze()

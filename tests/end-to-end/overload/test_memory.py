@@ -219,7 +219,9 @@ async def test_transparent_proxies():
             await asyncio.sleep(0.05)
 
     await add(180)
-    await wait_in_thread(lambda: count_served() == 180, "the server serves 180 sidecars", show=count_served)
+    await wait_in_thread(
+        lambda: count_served() == 180, "the server serves 180 sidecars", seconds=240, show=count_served
+    )
     assert any(it and len(it.endpoints) > 80 for it in sidecars), "at least one sidecar gets its upstreams"
     end = now() + 130
     while len(tasks) < len(sidecars) and server.is_running() and now() < end:

@@ -68,6 +68,20 @@ public sealed class ConnectionBudgetTests
         await waiting.WaitAsync(TimeSpan.FromMinutes(1));
     }
 
+    /// <summary>Bug: closed connections waited for each other, and kept their memory meanwhile.</summary>
+    [Fact]
+    public async Task Connection_stops_waiting_when_it_is_closed()
+    {
+        using var first = Open("first", 9 * MiB);
+        using var second = Open("second", 6 * MiB);
+        var waiting = second.WaitForRoomAsync().AsTask();
+
+        using var third = Open("third", 5 * MiB);
+
+        await waiting.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal(["first", "second"], _closed);
+    }
+
     /// <summary>Bug: the streams of 190 connections delayed a session renewal by seconds.</summary>
     [Theory]
     [InlineData(1, 0)]
