@@ -64,8 +64,11 @@ public sealed class CertificateTrust
 
     /// <summary>Whether the peer's certificate matches a host. This does not verify the chain.</summary>
     public static bool HasName(SslStream connection, string host) =>
-        connection.RemoteCertificate is X509Certificate2 certificate
-        && HostNames.Validate(new ChainCertificate(certificate), host) is null;
+        connection.RemoteCertificate is X509Certificate2 certificate && HasName(certificate, host);
+
+    /// <summary>Whether a certificate matches a host. This does not verify the chain.</summary>
+    public static bool HasName(X509Certificate2 certificate, string host) =>
+        HostNames.Validate(new ChainCertificate(certificate), host) is null;
 
     /// <summary>A certificate's URI alternative names, without normalization. This does not verify the chain.</summary>
     /// <returns>None if the certificate is malformed.</returns>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Proxies;
 using Praetor.Proxy.Resources;
@@ -29,8 +30,7 @@ internal sealed class CertificateSecret(string name, TlsCertificate source)
 
     public void Replace(TlsCertificate replacement) => _source = replacement;
 
-    public bool Covers(string host) =>
-        Uri.CheckHostName(host) == UriHostNameType.Dns && _loaded?.Leaf.MatchesHostname(host) == true;
+    public bool Covers(string host) => _loaded is { } loaded && CertificateTrust.HasName(loaded.Leaf, host);
 
     /// <summary>
     /// Reads the files again. The old certificate stays if they are unusable, for example because a renewal has
