@@ -234,7 +234,6 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         await _raft.DisposeAsync();
         Tokens.Dispose();
-        _core.Probe.Dispose();
         _core.Metrics.Dispose();
         _leaving.Dispose();
     }

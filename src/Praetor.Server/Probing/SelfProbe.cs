@@ -16,7 +16,9 @@ namespace Praetor.Server.Probing;
 /// Finds out whether this server can do its work, tells its callers, and drives the <see cref="SelfProbeCore"/>. See
 /// docs/decisions/0023-one-probe-for-servers.md. Thread-safe.
 /// </summary>
-internal sealed partial class SelfProbe : IDisposable
+#pragma warning disable CA1001 // The token source has no timer, and a late request may still read its token.
+internal sealed partial class SelfProbe
+#pragma warning restore CA1001
 {
     private static readonly TimeSpan Interval = ServerProbe.ResponseTimeMax;
 
@@ -89,8 +91,6 @@ internal sealed partial class SelfProbe : IDisposable
         }
     }
 
-    public void Dispose() => _nextFault.Dispose();
-
     private async Task<bool> ReachesLeaderAsync(RaftView raft, CancellationToken stopping)
     {
         if (raft is not { IsLeader: false, Leader: { } leader } || _directory.Find(leader) is not { } known)
@@ -131,8 +131,6 @@ internal sealed partial class SelfProbe : IDisposable
         if (_core.IsUseless && !wasUseless)
         {
             LogUseless(_logger, fault ?? "");
-
-            // The old source is not disposed, because another thread may be about to read its token. It has no timer.
             Interlocked.Exchange(ref _nextFault, new()).Cancel();
         }
     }
