@@ -128,7 +128,8 @@ public sealed partial class ClusterChoice(
         )
         {
             // A later server does not become familiar, because a starting server of any cluster announces no ID.
-            return only is null && familiar.Count > 0 ? _used : new(only, [.. alive.Select(static it => it.Id)]);
+            var isChosen = only is null ? familiar.Count == 0 : await ConfirmsIdAsync(alive, stopping);
+            return isChosen ? new(only, [.. alive.Select(static it => it.Id)]) : _used;
         }
 
         if (await FindNewestAsync(familiar, stopping) is { } upgraded)
@@ -171,13 +172,36 @@ public sealed partial class ClusterChoice(
                 .OrderByDescending(static it => it.Key?.Text, StringComparer.Ordinal)
         )
         {
-            if (cluster.Key is not null && await ReadPeersAsync(cluster, stopping) is { } peers)
+            if (cluster.Key is not null && await ConfirmsIdAsync(cluster, stopping) && await ReadPeersAsync(cluster, stopping) is { } peers)
             {
                 return new(cluster.Key, peers);
             }
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Whether one of the servers confirms the cluster ID in its tags. Any holder of the gossip key can forge a tag, and
+    /// an agent that saved a forged newer ID would reject its real cluster for good.
+    /// </summary>
+    private async ValueTask<bool> ConfirmsIdAsync(IEnumerable<ServerMember> servers, CancellationToken stopping)
+    {
+        foreach (var server in servers)
+        {
+            var result = await CallDeadline.RunAsync(
+                ended => remote.CallAsync(server.Address, StatusMethods.RaftStats, EmptyRequest.Empty, ended),
+                CallTimeout,
+                time,
+                stopping
+            );
+            if (result.TryGet(out var reply, out _) && reply.RaftClusterID == server.RaftClusterId?.Text)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Reads the node IDs of the Raft peers from a server that has a leader. Returns null if none has one.</summary>

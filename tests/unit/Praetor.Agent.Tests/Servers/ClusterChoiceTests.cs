@@ -28,6 +28,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
     private readonly PoolWorld _world = new();
     private readonly MemoryDisk _disk = new();
     private readonly Dictionary<string, int[]> _peers = [];
+    private readonly Dictionary<string, string> _clusterIds = [];
     private PoolMember? _client;
 
     private int _calls;
@@ -40,6 +41,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
         {
             var old = await StartServerAsync(1, Old, 1);
             await AssertUsesAsync([1]);
+            _calls = 0;
             var rehearsal = await StartServerAsync(2, New, 2);
             await AssertUsesAsync([1]);
             Assert.Equal(0, _calls);
@@ -50,6 +52,28 @@ public sealed class ClusterChoiceTests : IRemoteServers
 
             _peers[rehearsal.Name] = [2];
             await AssertUsesAsync([2]);
+        });
+
+    /// <summary>Bug: after one forged gossip message, the agent rejected its real cluster as older for good.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Agent_does_not_save_a_cluster_ID_that_the_server_does_not_confirm(bool hasChosenBefore) =>
+        _world.Run(async _ =>
+        {
+            var server = await StartServerAsync(1, Old, 1);
+            var tags = server.Pool.View.Members.Single(it => it.Name == server.Name).Tags.ToDictionary();
+            if (hasChosenBefore)
+            {
+                await AssertUsesAsync([1]);
+            }
+
+            await server.Pool.SetTagsAsync(new Dictionary<string, string>(tags) { ["build"] = New }, default);
+            await _world.PassAsync(TimeSpan.FromSeconds(5));
+            await ListUsedAsync();
+            await server.Pool.SetTagsAsync(tags, default);
+
+            await AssertUsesAsync([1]);
         });
 
     [Theory]
@@ -133,6 +157,11 @@ public sealed class ClusterChoiceTests : IRemoteServers
     )
     {
         _calls++;
+        if (new RaftStatsReply { RaftClusterID = _clusterIds[server.Name] } is TReply stats)
+        {
+            return new(RpcResult.Success(stats));
+        }
+
         var peers = _peers[server.Name]
             .Select(it => method.Name == StatusMethods.RaftServerIds.Name ? $"id-{it}" : $"10.0.0.{it}:8300")
             .ToList();
@@ -156,6 +185,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
         };
         var server = _world.Start(number, options => options with { Member = options.Member with { Tags = tags } });
         _peers[server.Name] = peers;
+        _clusterIds[server.Name] = MemberVersion.FindRaftClusterId(tags)?.Text ?? "";
         await Client.JoinAsync(server);
         return server;
     }
