@@ -15,7 +15,7 @@ internal static class AclFeature
     public static TokenWriter AddTo(ServerCore core)
     {
         var methods = new AclMethodTable(core.Methods, core.Settings);
-        var revocations = new Revocations(core.Proposals, core.Directory, core.Logger<Revocations>());
+        var revocations = new Revocations(core.Store, core.Proposals, core.Directory, core.Logger<Revocations>());
         var writer = new TokenWriter(core.Proposals, core.Store, revocations, core.Settings, core.Seams.Ids, core.Time);
         var resetFiles = core.Seams.OperatorFiles ?? core.Seams.Disk;
         new BootstrapHandler(core.Proposals, core.Store, writer, resetFiles, core.Logger<BootstrapHandler>()).AddTo(

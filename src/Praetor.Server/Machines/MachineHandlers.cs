@@ -160,6 +160,10 @@ internal sealed partial class MachineHandlers(
 
         var identity = new AclNodeIdentity { NodeName = request.Node, Datacenter = settings.Datacenter };
         var wanted = MachineTokens.OfMachine(identity, description) with { SecretID = secret };
+        if (Revocations.IsRevoked(wanted, view))
+        {
+            return RpcError.Invalid("the node that this request has admitted was revoked. Run `praetor join` again");
+        }
 
         // A client that disconnects must not let the next admission begin before this token is stored.
         var created = await tokens.CreateAsync(wanted, isFromLogin: false, CommandAuthor.None, CancellationToken.None);

@@ -18,7 +18,7 @@ namespace Praetor.Server.Machines;
 /// The absence of a token proves no revocation, because the cluster may be new or may have restored an older snapshot.
 /// The records never expire, because a snapshot can have any age.
 /// </remarks>
-internal sealed partial class Revocations(Proposals proposals, ServerDirectory servers, ILogger<Revocations> logger)
+internal sealed partial class Revocations(StateStore store, Proposals proposals, ServerDirectory servers, ILogger<Revocations> logger)
 {
     public const string KeyPrefix = "praetor-revoked/";
 
@@ -39,8 +39,7 @@ internal sealed partial class Revocations(Proposals proposals, ServerDirectory s
             return null;
         }
 
-        // An old Consul server would crash on the record, but must not prevent the deletion.
-        if (servers.HasServerWithoutFeatures())
+        if (!CanRecord(store.View(), servers.HasServerWithoutFeatures()))
         {
             LogNotRecorded(logger, token.AccessorID);
             return null;
@@ -53,6 +52,13 @@ internal sealed partial class Revocations(Proposals proposals, ServerDirectory s
         };
         return await proposals.WriteBetweenRestoresAsync(command, CommandAuthor.None, cancellationToken);
     }
+
+    /// <summary>
+    /// An old Consul server would crash on the record, but must not prevent the deletion. A stolen node can announce
+    /// such a server in gossip. That claim is false if the state has system metadata, which no such server survives.
+    /// </summary>
+    internal static bool CanRecord(StateView state, bool gossipHasOldServer) =>
+        !gossipHasOldServer || state.ListSystemMetadata().Any();
 
     // The accessor ID cannot serve as the key, because the next node with the same name gets the same accessor ID.
     private static string DeriveKey(AclToken token) => KeyPrefix + UuidText.Derive($"revoked/{token.SecretID}");

@@ -3,7 +3,9 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
+using Praetor.Server.Machines;
 using Praetor.Server.Tests.Running;
+using Praetor.State;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Logging;
 using Xunit;
@@ -95,17 +97,37 @@ public sealed class MachineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Node_can_be_revoked_while_a_server_is_too_old_to_record_that()
+    public void Revocation_is_not_recorded_while_an_old_Consul_server_may_be_a_peer()
+    {
+        Assert.False(Revocations.CanRecord(new StateStore().View(), gossipHasOldServer: true));
+        Assert.True(Revocations.CanRecord(new StateStore().View(), gossipHasOldServer: false));
+    }
+
+    /// <summary>Bug: the same nonce gave the revoked secret back, and its second revocation was not counted.</summary>
+    [Fact]
+    public async Task Repeated_request_of_a_revoked_node_is_rejected()
+    {
+        await JoinAsync(ForClients, "stolen", nonce: "n");
+        await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
+
+        Assert.Matches("was revoked", (await JoinAsync(ForClients, "stolen", nonce: "n")).Error?.Text);
+    }
+
+    /// <summary>Bug: a stolen node announced an old server, and a restore then brought its token back.</summary>
+    [Fact]
+    public async Task Old_server_in_gossip_does_not_prevent_the_record_of_a_revocation()
     {
         var stolen = (await JoinAsync(ForClients, "stolen")).Value;
+        var archive = await _server.SaveAsync(Management);
         var tags = RunningServer.Tags("dc1");
         tags["build"] = "1.7.3:8b4a3d95";
         await _server.Lan.SetTagsAsync(tags, CancellationToken.None);
 
         await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
+        await _server.Lan.SetTagsAsync(RunningServer.Tags("dc1"), CancellationToken.None);
+        await RestoreAsync(archive);
 
         Assert.False(await GetsGossipKeysAsync("stolen", stolen));
-        Assert.Contains(_log.Lines, static it => $"{it}".Contains("revoke it again", StringComparison.Ordinal));
     }
 
     [Theory]
