@@ -70,11 +70,17 @@ internal sealed class GatewayConfig(ApiClient client, string name)
 
     public async Task ReplaceInlineCertificateAsync(GatewayCertificate certificate, CancellationToken cancellationToken)
     {
-        var entry =
-            await FindAsync(ConfigEntryKinds.InlineCertificate, cancellationToken)
-            ?? throw new CommandException(
+        // Another token may have created an inline certificate of this name, in order to receive the private key.
+        if (
+            await UsesCertificateFileAsync(cancellationToken)
+            || await FindAsync(ConfigEntryKinds.InlineCertificate, cancellationToken) is not { } entry
+        )
+        {
+            throw new CommandException(
                 $"This host has no certificate of a gateway {name}. Run the command as root on each host of that gateway."
             );
+        }
+
         await client.ConfigEntries.WriteAsync(BytesOf(certificate.PutInto(entry)), index: null, cancellationToken);
     }
 

@@ -43,6 +43,18 @@ public sealed class GatewayConfigTests : IDisposable
         Assert.Empty(_agent.Entries);
     }
 
+    /// <summary>Bug: on a host without the file, the command wrote the new key into a planted config entry.</summary>
+    [Fact]
+    public async Task Key_of_a_gateway_with_a_certificate_file_is_never_uploaded()
+    {
+        await EnsureAsync(Edge);
+        _agent.Entries["inline-certificate"] = "{}";
+
+        await Assert.ThrowsAsync<CommandException>(() =>
+            new GatewayConfig(_client, "edge").ReplaceInlineCertificateAsync(new() { Chain = "c", Key = "k" }, default)
+        );
+    }
+
     [Fact]
     public void Expired_certificate_or_a_missing_key_is_rejected()
     {
