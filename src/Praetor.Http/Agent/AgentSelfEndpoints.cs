@@ -65,7 +65,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         var config = agent.Agent.Config;
         var requiresCertificate = config.Tls.Grpc.VerifiesIncoming ? "true" : "false";
         return FormattableString.Invariant(
-            $$"""{"Plaintext":{{FindPort(config.Addresses.Grpc)}},"TLS":{{FindPort(config.Addresses.GrpcTls)}},"VerifyIncoming":{{requiresCertificate}}}"""
+            $$"""{"Plaintext":{{FindPort(config.Addresses.Grpc)}},"TLS":{{FindPort(config.Addresses.GrpcTls)}},"VerifyIncoming":{{requiresCertificate}},"Loopback":"{{(local.IsLoopback() ? local : null)}}"}"""
         );
 
         int FindPort(IEnumerable<ListenAddress> listeners) =>

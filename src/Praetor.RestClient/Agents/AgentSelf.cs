@@ -37,6 +37,9 @@ public sealed partial record AgentSelfXdsPorts
 
     /// <summary>Whether the TLS port requires a client certificate. Consul does not report this.</summary>
     public bool VerifyIncoming { get; init; }
+
+    /// <summary>The address that the request has reached, if that is a loopback address. Consul does not report this.</summary>
+    public string Loopback { get; init; } = "";
 }
 
 /// <summary>The part of an agent's configuration that API clients use.</summary>

@@ -10,7 +10,14 @@ namespace Praetor.Cli.Connect.Proxies;
 /// <summary>The result of a <see cref="GrpcPortSearch"/>. Exactly one of the two texts is not empty.</summary>
 /// <param name="Address">The gRPC port, in the form that <c>-grpc-addr</c> takes.</param>
 /// <param name="Advice">Why the proxy cannot use a gRPC port, and what the user can do about it.</param>
-public sealed record GrpcPortResult(string Address, string Advice);
+public sealed record GrpcPortResult(string Address, string Advice)
+{
+    /// <summary>
+    /// The address to use for the name <c>localhost</c>, or null. That name can have two addresses, and another program
+    /// can have the port on the address that the agent does not use.
+    /// </summary>
+    public string? Loopback { get; init; }
+}
 
 /// <summary>
 /// Finds the gRPC port for the built-in proxy, on the host of the agent's HTTP address. The gRPC connection carries
@@ -95,7 +102,8 @@ public sealed record GrpcPortSearch(string Host)
             }
             else
             {
-                return Found(port, usesTls);
+                var isNamed = Host == "localhost" && IPText.TryParseHost(ports.Loopback, out var ip) && ip.IsLoopback();
+                return Found(port, usesTls) with { Loopback = isNamed ? ports.Loopback : null };
             }
         }
 

@@ -76,10 +76,18 @@ public sealed class XdsFlags(GoFlagSet flags)
             HasCACertificates = CAPathsOf(context, client) is not ("", "", _),
             HasClientCertificate = client.Tls.CertificateFile.Length > 0,
         };
-        var (address, advice) = GivenAddress(context) is { Length: > 0 } given
+        var found = GivenAddress(context) is { Length: > 0 } given
             ? new GrpcPortResult(given, "")
             : await search.RunAsync(client, context.Clock, cancellationToken);
-        return (address.Length > 0 ? await ResolveAsync(address, context, client, cancellationToken) : null, advice);
+        if (found.Address.Length == 0)
+        {
+            return (null, found.Advice);
+        }
+
+        var resolved = await ResolveAsync(found.Address, context, client, cancellationToken);
+        return (found.Loopback, resolved.Port) is ({ } host, { } port)
+            ? (resolved with { Port = port with { Host = host } }, "")
+            : (resolved, "");
     }
 
     private static string TextOf(GoFlag<string> flag, string variable, CommandContext context) =>

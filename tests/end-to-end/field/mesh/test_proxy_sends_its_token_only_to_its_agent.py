@@ -6,6 +6,8 @@ With -tls-server-name, the sidecar rejects a certificate of the same CA that has
 
 import select
 import socket
+import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -42,6 +44,19 @@ def test_sidecar_guesses_no_port(config, uses_xds):
         wait_for_log(proxy, "Listening")
         assert ("cannot use xDS" not in proxy.read_log()) == uses_xds
         assert not select.select([other], [], [], 0)[0], "the other program has no connection"
+
+
+def test_sidecar_uses_the_address_of_localhost_that_the_agent_has():
+    Path("hosts").write_text("127.0.0.1 localhost\n::1 localhost\n")
+    subprocess.run(["mount", "--bind", "hosts", "/etc/hosts"], check=True)
+    addresses = {"http": f"{get_address(0)} ::1", "grpc": "::1"}
+    agent = AclAgent(config={**build_acl_config(), "addresses": addresses, "ports": {"grpc": 8502, "grpc_tls": -1}})
+    with socket.create_server(("127.0.0.1", 8502)) as other:
+        proxy = start_sidecar(agent, "-http-addr", "localhost:8500")
+        wait_for_log(proxy, "Listening")
+        assert "cannot use xDS" not in proxy.read_log()
+        for connection in select.select([other], [], [], 0)[0]:
+            assert not connection.accept()[0].recv(1), "the other program receives no data"
 
 
 def test_sidecar_checks_the_tls_server_name():
