@@ -116,7 +116,7 @@ internal sealed class AccessRules
             { NotRule: { } other } => Not(Compile(other, !denies)),
             { UrlPath: { } path } => AtPath(CompiledMatchers.Compile(path.Path), denies),
             { Header: { } header } => Fixed(
-                CompiledMatchers.Compile(header, matchesElements: denies != header.InvertMatch)
+                CompiledMatchers.Compile(header, denies)
             ),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
             _ => throw new RejectedResourceException("a permission is empty"),

@@ -40,8 +40,11 @@ internal static class CompiledMatchers
 
     /// <summary>By default, a missing header fails every condition on its value, even an inverted one.</summary>
     /// <param name="header">The condition.</param>
-    /// <param name="matchesElements">Whether one element of a list, or one of several values, is enough for a match.</param>
-    public static Func<RequestAttributes, bool> Compile(HeaderMatcher header, bool matchesElements = false)
+    /// <param name="denies">
+    /// For an intention, whether the condition counts against the request. The result then errs towards a denial if the
+    /// header has several values. Null for a route.
+    /// </param>
+    public static Func<RequestAttributes, bool> Compile(HeaderMatcher header, bool? denies = null)
     {
         var (name, inverts) = (header.Name.ToLowerInvariant(), header.InvertMatch);
         if (header.HeaderMatchSpecifierCase is HeaderCase.PresentMatch or HeaderCase.None)
@@ -62,7 +65,15 @@ internal static class CompiledMatchers
                 _ => header.StringMatch,
             }
         );
-        matches = matchesElements ? IncludeElements(matches, name == "cookie" ? ';' : ',') : matches;
+        if (denies == !inverts)
+        {
+            matches = IncludeElements(matches, name == "cookie" ? ';' : ',');
+        }
+        else if (denies == true && name != "cookie")
+        {
+            matches = RequireEachValue(matches, name);
+        }
+
         var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
         return request => (request.Header(name) ?? missing) is { } value && matches(value, request) != inverts;
     }
@@ -100,6 +111,12 @@ internal static class CompiledMatchers
 
     public static Func<RequestAttributes, bool> Any(Func<RequestAttributes, bool>[] conditions) =>
         Until(conditions, decisive: true);
+
+    /// <summary>This does not split at commas, because one legitimate value, such as a user agent, can contain them.</summary>
+    private static TextCondition RequireEachValue(TextCondition matches, string name) =>
+        (text, request) =>
+            matches(text, request)
+            && (request.Headers[name] is not { Count: > 1 } values || values.All(it => matches(it ?? "", request)));
 
     /// <summary>The proxy has joined the values of a repeated header, and the application may split them again.</summary>
     private static TextCondition IncludeElements(TextCondition matches, char separator) =>

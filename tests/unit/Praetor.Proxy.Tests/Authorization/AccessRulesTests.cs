@@ -50,6 +50,21 @@ public sealed class AccessRulesTests
         }
     }
 
+    /// <summary>Bug: the joined values began with the required prefix, so the second value passed.</summary>
+    [Theory]
+    [InlineData(true, "shop-1", "bank")]
+    [InlineData(false, "shop-1", "shop-2")]
+    [InlineData(false, "shop-1 (one, two)")]
+    public void Inverted_deny_checks_each_value_of_a_repeated_header(bool isDenied, params string[] values)
+    {
+        var header = new Permission { Header = new() { Name = "tenant", PrefixMatch = "shop-", InvertMatch = true } };
+        var policy = new Policy { Principals = { new Principal { Any = true } }, Permissions = { header } };
+        var rules = new AccessRules(new RBAC { Action = RBAC.Types.Action.Deny, Policies = { ["p"] = policy } });
+        var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["tenant"] = values });
+
+        Assert.Equal(isDenied, rules.Authorize(new DownstreamIdentity("web", null), "db", request) is not null);
+    }
+
     /// <summary>The request has the values "admin" and "guest", and the rule names "admin".</summary>
     [Theory]
     [InlineData("DENY", false, false)]
