@@ -172,7 +172,11 @@ public sealed partial class ClusterChoice(
                 .OrderByDescending(static it => it.Key?.Text, StringComparer.Ordinal)
         )
         {
-            if (cluster.Key is not null && await ConfirmsIdAsync(cluster, stopping) && await ReadPeersAsync(cluster, stopping) is { } peers)
+            if (
+                cluster.Key is not null
+                && await ConfirmsIdAsync(cluster, stopping)
+                && await ReadPeersAsync(cluster, stopping) is { } peers
+            )
             {
                 return new(cluster.Key, peers);
             }

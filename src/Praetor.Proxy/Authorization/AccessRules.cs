@@ -115,9 +115,7 @@ internal sealed class AccessRules
             { OrRules: { } any } => Any(any.Rules.Select(it => Compile(it, denies))),
             { NotRule: { } other } => Not(Compile(other, !denies)),
             { UrlPath: { } path } => AtPath(CompiledMatchers.Compile(path.Path), denies),
-            { Header: { } header } => Fixed(
-                CompiledMatchers.Compile(header, denies)
-            ),
+            { Header: { } header } => Fixed(CompiledMatchers.Compile(header, denies)),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
             _ => throw new RejectedResourceException("a permission is empty"),
         };

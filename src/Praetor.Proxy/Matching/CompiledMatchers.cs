@@ -116,7 +116,7 @@ internal static class CompiledMatchers
     private static TextCondition RequireEachValue(TextCondition matches, string name) =>
         (text, request) =>
             matches(text, request)
-            && (request.Headers[name] is not { Count: > 1 } values || values.All(it => matches(it ?? "", request)));
+            && (request?.Headers[name] is not { Count: > 1 } values || values.All(it => matches(it ?? "", request)));
 
     /// <summary>The proxy has joined the values of a repeated header, and the application may split them again.</summary>
     private static TextCondition IncludeElements(TextCondition matches, char separator) =>

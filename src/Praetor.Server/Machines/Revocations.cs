@@ -18,7 +18,12 @@ namespace Praetor.Server.Machines;
 /// The absence of a token proves no revocation, because the cluster may be new or may have restored an older snapshot.
 /// The records never expire, because a snapshot can have any age.
 /// </remarks>
-internal sealed partial class Revocations(StateStore store, Proposals proposals, ServerDirectory servers, ILogger<Revocations> logger)
+internal sealed partial class Revocations(
+    StateStore store,
+    Proposals proposals,
+    ServerDirectory servers,
+    ILogger<Revocations> logger
+)
 {
     public const string KeyPrefix = "praetor-revoked/";
 

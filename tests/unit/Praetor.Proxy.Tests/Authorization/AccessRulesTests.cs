@@ -57,7 +57,15 @@ public sealed class AccessRulesTests
     [InlineData(false, "shop-1 (one, two)")]
     public void Inverted_deny_checks_each_value_of_a_repeated_header(bool isDenied, params string[] values)
     {
-        var header = new Permission { Header = new() { Name = "tenant", PrefixMatch = "shop-", InvertMatch = true } };
+        var header = new Permission
+        {
+            Header = new()
+            {
+                Name = "tenant",
+                PrefixMatch = "shop-",
+                InvertMatch = true,
+            },
+        };
         var policy = new Policy { Principals = { new Principal { Any = true } }, Permissions = { header } };
         var rules = new AccessRules(new RBAC { Action = RBAC.Types.Action.Deny, Policies = { ["p"] = policy } });
         var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["tenant"] = values });
