@@ -60,7 +60,7 @@ internal sealed class ProbeResults
     }
 
     /// <summary>Returns the fault of the server's last probe, or null if the server has passed or was not probed.</summary>
-    public string? FindFault(ServerAddress server) => _servers.GetValueOrDefault(server).Fault;
+    public string? GetLastResult(ServerAddress server) => _servers.GetValueOrDefault(server).Fault;
 
     public bool IsAvoided(ServerAddress server) => _servers.GetValueOrDefault(server).IsAvoided;
 

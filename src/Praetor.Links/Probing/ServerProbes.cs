@@ -65,8 +65,9 @@ public sealed partial class ServerProbes(
     /// <inheritdoc cref="ProbeResults.ShouldLeave"/>
     public bool ShouldLeave(ServerAddress server) => Read(server, static (results, it) => results.ShouldLeave(it));
 
-    /// <inheritdoc cref="ProbeResults.FindFault"/>
-    public string? FindFault(ServerAddress server) => Read(server, static (results, it) => results.FindFault(it));
+    /// <inheritdoc cref="ProbeResults.GetLastResult"/>
+    public string? GetLastResult(ServerAddress server) =>
+        Read(server, static (results, it) => results.GetLastResult(it));
 
     /// <summary>Runs the rounds until it is cancelled. It sleeps while no server is used.</summary>
     /// <param name="roundEnded">Called when the results may have changed. It must not block.</param>

@@ -108,7 +108,7 @@ internal sealed partial class SelfProbe
     private void Step()
     {
         var raft = _raft.View;
-        var fault = FindOwnFault();
+        var fault = ExamineSelf();
         foreach (var server in raft.Configuration.Servers.Count > 1 ? ListServers(_datacenter) : [])
         {
             // A server with a fault needs current results of the other servers.
@@ -142,7 +142,7 @@ internal sealed partial class SelfProbe
             .Select(_directory.Find)
             .ToList();
         return new OtherVoters(
-            [.. from it in others where it is { IsAlive: true } select Servers.FindFault(it.Server.Address)],
+            [.. from it in others where it is { IsAlive: true } select Servers.GetLastResult(it.Server.Address)],
             Quorum: (peers.VoterCount / 2) + 1,
             // Only servers that have the probe announce a Raft cluster ID.
             HasOldVoter: others.Exists(static it => it?.Server.RaftClusterId is null)
@@ -152,12 +152,12 @@ internal sealed partial class SelfProbe
     private ProbeReply CreateReply() =>
         new()
         {
-            Fault = FindOwnFault() ?? "",
+            Fault = ExamineSelf() ?? "",
             FailingFor = GoDuration.From(Now - _view.FailingSince ?? TimeSpan.Zero),
             Padding = ProbeRequest.Padded.Padding,
         };
 
-    private string? FindOwnFault() =>
+    private string? ExamineSelf() =>
         _raft.View switch
         {
             { IsLeader: true } => _raft.ServesNewest ? null : ServerFaults.NoLeader,
@@ -179,7 +179,7 @@ internal sealed partial class SelfProbe
     // A server does not call itself, because a host behind NAT may not reach its own advertised address.
     private Task<string?> FindFaultAsync(ServerMember server, CancellationToken stopping) =>
         server.Id == _local.Value && server.Address.Datacenter == _datacenter
-            ? Task.FromResult(FindOwnFault())
+            ? Task.FromResult(ExamineSelf())
             : _remote.FindFaultAsync(server, ServerProbe.ResponseTimeMax, _time, stopping);
 
     [LoggerMessage(

@@ -10,6 +10,7 @@ using Praetor.Links;
 using Praetor.Links.Probing;
 using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Composition;
 
@@ -48,18 +49,7 @@ internal sealed class ServerLinkChain : IDisposable
             }
 
             // 3. Frequent stale reads of a service's health use a view, which a subscription keeps up to date.
-            _views = new ServiceViews(
-                link,
-                () => client.RemoteLink.UsableServers,
-                client.Subscriptions,
-                waits,
-                new Random(),
-                time,
-                loggers.CreateLogger<ServiceViews>()
-            )
-            {
-                CheckServer = client.RemoteLink.Probes.CheckWaiting,
-            };
+            _views = CreateViews(link, client, waits, loggers);
             if (config.Performance is { SharesReads: true, UsesStreams: true })
             {
                 _stale = new StaleReads(link, _views, config.Node.Datacenter, _sharing, time)
@@ -115,4 +105,23 @@ internal sealed class ServerLinkChain : IDisposable
         _views?.Dispose();
         _sharing?.Dispose();
     }
+
+    private static ServiceViews CreateViews(
+        IServerLink link,
+        ClientRole client,
+        WaitSettings waits,
+        ILoggerFactory loggers
+    ) =>
+        new(
+            link,
+            () => client.RemoteLink.UsableServers,
+            client.Subscriptions,
+            waits,
+            new Random(),
+            TimeProvider.System,
+            loggers.CreateLogger<ServiceViews>()
+        )
+        {
+            CheckServer = client.RemoteLink.Probes.CheckWaiting,
+        };
 }
