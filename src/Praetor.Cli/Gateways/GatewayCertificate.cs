@@ -15,6 +15,9 @@ internal sealed class GatewayCertificate
 
     public required string Key { get; init; }
 
+    /// <summary>The absolute paths of the files that were read.</summary>
+    public (string Chain, string Key)? Paths { get; init; }
+
     /// <exception cref="CommandException">The certificate has expired, or cannot complete a handshake.</exception>
     public void RequireUsable(DateTimeOffset now)
     {
@@ -60,7 +63,12 @@ internal sealed class GatewayCertificate
             {
                 ("", "") => null,
                 ("", _) or (_, "") => throw new CommandException("Pass both -cert and -key."),
-                var (chain, key) => new() { Chain = ReadFile(chain), Key = ReadFile(key) },
+                var (chain, key) => new()
+                {
+                    Chain = ReadFile(chain),
+                    Key = ReadFile(key),
+                    Paths = (HostPath.MakeAbsolute(chain), HostPath.MakeAbsolute(key)),
+                },
             };
 
         private static string ReadFile(string path)

@@ -63,16 +63,15 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         }
     }
 
-    /// <summary>False for a gateway whose certificate the servers store, as earlier versions have set it up.</summary>
+    /// <summary>Whether the gateway reads the copy of its certificate that <c>gateway add</c> installs.</summary>
     public async Task<bool> UsesCertificateFileAsync(CancellationToken cancellationToken) =>
-        $"{(await FindAsync(ConfigEntryKinds.FileSystemCertificate, cancellationToken))?["PrivateKey"]}"
-        == CertificateFile.MountedPath;
+        await FindKeyPathAsync(cancellationToken) == CertificateFile.MountedPath;
 
     public async Task ReplaceInlineCertificateAsync(GatewayCertificate certificate, CancellationToken cancellationToken)
     {
         // Another token may have created an inline certificate of this name, in order to receive the private key.
         if (
-            await UsesCertificateFileAsync(cancellationToken)
+            await FindKeyPathAsync(cancellationToken) is not null
             || await FindAsync(ConfigEntryKinds.InlineCertificate, cancellationToken) is not { } entry
         )
         {
@@ -181,9 +180,21 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             );
         }
 
+        if (gateway.Certificate is not { } given)
+        {
+            return;
+        }
+
+        var keyPath = await FindKeyPathAsync(cancellationToken);
+        if (keyPath is not null && keyPath != (gateway.OwnPaths?.Key ?? CertificateFile.MountedPath))
+        {
+            throw new CommandException(
+                $"The gateway {name} already reads its private key from {keyPath}. Leave out -cert and -key, or remove the gateway and run `praetor gateway token` without these flags."
+            );
+        }
+
         if (
-            gateway.Certificate is { } given
-            && !await UsesCertificateFileAsync(cancellationToken)
+            keyPath is null
             && $"{(await FindAsync(ConfigEntryKinds.InlineCertificate, cancellationToken))?["Certificate"]}"
                 != given.Chain
         )
@@ -193,6 +204,9 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             );
         }
     }
+
+    private async Task<string?> FindKeyPathAsync(CancellationToken cancellationToken) =>
+        (await FindAsync(ConfigEntryKinds.FileSystemCertificate, cancellationToken))?["PrivateKey"]?.ToString();
 
     private async Task CreateApiEntriesAsync(NewGateway gateway, Rollback rollback, CancellationToken cancellationToken)
     {
@@ -220,8 +234,8 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         // Every token with mesh:read or operator:read could read an inline certificate's private key.
         var paths = new JsonObject
         {
-            ["Certificate"] = CertificateFile.MountedPath,
-            ["PrivateKey"] = CertificateFile.MountedPath,
+            ["Certificate"] = gateway.OwnPaths?.Chain ?? CertificateFile.MountedPath,
+            ["PrivateKey"] = gateway.OwnPaths?.Key ?? CertificateFile.MountedPath,
         };
         await CreateAsync(ConfigEntryKinds.FileSystemCertificate, paths, rollback);
         await CreateAsync(gateway.Kind, new JsonObject { ["Listeners"] = new JsonArray(listener) }, rollback);

@@ -21,11 +21,14 @@ internal sealed class GatewayTokenCommand : NewGatewayCommand
             Writes the config entries of a gateway, creates an ACL token for one instance,
             and prints the token's secret. "gateway add" then needs only that token, so your
             own token stays off the gateway's host. Run this command on a server, with the
-            arguments of "gateway add" and with -node. Leave out -cert and -key, which this
-            command only validates.
+            arguments of "gateway add" and with -node. Pass -cert and -key only for an API
+            gateway that you start without "gateway add". That gateway then reads the files
+            at these paths on its own host.
 
                 $ praetor gateway token terminating egress -port 8444 -service db -node gw-1
             """;
+
+    protected override bool InstallsCertificate => false;
 
     protected override string? Validate(NewGateway gateway) =>
         _node.Value.Length == 0

@@ -24,6 +24,9 @@ internal sealed record NewGateway : INewInstance
     /// <summary>Each instance of an API gateway keeps its certificate on its own host.</summary>
     public GatewayCertificate? Certificate { get; init; }
 
+    /// <summary>The files that the gateway reads if it does not use the copy that <c>gateway add</c> installs.</summary>
+    public (string Chain, string Key)? OwnPaths { get; init; }
+
     public HostAndPort? WanAddress { get; init; }
 
     public string ProxyCheckId => $"service:{Name}";

@@ -29,6 +29,8 @@ internal abstract class NewGatewayCommand : ApiCommand
 
     protected virtual HostAndPort? WanAddress => null;
 
+    protected virtual bool InstallsCertificate => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -45,13 +47,15 @@ internal abstract class NewGatewayCommand : ApiCommand
             return exit;
         }
 
+        var certificate = _certificate.Read();
         var gateway = new NewGateway
         {
             Kind = $"{kind}-gateway",
             Name = name,
             Port = _port.Value,
             Services = _services.Value,
-            Certificate = _certificate.Read(),
+            Certificate = certificate,
+            OwnPaths = InstallsCertificate ? null : certificate?.Paths,
             WanAddress = WanAddress,
         };
         if (Validate(gateway) is { } fault)

@@ -43,6 +43,19 @@ public sealed class GatewayConfigTests : IDisposable
         Assert.Empty(_agent.Entries);
     }
 
+    /// <summary>Bug: <c>gateway token</c> ignored its files, so a gateway that was started by hand had no certificate.</summary>
+    [Fact]
+    public async Task Gateway_with_its_own_files_gets_their_paths_and_no_installed_copy()
+    {
+        var byHand = Edge with { OwnPaths = ("/pki/c.pem", "/pki/k.pem") };
+
+        await EnsureAsync(byHand);
+        await EnsureAsync(byHand);
+
+        Assert.Contains("/pki/k.pem", _agent.Entries["file-system-certificate"], StringComparison.Ordinal);
+        await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge));
+    }
+
     /// <summary>Bug: on a host without the file, the command wrote the new key into a planted config entry.</summary>
     [Fact]
     public async Task Key_of_a_gateway_with_a_certificate_file_is_never_uploaded()
