@@ -14,7 +14,14 @@ public sealed class LocalTokenTests
     [Fact]
     public void Every_type_of_request_with_a_token_is_known() =>
         Assert.Equal(
-            ["ConfigEntryRequest", "EmptyRequest", "ManualVirtualIPsRequest", "QueryOptions", "WriteRequest"],
+            [
+                "ConfigEntryRequest",
+                "EmptyRequest",
+                "ManualVirtualIPsRequest",
+                "ProbeRequest",
+                "QueryOptions",
+                "WriteRequest",
+            ],
             typeof(IServerRequest)
                 .Assembly.GetTypes()
                 .Where(static it =>
