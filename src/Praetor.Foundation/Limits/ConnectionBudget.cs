@@ -84,9 +84,14 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
                 return taken;
             }
 
-            var ranked = _open.Where(static it => it.Bytes > 0).OrderBy(static it => (-it.Bytes / CostStep, it.GrewAt));
-            foreach (var charge in ranked.TakeWhile(_ => Held > limit - (limit / HeadroomDivisor)))
+            // Decide from one copy of the costs. A connection that grows meanwhile enforces the limit itself, and its
+            // new bytes must not count against the cheaper connections.
+            var costs = _open.Select(static it => (Charge: it, it.Bytes)).Where(static it => it.Bytes > 0).ToList();
+            var excess = costs.Sum(static it => it.Bytes) - (limit - (limit / HeadroomDivisor));
+            var ranked = costs.OrderBy(static it => (-it.Bytes / CostStep, it.Charge.GrewAt));
+            foreach (var (charge, cost) in ranked.TakeWhile(_ => excess > 0))
             {
+                excess -= cost;
                 _open.Remove(charge.Place);
                 var bytes = charge.Freeze();
                 Count(-bytes);

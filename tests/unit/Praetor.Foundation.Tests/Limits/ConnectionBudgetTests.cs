@@ -43,6 +43,19 @@ public sealed class ConnectionBudgetTests
         Assert.InRange(_budget.Held, 9 * MiB, 10 * MiB);
     }
 
+    /// <summary>Bug: a connection that grew after the ranking kept the sum high, so all cheap connections were closed.</summary>
+    [Fact]
+    public void Cheap_connections_stay_open_while_costly_connections_grow_on_other_threads()
+    {
+        var cheap = Enumerable.Range(0, 500).Select(_ => _budget.Open(static () => { })).ToList();
+        cheap.ForEach(static it => it.Add(1000));
+        var costly = Enumerable.Range(0, 2000).Select(_ => _budget.Open(static () => { })).ToList();
+
+        Parallel.ForEach(costly, static it => it.Add(11 * MiB));
+
+        Assert.DoesNotContain(cheap, static it => it.IsClosed);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
