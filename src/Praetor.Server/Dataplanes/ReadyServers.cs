@@ -1,7 +1,9 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Links;
+using Praetor.Model.Membership;
 using Praetor.Server.Probing;
 using Praetor.Server.Requests;
 
@@ -9,6 +11,7 @@ namespace Praetor.Server.Dataplanes;
 
 /// <summary>
 /// Lists the Raft peers that are alive in gossip, except those that await promotion to voter or fail their probes.
+/// If all of them fail their probes, the list keeps them all.
 /// The list has several sources, so one shared timer polls it while any caller is waiting. Thread-safe.
 /// </summary>
 internal sealed class ReadyServers(
@@ -24,10 +27,9 @@ internal sealed class ReadyServers(
 
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private int _callers;
+    private readonly LinkedList<TaskCompletionSource<bool>> _callers = [];
     private ITimer? _timer;
     private List<ReadyServer> _servers = [];
-    private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Waits until the list of servers differs from the caller's list, and returns the new list.</summary>
     /// <param name="known">The caller's current list, or null at first.</param>
@@ -38,7 +40,8 @@ internal sealed class ReadyServers(
     {
         while (true)
         {
-            var (servers, changed) = Enter();
+            var changed = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+            var (servers, caller) = Enter(changed);
             try
             {
                 if (known is null || !servers.SequenceEqual(known))
@@ -46,34 +49,37 @@ internal sealed class ReadyServers(
                     return servers;
                 }
 
-                await changed.WaitAsync(cancellationToken);
+                await CancellableWait.WaitAsync(changed, cancellationToken);
             }
             finally
             {
-                Leave();
+                Leave(caller);
             }
         }
     }
 
-    private (IReadOnlyList<ReadyServer> Servers, Task Changed) Enter()
+    private (List<ReadyServer> Servers, LinkedListNode<TaskCompletionSource<bool>> Caller) Enter(
+        TaskCompletionSource<bool> changed
+    )
     {
         lock (_gate)
         {
-            if (_callers++ == 0)
+            if (_callers.Count == 0)
             {
                 _servers = Present();
                 _timer = time.CreateTimer(_ => Compare(), null, Interval, Interval);
             }
 
-            return (_servers, _changed.Task);
+            return (_servers, _callers.AddLast(changed));
         }
     }
 
-    private void Leave()
+    private void Leave(LinkedListNode<TaskCompletionSource<bool>> caller)
     {
         lock (_gate)
         {
-            if (--_callers == 0)
+            _callers.Remove(caller);
+            if (_callers.Count == 0)
             {
                 _timer?.Dispose();
             }
@@ -84,45 +90,52 @@ internal sealed class ReadyServers(
     {
         lock (_gate)
         {
-            if (_callers > 0 && Present() is var present && !present.SequenceEqual(_servers))
+            if (_callers.Count > 0 && Present() is var present && !present.SequenceEqual(_servers))
             {
                 _servers = present;
-                _changed.SetResult();
-                _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+                foreach (var changed in _callers)
+                {
+                    changed.TrySetResult(true);
+                }
             }
         }
     }
 
     private List<ReadyServer> Present()
     {
+        var alive = ListAliveServers().ToList();
+        var passing = alive.FindAll(it => !probe.IsAvoided(it));
         var wan = directory.GetServers(settings.Datacenter);
-        var ready = new List<ReadyServer>();
+        return
+        [
+            .. from member in passing.Count > 0 ? passing : alive
+            let remote = wan.FirstOrDefault(it => it.IsAlive && it.Server.Id == member.Id)?.Server ?? member
+            select new ReadyServer
+            {
+                Id = member.Id,
+                Address = HostOf(member.Address.Address),
+                WanAddress = HostOf(remote.Address.Address),
+                Version = member.Version?.ToString() ?? "",
+            },
+        ];
+    }
+
+    private IEnumerable<ServerMember> ListAliveServers()
+    {
         foreach (
             var server in raft.View.Configuration.Servers.OrderBy(static it => it.Id.Value, StringComparer.Ordinal)
         )
         {
-            // Use the address in the Raft configuration, because any agent can claim an ID in gossip.
+            // Require the address in the Raft configuration, because any agent can claim an ID in gossip.
             if (
                 directory.Find(server) is { IsAlive: true, Server: var member }
                 && member.Address.Address == server.Address
                 && (server.Suffrage == Suffrage.Voter || member.IsReadReplica)
-                && !probe.IsAvoided(member)
             )
             {
-                var remote = wan.FirstOrDefault(it => it.IsAlive && it.Server.Id == member.Id)?.Server ?? member;
-                ready.Add(
-                    new ReadyServer
-                    {
-                        Id = member.Id,
-                        Address = HostOf(server.Address),
-                        WanAddress = HostOf(remote.Address.Address),
-                        Version = member.Version?.ToString() ?? "",
-                    }
-                );
+                yield return member;
             }
         }
-
-        return ready;
     }
 
     // Parsing cannot fail, because a member's address is formatted from an IP endpoint.

@@ -98,8 +98,8 @@ internal sealed partial class SelfProbe
             return true;
         }
 
-        // A firewall that blocks all ports of the leader also makes it fail in gossip, whose address may then be outdated.
-        var address = known.IsAlive ? known.Server.Address : known.Server.Address with { Address = leader.Address };
+        // Also probe a leader that has failed in gossip, because a firewall may block all of its ports.
+        var address = _directory.ChooseAddress(leader);
         var timeout = _view.UnreachableIn == raft.Term ? RetryTimeout : ServerProbe.ResponseTimeMax;
         var fault = await _remote.FindFaultAsync(known.Server with { Address = address }, timeout, _time, stopping);
         return fault != ServerFaults.NoResponse;

@@ -61,7 +61,7 @@ internal sealed class RequestForwarding(
             return RpcError.NoLeader;
         }
 
-        var address = AddressOf(leader);
+        var address = directory.ChooseAddress(leader);
         var fault = request is QueryOptions { MinQueryIndex: > 0 } ? probe.NextFault : default;
         var result = await CallAsync(address, method, request, ValidateServer, cancellationToken);
         return result.Error switch
@@ -188,7 +188,7 @@ internal sealed class RequestForwarding(
             return RpcError.NoLeader;
         }
 
-        return RpcResult.Success<IReadOnlyList<SnapshotServer>>([new(AddressOf(leader), IsLost)]);
+        return RpcResult.Success<IReadOnlyList<SnapshotServer>>([new(directory.ChooseAddress(leader), IsLost)]);
 
         // Compare IDs instead of terms, because a re-elected leader continues to work on the snapshot.
         bool IsLost() => raft.View.Leader is { } current ? current.Id != leader.Id : HasFailed(leader);
@@ -217,18 +217,6 @@ internal sealed class RequestForwarding(
     /// can tell a follower that the former leader is gone.
     /// </summary>
     private bool HasFailed(RaftServer server) => directory.Find(server) is not { IsAlive: true };
-
-    /// <summary>
-    /// Returns the address of a Raft peer. Gossip is the first to learn an alive server's new address, but its address
-    /// for a failed server may be outdated.
-    /// </summary>
-    private ServerAddress AddressOf(RaftServer server) =>
-        directory.Find(server) switch
-        {
-            { IsAlive: true } known => known.Server.Address,
-            { } known => known.Server.Address with { Address = server.Address },
-            null => new ServerAddress("", settings.Datacenter, server.Address, UsesTls: false),
-        };
 
     /// <summary>
     /// Returns a server of another datacenter for a subscription, and a function that detects the server's failure.

@@ -119,6 +119,18 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     /// <summary>Finds the gossip member for a Raft peer. Returns null if gossip does not know the ID.</summary>
     public KnownServer? Find(RaftServer server) => Find(server.Id, server.Address);
 
+    /// <summary>
+    /// Returns the address of a Raft peer. Gossip is the first to learn an alive server's new address, but its address
+    /// for a failed server may be outdated.
+    /// </summary>
+    public ServerAddress ChooseAddress(RaftServer server) =>
+        Find(server) switch
+        {
+            { IsAlive: true } known => known.Server.Address,
+            { } known => known.Server.Address with { Address = server.Address },
+            null => new ServerAddress("", datacenter, server.Address, UsesTls: false),
+        };
+
     RaftPeer? IRaftPeers.Find(ServerId server, string? address) =>
         Find(server, address) is { } known
             ? new RaftPeer(known.Server.Address.Address, known.IsAlive, known.Server.SupportsPreVote)

@@ -36,6 +36,7 @@ public sealed class PartialFaultScenario
         EveryLeaderUnreachable,
         OldVoter,
         LeaderFirewall,
+        OnlyUselessServerLeft,
     }
 
     private ulong Term => _world.Running.Max(static it => it.Server.Raft.Term.Value);
@@ -72,6 +73,7 @@ public sealed class PartialFaultScenario
                 Fault.FollowerPortOut => ServeAroundAsync(follower, (from, _, _) => from.Equals(follower.Address)),
                 Fault.FollowerMtu => ServeAroundAsync(follower, DropLargePackets(follower)),
                 Fault.LeaderFirewall => BlockAllPortsAsync(leader),
+                Fault.OnlyUselessServerLeft => LeaveOnlyUselessServerAsync(follower),
                 Fault.BusyLeader => OverloadAsync(IsLeader),
                 Fault.BusyCluster => OverloadAsync(static _ => true),
                 Fault.EveryLeaderUnreachable => BlockEveryLeaderAsync(),
@@ -117,6 +119,7 @@ public sealed class PartialFaultScenario
         var watch = agent.Link.CallAsync(KvMethods.Get, read, default).AsTask();
         var endless = read with { MinQueryIndex = uint.MaxValue };
         var direct = faulty.Running.CallAsync(KvMethods.Get, endless, default);
+        var lists = _world.Slots.Select(FollowServerList).ToList();
         await PassAsync(TimeSpan.FromMilliseconds(100 + _random.Next(10_000)));
 
         var before = Term;
@@ -141,6 +144,10 @@ public sealed class PartialFaultScenario
         var again = faulty.Running.CallAsync(KvMethods.Get, endless, default);
         await PassAsync(Grace);
         Require(!again.IsCompleted, "the faulty server wakes its blocking queries only once");
+        Require(
+            lists.TrueForAll(it => it.Count == 2 && !it.Contains($"{faulty.Address.Address}")),
+            "each server lists only the working servers for dataplanes"
+        );
 
         _world.Drops = static (_, _, _) => false;
         await _world.UntilAsync("the agent may use the server again", () => Task.FromResult(agent.MayUse(faulty)));
@@ -181,6 +188,38 @@ public sealed class PartialFaultScenario
         _world.Drops = (_, to, _) => to.Equals(leader.Address);
         await PassAsync(Grace);
         Require(_world.Leader is { } next && next != leader, "a leader behind a firewall is replaced");
+    }
+
+    /// <summary>Bug: the server omitted itself from the list for dataplanes, which left them without any server.</summary>
+    private async Task LeaveOnlyUselessServerAsync(ServerSlot faulty)
+    {
+        var list = FollowServerList(faulty);
+        _world.Drops = (from, _, _) => from.Equals(faulty.Address);
+        await PassAsync(Grace);
+        foreach (var slot in _world.Slots.Where(it => it != faulty))
+        {
+            await slot.Running!.StopLanGossipAsync(); // Not null: no server crashes.
+        }
+
+        await PassAsync(2 * Grace);
+        Require(list.Count == 1, "dataplanes keep the last server");
+    }
+
+    /// <summary>Follows the server list as a dataplane does. The result always has the addresses of the latest list.</summary>
+    private static List<string> FollowServerList(ServerSlot slot)
+    {
+        List<string> latest = [];
+        _ = FollowAsync(slot.Running!.Server.Dataplanes); // Not null: no server crashes.
+        return latest;
+
+        async Task FollowAsync(IDataplaneCalls calls)
+        {
+            await foreach (var list in calls.WatchServersAsync("", default))
+            {
+                latest.Clear();
+                latest.AddRange(list.Error is null ? list.Value.Select(static it => it.Address) : []);
+            }
+        }
     }
 
     /// <summary>No election can repair this fault, because it moves to each new leader.</summary>

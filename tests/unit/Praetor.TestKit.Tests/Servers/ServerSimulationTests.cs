@@ -36,7 +36,7 @@ public sealed class ServerSimulationTests
 
     [Fact]
     public void Clients_avoid_a_server_that_half_works_and_overload_causes_no_election() =>
-        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 90 : 9), static seed => PartialFaultScenario.Run(seed));
+        Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 100 : 10), static seed => PartialFaultScenario.Run(seed));
 
     [Theory]
     [InlineData(1)]

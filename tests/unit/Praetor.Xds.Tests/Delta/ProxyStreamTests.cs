@@ -61,12 +61,14 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         Assert.Equal(isDeregistered ? 2 : 1, gateway.SessionsLeft);
     }
 
-    [Fact]
-    public async Task Stream_of_another_nodes_proxy_closes_when_the_server_finds_itself_useless()
+    [Theory]
+    [InlineData("beta", true)]
+    [InlineData("", false)]
+    public async Task Useless_server_closes_only_the_streams_of_other_nodes(string node, bool ends)
     {
-        var (end, _) = await AfterAnHourAsync(new Gateway { FaultAfter = TimeSpan.FromMinutes(1) });
+        var (end, _) = await AfterAnHourAsync(new Gateway { NodeName = node, FaultAfter = TimeSpan.FromMinutes(1) });
 
-        Assert.Equal(StreamEnds.ServerFaulty.Message, end);
+        Assert.Equal(ends ? StreamEnds.ServerFaulty.Message : null, end);
     }
 
     Task<bool> IAsyncStreamReader<DeltaRequest>.MoveNext(CancellationToken cancellationToken) =>
@@ -120,6 +122,9 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 
         public SimWorld World { get; } = new(1);
 
+        /// <summary>Empty for a proxy of the server's own node.</summary>
+        public string NodeName { get; init; } = "beta";
+
         public TimeSpan Taking { get; init; }
 
         /// <summary>After a minute.</summary>
@@ -140,7 +145,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
                 Node = new()
                 {
                     Id = "p",
-                    Metadata = new() { Fields = { ["node_name"] = new() { Text = "beta" } } },
+                    Metadata = new() { Fields = { ["node_name"] = new() { Text = NodeName } } },
                 },
             };
 
