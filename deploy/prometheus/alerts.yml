@@ -4,6 +4,34 @@
 groups:
   - name: praetor
     rules:
+      # PraetorCallsSlow fires if the median time to a response exceeds this threshold. Set it to a value below 20.
+      # To give one service its own threshold, record the same metric with the label service_name in your own rule file.
+      - record: praetor:mesh_latency_threshold:seconds
+        expr: vector(1)
+
+      - record: praetor:mesh_calls:rate5m
+        expr: max without (instance, pod) (rate(praetor_mesh_calls_total[5m]))
+
+      # The proxies of the source and of the destination both count a call. The call has failed if either says so.
+      - record: praetor:mesh_failed_calls:ratio_rate5m
+        expr: |
+          max without (reporter) (
+            sum without (outcome) (praetor:mesh_calls:rate5m{outcome=~"failed|timeout|abandoned"})
+            / (sum without (outcome) (praetor:mesh_calls:rate5m{outcome!~"no-route|cancelled"}) > 0)
+          )
+
+      - record: praetor:mesh_denied_calls:ratio_rate5m
+        expr: |
+          sum without (outcome, reporter) (praetor:mesh_calls:rate5m{reporter="destination", outcome="denied"})
+          / (sum without (outcome, reporter) (praetor:mesh_calls:rate5m{reporter="destination", outcome!~"no-route|cancelled"}) > 0)
+
+      - record: praetor:mesh_response_seconds:median2m
+        expr: |
+          max without (instance, pod, reporter) (histogram_quantile(0.5, rate(praetor_mesh_response_seconds_bucket[2m])) >= 0)
+
+      - record: praetor:service_down:bool
+        expr: sum without (status) (max without (instance, pod) (praetor_service_instances{status!="critical"})) == bool 0
+
       - alert: PraetorNoLeader
         expr: max without (instance, pod) (praetor_has_leader) == 0
         for: 1m
@@ -60,24 +88,68 @@ groups:
           summary: "{{ $labels.service_name }} has no healthy instance or no healthy sidecar in {{ $labels.datacenter }}."
           runbook: docs/howto/runbook.md#a-service-has-no-healthy-instance
 
-      - alert: PraetorCallsFail
-        expr: max without (instance, pod, kind) (praetor_findings{kind=~"calls-.*", severity="critical"})
-        for: 2m
-        labels: {severity: critical}
-        annotations:
-          summary: "Most calls from {{ $labels.source }} to {{ $labels.service_name }} fail in {{ $labels.datacenter }}."
-          runbook: docs/howto/runbook.md#calls-through-the-mesh-fail
-
-      # This rule also covers calls whose finding alternates between warning and critical.
-      - alert: PraetorCallsDegraded
-        expr: |
-          max without (instance, pod, kind, severity) (praetor_findings{kind=~"calls-.*", severity!="note"})
-          unless ignoring (alertname, alertstate, severity) ALERTS{alertname="PraetorCallsFail", alertstate="firing"}
-        for: 10m
+      # A service that recovers between its outages resets the wait of PraetorServiceDown.
+      - alert: PraetorServiceCrashLoops
+        expr: changes(praetor:service_down:bool[10m]) >= 6 and avg_over_time(praetor:service_down:bool[10m]) >= 0.1
         labels: {severity: warning}
         annotations:
-          summary: "Some calls from {{ $labels.source }} to {{ $labels.service_name }} fail in {{ $labels.datacenter }}."
+          summary: "{{ $labels.service_name }} has been down at least three times in ten minutes in {{ $labels.datacenter }}."
+          runbook: docs/howto/runbook.md#a-service-has-no-healthy-instance
+
+      # The ratio stays high between the outages of a crash loop. The second condition ends the alert after the last
+      # failure, so that one short outage of a rarely called service fires nothing. The finding starts the wait sooner.
+      - alert: PraetorCallsFail
+        expr: |
+          (praetor:mesh_failed_calls:ratio_rate5m > 0.5 or praetor:mesh_denied_calls:ratio_rate5m > 0.5)
+          and max without (instance, pod, reporter, outcome) (
+            rate(praetor_mesh_calls_total{outcome=~"failed|timeout|abandoned|denied"}[2m]) > 0
+          )
+          or max without (instance, pod, kind, severity) (praetor_findings{kind=~"calls-fail|calls-denied"})
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Most calls from {{ $labels.source }} to {{ or $labels.service_name "other clusters" }} fail in {{ $labels.datacenter }}.'
           runbook: docs/howto/runbook.md#calls-through-the-mesh-fail
+
+      # The wait is longer than the window, so one short outage fires nothing.
+      - alert: PraetorCallsDegraded
+        expr: |
+          (
+            praetor:mesh_failed_calls:ratio_rate5m >= 0.1
+            or max without (instance, pod, kind, severity) (praetor_findings{kind=~"calls-degraded|calls-failed-last"})
+          )
+          unless ignoring (alertname, alertstate, severity) ALERTS{alertname="PraetorCallsFail", alertstate="firing"}
+        for: 7m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Some calls from {{ $labels.source }} to {{ or $labels.service_name "other clusters" }} fail in {{ $labels.datacenter }}.'
+          runbook: docs/howto/runbook.md#calls-through-the-mesh-fail
+
+      # A scanner can send far more requests than the real clients, so a single routed call keeps this alert quiet.
+      - alert: PraetorCallsHaveNoRoute
+        expr: |
+          max without (instance, pod, reporter, outcome) (rate(praetor_mesh_calls_total{service_name="", outcome="no-route"}[2m]) > 0)
+          unless max without (instance, pod, reporter, outcome, service_name) (
+            rate(praetor_mesh_calls_total{reporter="source", outcome!="no-route"}[2m]) > 0
+          )
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No call at {{ $labels.source }} matches a route in {{ $labels.datacenter }}."
+          runbook: docs/howto/runbook.md#calls-match-no-route
+
+      # A median of 20 seconds or more means that most calls are long polls.
+      - alert: PraetorCallsSlow
+        expr: |
+          (praetor:mesh_response_seconds:median2m < 20) > on (service_name) group_left praetor:mesh_latency_threshold:seconds
+          or (
+            (praetor:mesh_response_seconds:median2m < 20) unless on (service_name) praetor:mesh_latency_threshold:seconds
+          ) > on () group_left praetor:mesh_latency_threshold:seconds{service_name=""}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Most calls from {{ $labels.source }} to {{ $labels.service_name }} are slow in {{ $labels.datacenter }}."
+          runbook: docs/howto/runbook.md#calls-are-slow
 
       - alert: PraetorBackupsFail
         expr: max without (instance, pod) (praetor_findings{kind=~"backup.*", severity!="note"})
@@ -114,7 +186,8 @@ groups:
           max without (instance, pod) (praetor_findings{
             severity="critical",
             kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
-            kind!~"calls-.*|backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
+            kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route",
+            kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
           })
         for: 2m
         annotations:
@@ -126,7 +199,8 @@ groups:
           max without (instance, pod) (praetor_findings{
             severity="warning",
             kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
-            kind!~"calls-.*|backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
+            kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route",
+            kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
           })
         for: 15m
         annotations:

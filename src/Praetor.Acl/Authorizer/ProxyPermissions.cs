@@ -23,9 +23,15 @@ public static class ProxyPermissions
 
     /// <summary>
     /// Also requires permission to read the destination's intentions, because the counts of denied calls reveal them.
+    /// Calls without a destination need only the permission for their source.
     /// </summary>
     public static bool CanReadTraffic(this Authorizer permissions, (string Source, string Destination) edge) =>
         permissions.CanReadService(edge.Source)
-        && permissions.CanReadService(edge.Destination)
-        && permissions.Allows(AclResource.Intention, AclAccess.Read, edge.Destination);
+        && (
+            edge.Destination.Length == 0
+            || (
+                permissions.CanReadService(edge.Destination)
+                && permissions.Allows(AclResource.Intention, AclAccess.Read, edge.Destination)
+            )
+        );
 }

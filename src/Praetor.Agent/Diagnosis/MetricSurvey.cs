@@ -26,7 +26,7 @@ public static class MetricSurvey
     {
         if (!StatusMetrics.HasLeader(status) || agent.Pools.HasConsulServer)
         {
-            return StatusMetrics.Format(status, CatalogSummary.Empty, []);
+            return StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty);
         }
 
         var result = await CallDeadline.RunAsync(
@@ -41,7 +41,7 @@ public static class MetricSurvey
         }
 
         List<Finding> findings = [.. status.Findings ?? [], ClusterFindings.OfUnexaminedServices(error.Text)];
-        return StatusMetrics.Format(status with { Findings = findings }, CatalogSummary.Empty, []);
+        return StatusMetrics.Format(status with { Findings = findings }, CatalogSummary.Empty, CallTotalsReply.Empty);
     }
 
     private static async ValueTask<RpcResult<string>> ReadAsync(
@@ -64,12 +64,13 @@ public static class MetricSurvey
         }
 
         var calls = new DCSpecificRequest { Datacenter = status.Datacenter, Token = token };
-        var listed = await server.CallAsync(TopologyMethods.ListTraffic, calls, cancellationToken);
-        if (!listed.TryGet(out var traffic, out error))
+        var listed = await server.CallAsync(TopologyMethods.ListCallTotals, calls, cancellationToken);
+        if (!listed.TryGet(out var totals, out error) && !error.IsUnknownMethod)
         {
             return error;
         }
 
-        return StatusMetrics.Format(status, catalog.Summary, traffic.Edges ?? []);
+        // A leader of 1.0.0-rc.2 has no totals. The alert rules then use its findings.
+        return StatusMetrics.Format(status, catalog.Summary, totals ?? CallTotalsReply.Empty);
     }
 }

@@ -3,21 +3,18 @@ using Praetor.Agent.Telemetry;
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Mesh;
+using Praetor.Model.Proxies;
 using Praetor.Model.Summaries;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>Writes the status of a datacenter as the gauges of docs/reference/alerts.md. Pure.</summary>
+/// <summary>Writes the status of a datacenter as the metrics of docs/reference/alerts.md. Pure.</summary>
 /// <remarks>
-/// These gauges are not instruments of <see cref="AgentTelemetry"/>. Instruments would show service names to every
+/// These metrics are not instruments of <see cref="AgentTelemetry"/>. Instruments would show service names to every
 /// token with <c>agent:read</c>, and would keep a series for a while after its finding has disappeared.
 /// </remarks>
 internal sealed class StatusMetrics
 {
-    // The maximum number of source-destination pairs, as in the topology. Above this limit, the pairs with the fewest
-    // failed and denied calls are omitted. The metric mesh_pairs_omitted counts them.
-    private const int PairsMax = 10_000;
-
     // Twice the length of a DNS label. Longer names are cut, because clients choose them.
     private const int LabelLengthMax = 128;
 
@@ -28,13 +25,13 @@ internal sealed class StatusMetrics
 
     public static bool HasLeader(ClusterStatus status) => (status.Agents ?? []).Any(static it => it.Leader);
 
-    public static string Format(ClusterStatus status, CatalogSummary catalog, IReadOnlyList<EdgeTraffic> traffic)
+    public static string Format(ClusterStatus status, CatalogSummary catalog, CallTotalsReply calls)
     {
         var metrics = new StatusMetrics(status.Datacenter);
         metrics.AddFindings(status);
         metrics.AddDisks(status);
         metrics.AddServices(catalog);
-        metrics.AddTraffic(traffic);
+        metrics.AddCalls(calls);
         return metrics._text.ToString();
     }
 
@@ -97,31 +94,56 @@ internal sealed class StatusMetrics
             ("maintenance", counts.Maintenance),
         ];
 
-    private void AddTraffic(IReadOnlyList<EdgeTraffic> traffic)
+    /// <summary>Every outcome has a series at once, because Prometheus ignores a counter's first value.</summary>
+    private void AddCalls(CallTotalsReply calls)
     {
-        var pairs = traffic.OrderByDescending(static it => it.FailedRate + it.DeniedRate).Take(PairsMax).ToList();
-        AddRate("mesh_calls_per_second", "All HTTP requests and new TCP connections.", static it => it.Rate);
-        AddRate("mesh_failed_calls_per_second", "The calls that failed.", static it => it.FailedRate);
-        AddRate("mesh_denied_calls_per_second", "The calls that the destination denied.", static it => it.DeniedRate);
+        _text.Declare("praetor_mesh_calls_total", "counter", "HTTP requests and TCP connections, by their outcome.");
+        AddSamples(
+            "mesh_calls_total",
+            from total in calls.Totals ?? []
+            from it in CallOutcomes.All.Zip(total.Outcomes ?? [])
+            select Series(it.Second, [.. Describe(total), ("outcome", it.First)])
+        );
+        AddResponseTimes([.. (calls.Totals ?? []).Where(static it => it.Buckets is not null)]);
         Add(
             "mesh_pairs_omitted",
-            "The number of pairs of services that have no series because there are too many pairs.",
-            [Series(traffic.Count - pairs.Count)]
+            "The number of pairs of services, for each reporter, that have no series because there are too many.",
+            [Series(calls.Omitted)]
         );
+    }
 
-        void AddRate(string name, string help, Func<EdgeTraffic, double> rateOf) =>
-            Add(
-                name,
-                help,
-                pairs.Select(it => Series(rateOf(it), ("service_name", it.Destination), ("source", it.Source)))
-            );
+    private void AddResponseTimes(List<CallTotal> totals)
+    {
+        const string Name = "mesh_response_seconds";
+        _text.Declare($"praetor_{Name}", "histogram", "The time to the response of HTTP requests that have passed.");
+        AddSamples(
+            $"{Name}_bucket",
+            from total in totals
+            from bound in CallCount.BucketSeconds.Index()
+            let count = (total.Buckets ?? []).Take(bound.Index + 1).Sum()
+            select Series(count, [.. Describe(total), ("le", PrometheusText.TextOf(bound.Item))])
+        );
+        AddSamples($"{Name}_sum", totals.Select(it => Series(it.Seconds, Describe(it))));
+        AddSamples($"{Name}_count", totals.Select(it => Series((it.Buckets ?? []).Sum(), Describe(it))));
+    }
+
+    private static (string Name, string Text)[] Describe(CallTotal total) =>
+        [
+            ("service_name", total.Destination),
+            ("source", total.Source),
+            ("reporter", total.IsInbound ? "destination" : "source"),
+        ];
+
+    private void Add(string name, string help, IEnumerable<(string Labels, double Value)> series)
+    {
+        _text.Declare($"praetor_{name}", "gauge", help);
+        AddSamples(name, series);
     }
 
     /// <summary>Sums the values that have the same labels, because Prometheus rejects a repeated series.</summary>
-    private void Add(string name, string help, IEnumerable<(string Labels, double Value)> series) =>
-        _text.AddGauge(
+    private void AddSamples(string name, IEnumerable<(string Labels, double Value)> series) =>
+        _text.AddSamples(
             $"praetor_{name}",
-            help,
             series
                 .GroupBy(static it => it.Labels, StringComparer.Ordinal)
                 .Select(static same => (same.Key, same.Sum(static it => it.Value)))

@@ -18,7 +18,7 @@ internal sealed class PrometheusText
     public void Add(string name, MetricFamily metric, IEnumerable<MetricSeries> series)
     {
         var flat = NameOf(name);
-        Declare(flat, metric.Kind, metric.Help.Length > 0 ? metric.Help : name);
+        Declare(flat, TypeOf(metric.Kind), metric.Help.Length > 0 ? metric.Help : name);
         foreach (var one in series)
         {
             switch (metric.Kind)
@@ -36,10 +36,11 @@ internal sealed class PrometheusText
         }
     }
 
-    /// <summary>Appends a gauge that has no instrument. The labels come from <see cref="FormatLabel"/>.</summary>
-    public void AddGauge(string name, string help, IEnumerable<(string Labels, double Value)> series)
+    /// <summary>
+    /// Appends the samples of a declared metric that has no instrument. The labels come from <see cref="FormatLabel"/>.
+    /// </summary>
+    public void AddSamples(string name, IEnumerable<(string Labels, double Value)> series)
     {
-        Declare(name, MetricKind.Gauge, help);
         foreach (var (labels, value) in series)
         {
             _text.Append(name).Append('{').Append(labels).Append("} ").Append(TextOf(value)).Append('\n');
@@ -50,10 +51,10 @@ internal sealed class PrometheusText
 
     public override string ToString() => _text.ToString();
 
-    private void Declare(string name, MetricKind kind, string help)
+    public void Declare(string name, string type, string help)
     {
         _text.Append("# HELP ").Append(name).Append(' ').Append(Escaped(help, quotes: false)).Append('\n');
-        _text.Append("# TYPE ").Append(name).Append(' ').Append(TypeOf(kind)).Append('\n');
+        _text.Append("# TYPE ").Append(name).Append(' ').Append(type).Append('\n');
     }
 
     private void AppendSummary(string name, MetricSeries series)
@@ -118,7 +119,7 @@ internal sealed class PrometheusText
         return quotes ? escaped.Replace("\"", "\\\"", StringComparison.Ordinal) : escaped;
     }
 
-    private static string TextOf(double value) =>
+    public static string TextOf(double value) =>
         value switch
         {
             double.NaN => "NaN",

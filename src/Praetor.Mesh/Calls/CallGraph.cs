@@ -26,7 +26,15 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
     public MeshTopology Of(ServiceDump proxies, string datacenter, IReadOnlyList<EdgeTraffic> traffic)
     {
         var declared = DeclaredIn(proxies, datacenter).ToHashSet();
-        var observed = traffic.ToLookup(static it => (it.Source, it.Destination));
+
+        // A mesh gateway passes on the calls of other services, so no intention applies to its own name.
+        var meshGateways = (proxies.Nodes ?? [])
+            .Where(static it => it.Service?.Kind == ServiceKinds.MeshGateway)
+            .Select(static it => it.Service?.Service)
+            .ToHashSet(StringComparer.Ordinal);
+        var observed = traffic
+            .Where(it => !meshGateways.Contains(it.Source))
+            .ToLookup(static it => (it.Source, it.Destination));
         var pairs = declared
             .Union(_byEnds.Select(static it => it.Key))
             .Union(observed.Select(static it => it.Key))

@@ -193,7 +193,9 @@ public static class CallSteps
         var counted = Invariant($"{100 * failed:0}% {calls} fail");
         if (failed < DegradedShare)
         {
-            return StepKinds.CallsPass.About(edge.Destination, counted);
+            return edge.IsUnconfirmed
+                ? StepKinds.CallsUnconfirmed.About(edge.Destination)
+                : StepKinds.CallsPass.About(edge.Destination, counted);
         }
 
         var kind = failed > BrokenShare ? StepKinds.CallsFail : StepKinds.CallsDegraded;

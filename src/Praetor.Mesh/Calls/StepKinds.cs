@@ -129,6 +129,11 @@ internal static class StepKinds
         Text = "No recent calls were observed",
         Remedy = "To find out whether calls work, send some. Only built-in proxies report their calls",
     };
+    public static readonly CallStep CallsUnconfirmed = CallsUnknown with
+    {
+        Text = "The connections reach the next proxy, but no proxy of the destination has reported them",
+        Remedy = "Check the calls in the source's application. Only built-in proxies in this datacenter report calls",
+    };
     public static readonly CallStep CallsFail = Critical(
         FindingKinds.CallsFail,
         "Most of the observed calls fail",

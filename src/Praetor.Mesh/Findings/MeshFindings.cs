@@ -15,22 +15,49 @@ public static class MeshFindings
     // A mesh with a call every few minutes should not alternate between green and unknown.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(5);
 
+    // Every public gateway gets requests for unknown hosts. They show a fault only if no call has a route for a while.
+    private static readonly TimeSpan UnroutedTimeMin = TimeSpan.FromMinutes(1);
+
     public static IEnumerable<Finding> OfCalls(IEnumerable<EdgeTraffic> edges) =>
         from edge in edges
+        where !edge.HasNoRoute
         let step = CallSteps.OfTraffic(edge)
-        where step is not null && step.Status != HealthStatus.Passing
+        where step is { Status: HealthStatus.Warning or HealthStatus.Critical }
+        let isToService = edge.Destination.Length > 0
         select new Finding
         {
             Severity = step.Status,
             Kind = step.Kind,
-            Problem = $"{edge.Source} -> {edge.Destination}: {step.Text}",
+            Problem = $"{edge.Source} -> {(isToService ? edge.Destination : "other clusters")}: {step.Text}",
             Detail = step.Detail,
-            Remedy =
-                $"{step.Remedy}. To check each step, run: praetor troubleshoot call "
-                + ShellWord.OfArguments(edge.Source, edge.Destination),
+            Remedy = isToService
+                ? $"{step.Remedy}. To check each step, run: praetor troubleshoot call "
+                    + ShellWord.OfArguments(edge.Source, edge.Destination)
+                : step.Remedy,
             Source = edge.Source,
             Service = edge.Destination,
         };
+
+    /// <summary>Returns a warning for each gateway or service whose calls all match no route.</summary>
+    public static IEnumerable<Finding> FindMissingRoutes(IEnumerable<EdgeTraffic> edges, DateTimeOffset now) =>
+        from ofSource in edges.GroupBy(static it => it.Source, StringComparer.Ordinal)
+        where ofSource.All(it => it.HasNoRoute || (it.Rate == 0 && !IsWithin(UnroutedTimeMin, it, now)))
+        from edge in ofSource
+        where edge is { HasNoRoute: true, Destination: "", Rate: > 0 }
+        select new Finding
+        {
+            Severity = HealthStatus.Warning,
+            Kind = FindingKinds.CallsNoRoute,
+            Problem = $"{edge.Source}: None of the observed calls matches a route",
+            Detail = $"Last error of a proxy: {edge.LastError}",
+            Remedy =
+                "Compare the host names and paths of the routes with the requests. If the requests are from a scanner "
+                + "and the gateway has no other clients now, no repair is needed",
+            Service = edge.Source,
+        };
+
+    private static bool IsWithin(TimeSpan age, EdgeTraffic edge, DateTimeOffset now) =>
+        now - edge.LastCall.ToDateTimeOffset() < age;
 
     /// <summary>
     /// Returns a note if proxies are running but have observed no recent calls, so failures would go unnoticed.
@@ -41,9 +68,7 @@ public static class MeshFindings
         DateTimeOffset now
     )
     {
-        var hasCalls = edges.Any(it =>
-            it.Rate > 0 || it.LastCallFailed || now - it.Allowed?.Last.ToDateTimeOffset() < IdleTimeMax
-        );
+        var hasCalls = edges.Any(it => !it.HasNoRoute && (it.Rate > 0 || IsWithin(IdleTimeMax, it, now)));
         if (!hasCalls && proxies.Any(static it => it.State != ProxyStatus.Disconnected))
         {
             yield return new Finding

@@ -22,6 +22,7 @@ public static class FindingKinds
     public const string SidecarsDown = "sidecars-down";
     public const string CallsFail = "calls-fail";
     public const string CallsDenied = "calls-denied";
+    public const string CallsNoRoute = "calls-no-route";
     public const string Unsynced = "unsynced";
     public const string Dns = "dns";
     public const string NodeDown = "node-down";
@@ -60,6 +61,7 @@ public static class FindingKinds
         Dns,
         NodeDown,
         ProxyDisconnected,
+        CallsNoRoute,
         CallsDegraded,
         CallsFailedLast,
         ServerLost,

@@ -13,13 +13,29 @@ public sealed partial record EdgeTraffic
     [JsonField(Ignore = true)]
     public string Source { get; init; } = "";
 
+    /// <inheritdoc cref="CallTotal.Destination"/>
     [JsonField(Ignore = true)]
     public string Destination { get; init; } = "";
+
+    /// <summary>Whether these are the calls that have matched no route. No other edge includes those calls.</summary>
+    [JsonField(Ignore = true)]
+    public bool HasNoRoute { get; init; }
+
+    /// <summary>
+    /// Whether all current calls are TCP connections that only the source has counted. The source sees only that the
+    /// next proxy accepts a connection, and not whether that proxy denies it or reaches the application.
+    /// </summary>
+    [JsonField(Ignore = true)]
+    public bool IsUnconfirmed { get; init; }
+
+    /// <summary>The time of the most recent call.</summary>
+    [JsonField(Ignore = true)]
+    public GoTime LastCall { get; init; } = GoTime.Zero;
 
     /// <summary>The number of calls per second, including failed and denied calls.</summary>
     public double Rate { get; init; }
 
-    /// <summary>The number of calls per second that had a status of 500 or higher, or a proxy error.</summary>
+    /// <summary>The number of calls per second that failed, timed out or were abandoned by their clients.</summary>
     public double FailedRate { get; init; }
 
     /// <summary>The number of calls per second that the destination denied.</summary>
@@ -36,7 +52,7 @@ public sealed partial record EdgeTraffic
     [JsonField(OmitEmpty = true)]
     public bool LastCallFailed { get; init; }
 
-    /// <summary>The mean duration of the HTTP requests in milliseconds, or 0 if there were no HTTP requests.</summary>
+    /// <summary>The mean time to an HTTP response in milliseconds, or 0 if there were no HTTP requests.</summary>
     public double MeanMilliseconds { get; init; }
 
     /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>

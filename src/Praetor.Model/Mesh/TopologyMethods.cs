@@ -89,4 +89,10 @@ public static class TopologyMethods
         DCSpecificRequest,
         ReportedTraffic
     >("Praetor.ListTraffic", MethodTraits.Read);
+
+    /// <summary>The leader's counters of the reported traffic. Consul and 1.0.0-rc.2 lack this method.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, CallTotalsReply> ListCallTotals = Family.Add<
+        DCSpecificRequest,
+        CallTotalsReply
+    >("Praetor.ListCallTotals", MethodTraits.Read);
 }

@@ -95,6 +95,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
         }
 
         Response.StatusCode = status;
+        _call.TimeToResponse = _call.Duration;
         EditHeaders(headers);
         return true;
     }

@@ -41,6 +41,9 @@ internal sealed class HttpCall(
     /// <summary>Whether the last filter has changed the request, and asks to match the routes again.</summary>
     public bool NeedsNewRoute { get; set; }
 
+    /// <summary>The time until the headers of the upstream's response arrived; null if none have.</summary>
+    public TimeSpan? TimeToResponse { get; set; }
+
     /// <summary>Null unless the request is traced.</summary>
     public RequestTrace? Trace { get; set; }
 

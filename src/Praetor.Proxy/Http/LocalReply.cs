@@ -34,14 +34,16 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
     public static LocalReply Overflow { get; } = new(503, Reset + "overflow", "UO");
 
-    public static LocalReply TimedOut { get; } = new(504, "upstream request timeout", "UT");
+    public static LocalReply TimedOut { get; } = new(504, "upstream request timeout", "UT") { IsTimeout = true };
 
-    public static LocalReply Idle { get; } = new(504, "stream timeout", "SI");
+    public static LocalReply Idle { get; } = new(504, "stream timeout", "SI") { IsTimeout = true };
 
     /// <summary>
     /// For the log, which the client does not see; empty for a reply that the configuration asks for.
     /// </summary>
     public string Cause { get; init; } = "";
+
+    public bool IsTimeout { get; init; }
 
     /// <summary>The status for a gRPC call. Null derives it from the HTTP status.</summary>
     public uint? GrpcStatus { get; init; }
@@ -61,6 +63,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
         new(503, Reset + (failure.HasTimedOut ? "connection timeout" : "remote connection failure"), "UF")
         {
             Cause = $"cannot connect to {host.Cluster.Destination.Description} at {host.Name}: {failure.Message}",
+            IsTimeout = failure.HasTimedOut,
         };
 
     /// <exception cref="RejectedResourceException">The route has no action, or an invalid status.</exception>

@@ -5,7 +5,14 @@ using Praetor.Model.Proxies;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>The labels that identify a <see cref="CallCount"/>.</summary>
-internal readonly record struct CallSeries(bool IsInbound, (string Service, string Subset) Other, string Outcome);
+/// <param name="Outcome">One of <see cref="CallOutcomes"/>.</param>
+internal readonly record struct CallSeries(bool IsInbound, (string Service, string Subset) Other, string Outcome)
+{
+    /// <inheritdoc cref="CallCount.LinkedService"/>
+    public string LinkedService { get; init; } = "";
+
+    public int NamesLength => Other.Service.Length + Other.Subset.Length + LinkedService.Length;
+}
 
 /// <summary>
 /// Counts the calls of one proxy for its agent. Any thread may count without a lock. Only one loop at a time may
@@ -33,13 +40,13 @@ internal sealed class CallCounts
 
     /// <summary>Counts a call. A call of a new series is ignored while the table is full.</summary>
     /// <param name="series">The labels of the call.</param>
-    /// <param name="duration">How long an HTTP request took. It is zero for a TCP connection.</param>
+    /// <param name="wait">How long the client of an HTTP request waited. It is null for a TCP connection.</param>
     /// <param name="error">Why the proxy has failed the call; empty if it has not.</param>
-    public void Count(CallSeries series, TimeSpan duration = default, string error = "")
+    public void Count(CallSeries series, TimeSpan? wait = null, string error = "")
     {
         if (!_counters.TryGetValue(series, out var counter))
         {
-            if (_isFull || series.Other.Service.Length + series.Other.Subset.Length > ProxyTraffic.NamesLengthMax)
+            if (_isFull || series.NamesLength > ProxyTraffic.NamesLengthMax)
             {
                 return;
             }
@@ -53,7 +60,13 @@ internal sealed class CallCounts
             counter.LastError = error;
         }
 
-        Interlocked.Add(ref counter.RecentTicks, duration.Ticks);
+        if (wait is { } waited)
+        {
+            var bucket = CallCount.BucketSeconds.AsSpan().BinarySearch(waited.TotalSeconds);
+            Interlocked.Increment(ref counter.Buckets[bucket >= 0 ? bucket : ~bucket]);
+            Interlocked.Add(ref counter.RecentTicks, waited.Ticks);
+        }
+
         if (Interlocked.Increment(ref counter.Recent) == 1)
         {
             Wake();
@@ -125,11 +138,14 @@ internal sealed class CallCounts
         // the adjacent interval.
         public long Recent;
         public long RecentTicks;
+        public readonly long[] Buckets = new long[CallCount.BucketSeconds.Length];
 
         // Null if the proxy has failed no call in this interval.
         public string? LastError;
 
+        private long? _sinceMilliseconds;
         private long _total;
+        private long _totalMicroseconds;
         private long _lastSeconds;
         private string _error = "";
 
@@ -139,14 +155,23 @@ internal sealed class CallCounts
             var duration = new TimeSpan(Interlocked.Exchange(ref RecentTicks, 0));
             (_total, _lastSeconds) = (_total + recent, recent > 0 ? now.ToUnixTimeSeconds() : _lastSeconds);
             _error = Interlocked.Exchange(ref LastError, null) ?? (recent > 0 ? "" : _error);
+            _sinceMilliseconds ??= now.ToUnixTimeMilliseconds();
+            var isTimed = series.Outcome == CallOutcomes.Passed && Buckets.Any(static it => it > 0);
+            _totalMicroseconds += isTimed ? duration.Ticks / TimeSpan.TicksPerMicrosecond : 0;
+            var isFailure = series.Outcome is CallOutcomes.NoRoute or CallOutcomes.Timeout or CallOutcomes.Abandoned;
             return new CallCount
             {
                 IsInbound = series.IsInbound,
                 Service = series.Other.Service,
                 Subset = series.Other.Subset,
-                Outcome = series.Outcome,
+                LinkedService = series.LinkedService,
+                Outcome = isFailure ? CallOutcomes.Failed : series.Outcome,
+                Failure = isFailure ? series.Outcome : "",
                 LastError = _error[..Math.Min(_error.Length, CallCount.ErrorLengthMax)],
+                SinceMilliseconds = _sinceMilliseconds.Value,
                 Total = _total,
+                Buckets = isTimed ? [.. Buckets] : null,
+                TotalMicroseconds = _totalMicroseconds,
                 Rate = recent / seconds,
                 Milliseconds = recent > 0 ? duration.TotalMilliseconds / recent : 0,
                 LastSeconds = _lastSeconds,

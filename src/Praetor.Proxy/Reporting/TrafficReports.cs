@@ -1,7 +1,5 @@
 using Praetor.Model.Proxies;
-using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Http;
-using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Reporting;
 
@@ -12,8 +10,6 @@ namespace Praetor.Proxy.Reporting;
 /// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
 internal sealed class TrafficReports(string service, CallCounts? calls, ProxyServices services, ProxyLog log)
 {
-    private readonly HangDetector _hangs = new(services.Time);
-
     public void Ended(Traffic traffic, IReadOnlyList<AccessLogFormat> accessLogs)
     {
         if (traffic.Failure is { Cause.Length: > 0 } failure)
@@ -33,9 +29,8 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     }
 
     /// <summary>
-    /// Counts a call between the proxy's service and another service of its mesh, at most once. A TCP connection is
-    /// counted when it is established, because it may last for days. A peer's services are omitted, because their names
-    /// would be mistaken for local services.
+    /// Counts a call for the agent, at most once. A TCP connection is counted when it is established, because it may
+    /// last for days.
     /// </summary>
     public void CountCall(Traffic traffic)
     {
@@ -45,31 +40,43 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         }
 
         traffic.IsCounted = true;
-        var (caller, tls) = (traffic.Downstream.Identity, traffic.Downstream.Chain?.Tls);
-        var outcome = traffic is HttpCall call && GetStatus(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
-        var duration = traffic is HttpCall ? traffic.Duration : TimeSpan.Zero;
-        var error = outcome == CallCount.Failed ? traffic.Failure?.Cause ?? "" : "";
-        if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
+        var outcome = CallEndings.Classify(traffic);
+        if (FindSeries(traffic, outcome) is { } series)
         {
-            Count(new(IsInbound: true, (caller.Service, ""), outcome));
+            var wait = traffic is HttpCall call ? call.TimeToResponse ?? call.Duration : (TimeSpan?)null;
+            calls.Count(series, wait, CallEndings.DescribeError(traffic, outcome));
         }
-        else if (caller == DownstreamIdentity.Anonymous && traffic.Cluster?.Destination.Target is { } target)
+    }
+
+    /// <summary>Null for traffic that says nothing about a call between services.</summary>
+    private CallSeries? FindSeries(Traffic traffic, string outcome)
+    {
+        var downstream = traffic.Downstream;
+        var (caller, tls) = (downstream.Identity, downstream.Chain?.Tls);
+        if (caller.Domain is not null && caller.Domain == tls?.OwnDomain)
         {
-            Count(new(IsInbound: false, target, outcome));
+            // A terminating gateway presents the certificate of the service that the client has called.
+            var linked = tls.OwnService == service ? "" : tls.OwnService;
+            return new(IsInbound: true, (caller.Service, ""), outcome) { LinkedService = linked };
         }
 
-        void Count(CallSeries series)
+        // The client has no identity or belongs to a peer, whose names would be mistaken for local services.
+        if (downstream.IsInbound)
         {
-            if (_hangs.Observe(series, duration))
-            {
-                var destination = series.IsInbound ? service : series.Other.Service;
-                error = $"{destination} did not respond before its clients gave up. The application may hang";
-                log.Failed("hang", error);
-                series = series with { Outcome = CallCount.Failed };
-            }
-
-            calls.Count(series, duration, error);
+            return null;
         }
+
+        if (traffic.Cluster is { } cluster)
+        {
+            return new(IsInbound: false, cluster.Destination.Target ?? ("", ""), outcome);
+        }
+
+        // A health check or a port scan names no destination. Failed handshakes and malformed requests are not counted
+        // either, because any client of a gateway could otherwise raise an alert.
+        var namesDestination = traffic is HttpCall || downstream.ServerName?.Length > 0;
+        return namesDestination && outcome is CallOutcomes.NoRoute or CallOutcomes.Denied
+            ? new(IsInbound: false, ("", ""), outcome)
+            : null;
     }
 
     /// <summary>The status that the client received; 0 if it disconnected first.</summary>
@@ -89,16 +96,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
             direction,
             (source, destination),
             traffic is HttpCall call ? GetStatus(call) : null,
-            OutcomeOf(traffic)
+            CallEndings.ClassifyForOwnMetrics(traffic)
         );
     }
-
-    private static string OutcomeOf(Traffic traffic) =>
-        traffic.Failure switch
-        {
-            null when traffic is HttpCall call && GetStatus(call) == 0 => CallCount.Cancelled,
-            null or { Cause: "" } => CallCount.Passed,
-            { Status: 401 or 403 } or { Flag: Authorizer.DenialFlag } => CallCount.Denied,
-            _ => CallCount.Failed,
-        };
 }

@@ -42,6 +42,18 @@ internal sealed class AgentReports<T>(TimeProvider time, Func<T, long> sizeOf, F
         }
     }
 
+    /// <summary>Returns an agent's report, or an empty list if the agent has none or the report has expired.</summary>
+    public IReadOnlyList<T> Find(string agent)
+    {
+        var ageMax = lifetime();
+        lock (_gate)
+        {
+            return _byAgent.TryGetValue(agent, out var kept) && time.GetElapsedTime(kept.Received) <= ageMax
+                ? kept.Items
+                : [];
+        }
+    }
+
     public List<(string Agent, IReadOnlyList<T> Items)> All()
     {
         var ageMax = lifetime();

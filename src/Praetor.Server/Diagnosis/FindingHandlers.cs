@@ -75,7 +75,7 @@ internal sealed class FindingHandlers(
                 .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
                 .. CatalogFindings.Of(catalog, service => starting.Value.Contains(service)),
                 .. Worst(MeshFindings.OfProxies(registered, now)),
-                .. Worst(MeshFindings.OfCalls(traffic)),
+                .. Worst(MeshFindings.OfCalls(traffic).Concat(MeshFindings.FindMissingRoutes(traffic, now))),
                 .. MeshFindings.OfIdleMesh(registered, traffic, now),
                 .. SigningFindings.Of(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
                 .. Worst(LossesFor(permissions, view, events)),

@@ -9,7 +9,7 @@ internal static class MeshFeature
         new DiscoveryChainHandlers(core.Queries, core.Settings).AddTo(core.Methods);
         new TopologyHandlers(core.Queries, core.Proposals, core.Settings).AddTo(core.Methods);
         var reports = new ProxyReportHandlers(core.Seams.Lan, core.Store, core.Raft, core.Time);
-        reports.AddTo(core.Methods);
+        reports.AddTo(core.Methods, core.LeaderTasks);
         return reports;
     }
 }

@@ -2,10 +2,12 @@ using Praetor.Acl.Authorizer;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Gossip.Pool;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Server.Diagnosis;
+using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -20,10 +22,11 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
     private readonly AgentReports<ProxyStatus> _reports = NewReports(time);
 
     // A separate store, so that traffic reports cannot crowd out the proxies' states.
-    private readonly AgentReports<ProxyStatus> _traffic = NewReports(time);
+    private volatile CallTotals _traffic = new(time);
 
-    public void AddTo(MethodTable table)
+    public void AddTo(MethodTable table, LeaderTasks tasks)
     {
+        tasks.Add("call-totals", ResetTotalsAsync);
         table.Add(
             TopologyMethods.ReportProxies,
             ServedBy.Leader,
@@ -39,6 +42,11 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             ServedBy.Leader,
             (_, caller, _) => ValueTask.FromResult(ListTraffic(caller.Permissions))
         );
+        table.Add(
+            TopologyMethods.ListCallTotals,
+            ServedBy.Leader,
+            (_, caller, _) => ValueTask.FromResult(RpcResult.Success(_traffic.List(caller.Permissions)))
+        );
     }
 
     public IEnumerable<ProxyStatus> ProxiesFor(Authorizer permissions) =>
@@ -48,11 +56,28 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         select proxy;
 
     public List<EdgeTraffic> TrafficFor(Authorizer permissions) =>
-        TrafficSums.Of(_traffic.All().SelectMany(static it => it.Items), permissions, time.GetUtcNow());
+        TrafficSums.Of(_traffic.Proxies, permissions, time.GetUtcNow());
 
     // A report is kept for 2.5 intervals, which tolerates one lost report.
     internal static AgentReports<ProxyStatus> NewReports(TimeProvider time) =>
         new(time, static it => it.Size(), static () => 2.5 * ProxyReport.RepeatInterval);
+
+    /// <summary>
+    /// The totals start again before and after each term. If a server resumed the totals of its earlier term,
+    /// Prometheus would see them jump from the totals of the leader in between.
+    /// </summary>
+    private async Task ResetTotalsAsync(CancellationToken term)
+    {
+        _traffic = new(time);
+        try
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, time, term);
+        }
+        finally
+        {
+            _traffic = new(time);
+        }
+    }
 
     private RpcResult<EmptyReply> Keep(ProxyReport report, Authorizer permissions)
     {
@@ -72,15 +97,31 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         var id = view.FindNodeByName(report.Node, peer: "")?.ID;
         var isServer = raft.View.Configuration.Servers.Any(it => it.Id.Value == id && it.Suffrage == Suffrage.Voter);
         var proxies = (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node).ToList();
-        var hasTrafficRoom = _traffic.TryReplace(
+        var hasTrafficRoom = _traffic.TryAdd(
             report.Node,
-            proxies.FindAll(it =>
-                it.Traffic is not null && TrafficSums.MayReport(it, view.FindService(it.Node, it.ID, peer: ""))
-            )
+            [.. proxies.Select(it => FilterTraffic(it, view)).Where(static it => it.Traffic?.Count > 0)]
         );
         return _reports.TryReplace(report.Node, proxies.ConvertAll(static it => it.WithoutTraffic())) && hasTrafficRoom
             ? EmptyReply.Empty
             : new RpcError(RpcErrorCode.NotReady, "The leader has no room for this report of proxies");
+    }
+
+    private static ProxyStatus FilterTraffic(ProxyStatus proxy, StateView view)
+    {
+        if (proxy.Traffic is null)
+        {
+            return proxy;
+        }
+
+        var gateway = view.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, proxy.Service).Value;
+        return proxy with
+        {
+            Traffic = TrafficSums.Filter(
+                proxy,
+                view.FindService(proxy.Node, proxy.ID, peer: ""),
+                service => gateway is not null && view.IsLinked(gateway, service)
+            ),
+        };
     }
 
     private RpcResult<ReportedProxies> List(ServiceSpecificRequest request, Authorizer permissions) =>
@@ -93,6 +134,10 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             ],
         };
 
+    /// <summary>Lists only the calls that were routed from one service to another.</summary>
     private RpcResult<ReportedTraffic> ListTraffic(Authorizer permissions) =>
-        new ReportedTraffic { Edges = TrafficFor(permissions) };
+        new ReportedTraffic
+        {
+            Edges = TrafficFor(permissions).FindAll(static it => it is { HasNoRoute: false, Destination.Length: > 0 }),
+        };
 }

@@ -13,32 +13,55 @@ internal static class TrafficSums
     private const long ErrorSecondsMax = 120;
 
     /// <summary>
-    /// Whether the catalog confirms the service that a proxy reports, because an agent's token covers only its node.
-    /// Mesh and terminating gateways are excluded, because they carry the calls of other services.
+    /// Returns the counts that the catalog allows a proxy to report, because an agent's token covers only its node. One
+    /// end of each count is the proxy's own service, or a service that is linked to the proxy's terminating gateway.
     /// </summary>
-    public static bool MayReport(ProxyStatus proxy, NodeService? registered) =>
-        registered?.Kind switch
+    /// <param name="proxy">What the agent reports.</param>
+    /// <param name="registered">The proxy's registration in the catalog.</param>
+    /// <param name="isLinked">Whether a terminating gateway with the proxy's service name serves a service.</param>
+    public static List<CallCount> Filter(ProxyStatus proxy, NodeService? registered, Func<string, bool> isLinked)
+    {
+        var counts = (proxy.Traffic ?? []).Where(static it => it.IsValid());
+        var own = counts.Where(static it => it.LinkedService.Length == 0);
+        var allowed = registered?.Kind switch
         {
-            ServiceKinds.ConnectProxy => proxy.Service == registered.Proxy.DestinationServiceName,
-            ServiceKinds.IngressGateway or ServiceKinds.ApiGateway => proxy.Service == registered.Service,
-            _ => false,
+            // A sidecar's other calls without a destination are the passthrough traffic of a transparent proxy, and the
+            // calls to peers and prepared queries. Their sum would mean nothing.
+            ServiceKinds.ConnectProxy when proxy.Service == registered.Proxy.DestinationServiceName => own.Where(
+                static it => it.Service.Length > 0 || it.Failure == CallOutcomes.NoRoute
+            ),
+            ServiceKinds.IngressGateway
+            or ServiceKinds.ApiGateway
+            or ServiceKinds.MeshGateway when proxy.Service == registered.Service => own,
+            ServiceKinds.TerminatingGateway when proxy.Service == registered.Service => counts.Where(it =>
+                it is { IsInbound: true, LinkedService.Length: > 0 } && isLinked(it.LinkedService)
+            ),
+            _ => [],
         };
+        return [.. allowed];
+    }
 
+    public static (string Source, string Destination) GetEnds(ProxyStatus proxy, CallCount count)
+    {
+        var own = count.LinkedService.Length > 0 ? count.LinkedService : proxy.Service;
+        return count.IsInbound ? (count.Service, own) : (own, count.Service);
+    }
+
+    /// <summary>Sums the counts that <see cref="Filter"/> has returned.</summary>
     public static List<EdgeTraffic> Of(IEnumerable<ProxyStatus> proxies, Authorizer permissions, DateTimeOffset now) =>
         [
             .. from proxy in proxies
-            where permissions.CanReadService(proxy.Service)
             from count in proxy.Traffic ?? []
-            where count.IsValid()
             group Readable(count, proxy, permissions) by (
-                Source: count.IsInbound ? count.Service : proxy.Service,
-                Destination: count.IsInbound ? proxy.Service : count.Service
+                Ends: GetEnds(proxy, count),
+                HasNoRoute: count.Failure == CallOutcomes.NoRoute
             ) into edge
-            where permissions.CanReadTraffic(edge.Key)
+            where permissions.CanReadTraffic(edge.Key.Ends)
             select Sum(edge, now) with
             {
-                Source = edge.Key.Source,
-                Destination = edge.Key.Destination,
+                Source = edge.Key.Ends.Source,
+                Destination = edge.Key.Ends.Destination,
+                HasNoRoute = edge.Key.HasNoRoute,
             },
         ];
 
@@ -56,25 +79,27 @@ internal static class TrafficSums
 
     /// <summary>
     /// Combines the counts from the source and the destination by taking the larger count. Both proxies count a call,
-    /// unless a proxy is Envoy or the call does not arrive. Denials come only from the destination, because the source
-    /// sees just a status or a closed connection.
+    /// unless a proxy is Envoy or the call does not arrive. A call has therefore failed if either hop has failed.
+    /// Denials come only from the destination, because the source sees just a status or a closed connection.
     /// </summary>
     private static EdgeTraffic Sum(IEnumerable<CallCount> counts, DateTimeOffset now)
     {
         var ends = counts.ToLookup(static it => it.IsInbound);
-        var (inbound, outbound) = (ends[true].ToLookup(static it => it.Outcome == CallCount.Denied), ends[false]);
+        var (inbound, outbound) = (ends[true].ToLookup(static it => it.Outcome == CallOutcomes.Denied), ends[false]);
         var error = counts
             .Where(it => it.LastError.Length > 0 && now.ToUnixTimeSeconds() - it.LastSeconds <= ErrorSecondsMax)
             .MaxBy(static it => it.LastSeconds);
         return new EdgeTraffic
         {
             Rate = ends.Max(GetRate),
-            FailedRate = ends.Max(static end => GetRate(end.Where(static it => it.Outcome == CallCount.Failed))),
+            FailedRate = ends.Max(static end => GetRate(end.Where(static it => it.Outcome == CallOutcomes.Failed))),
             DeniedRate = GetRate(inbound[true]),
+            IsUnconfirmed = GetRate(ends[true]) == 0 && MeanMillisecondsOf(outbound) is null,
+            LastCall = FindLastCall(counts, now),
             LastError = error?.LastError ?? "",
             LastCallFailed =
                 error is not null
-                && !counts.Any(it => it.Outcome == CallCount.Passed && it.LastSeconds >= error.LastSeconds),
+                && !counts.Any(it => it.Outcome == CallOutcomes.Passed && it.LastSeconds >= error.LastSeconds),
             MeanMilliseconds = MeanMillisecondsOf(outbound) ?? MeanMillisecondsOf(ends[true]) ?? 0,
             Allowed = HitsOf([.. inbound[false]], now),
             Denied = HitsOf([.. inbound[true]], now),
@@ -87,7 +112,7 @@ internal static class TrafficSums
                     {
                         Name = it.Key,
                         Rate = GetRate(it),
-                        FailedRate = GetRate(it.Where(static count => count.Outcome == CallCount.Failed)),
+                        FailedRate = GetRate(it.Where(static count => count.Outcome == CallOutcomes.Failed)),
                     }),
             ],
         };
@@ -97,7 +122,7 @@ internal static class TrafficSums
     /// Omits cancelled requests, because consumers treat every call that has not failed as a success.
     /// </summary>
     private static double GetRate(IEnumerable<CallCount> counts) =>
-        Math.Round(counts.Where(static it => it.Outcome != CallCount.Cancelled).Sum(static it => it.Rate), 2);
+        Math.Round(counts.Where(static it => it.Outcome != CallOutcomes.Cancelled).Sum(static it => it.Rate), 2);
 
     /// <summary>Weights each proxy's mean by its rate. Null if no count has a duration, as with TCP.</summary>
     private static double? MeanMillisecondsOf(IEnumerable<CallCount> counts)
@@ -111,13 +136,12 @@ internal static class TrafficSums
     private static IntentionHits? HitsOf(List<CallCount> counts, DateTimeOffset now) =>
         counts.Count == 0
             ? null
-            : new IntentionHits
-            {
-                Count = counts.Sum(static it => it.Total),
-                Last = GoTime.From(
-                    DateTimeOffset.FromUnixTimeSeconds(
-                        Math.Min(counts.Max(static it => it.LastSeconds), now.ToUnixTimeSeconds())
-                    )
-                ),
-            };
+            : new IntentionHits { Count = counts.Sum(static it => it.Total), Last = FindLastCall(counts, now) };
+
+    private static GoTime FindLastCall(IEnumerable<CallCount> counts, DateTimeOffset now) =>
+        GoTime.From(
+            DateTimeOffset.FromUnixTimeSeconds(
+                Math.Min(counts.Max(static it => it.LastSeconds), now.ToUnixTimeSeconds())
+            )
+        );
 }

@@ -1,5 +1,6 @@
 # For `promtool test rules`. Most tests compare all firing alerts, so they also fail if a finding fires two alerts.
 rule_files: [../../../deploy/prometheus/alerts.yml]
+evaluation_interval: 30s
 tests:
   - name: An election, a server that is cut off, a short failure and notes fire nothing
     interval: 1m
@@ -114,3 +115,127 @@ tests:
             exp_annotations:
               summary: "The server s2 of dc1 runs, but cannot do its work: behind."
               runbook: docs/howto/runbook.md#a-server-half-works
+
+  - name: A crash loop fires although the calls work between its outages
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="api",reporter="source",outcome="failed"}
+        values: 0 30 60 60 90 120 120 150 180 180 210 240 240 270 300 300 330 360 360 390 420 420 450 480 480
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="api",reporter="source",outcome="passed"}
+        values: 0 0 0 30 30 30 60 60 60 90 90 90 120 120 120 150 150 150 180 180 180 210 210 210 240
+      - series: praetor_service_instances{service_name="api",status="passing"}
+        values: 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1
+    promql_expr_test:
+      - expr: &fired count by (alertname, source, service_name) (count_over_time(ALERTS{alertstate="firing"}[15m]))
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsFail",source="web",service_name="api"}', value: 1}
+          - {labels: '{alertname="PraetorServiceCrashLoops",service_name="api"}', value: 1}
+
+  - name: A call has failed if its last hop has failed or denied it
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="db",reporter="source",outcome="passed"}
+        values: 0+30x30
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="db",reporter="destination",outcome="timeout"}
+        values: 0+30x30
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="cache",reporter="source",outcome="passed"}
+        values: 0+30x30
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="cache",reporter="destination",outcome="denied"}
+        values: 0+30x30
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsFail",source="web",service_name="db"}', value: 1}
+          - {labels: '{alertname="PraetorCallsFail",source="web",service_name="cache"}', value: 1}
+
+  - name: Abandoned calls fire, and long polls that their clients leave do not
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="api",reporter="source",outcome="passed"}
+        values: 0+30x30
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="api",reporter="source",outcome="abandoned"}
+        values: 0+20x30
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="poll",reporter="source",outcome="passed"}
+        values: 0+1x30
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="poll",reporter="source",outcome="cancelled"}
+        values: 0+30x30
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsDegraded",source="web",service_name="api"}', value: 1}
+
+  - name: A short outage, a single failed call and a new leader fire nothing
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="api",reporter="source",outcome="passed"}
+        values: 0+30x10 300 300+30x18
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="api",reporter="source",outcome="failed"}
+        values: 0+0x10 30+0x19
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="rare",reporter="source",outcome="failed"}
+        values: 0+0x4 1+0x25
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="db",reporter="source",outcome="passed"}
+        values: 9000+30x10 0+30x19
+      - series: praetor_mesh_calls_total{instance="a",source="web",service_name="db",reporter="source",outcome="failed"}
+        values: 8000+0x10 0+0x19
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 15m
+        exp_samples: []
+
+  - name: Calls without a route fire only if the gateway has no other calls
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - series: praetor_mesh_calls_total{instance="a",source="scanned",reporter="source",outcome="no-route"}
+        values: 0+3000x30
+      - series: praetor_mesh_calls_total{instance="a",source="scanned",service_name="api",reporter="source",outcome="passed"}
+        values: 0+1x30
+      - series: praetor_mesh_calls_total{instance="a",source="typo",reporter="source",outcome="no-route"}
+        values: 0+30x30
+      - series: praetor_mesh_calls_total{instance="a",source="typo",service_name="api",reporter="source",outcome="passed"}
+        values: 50+0x30
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsHaveNoRoute",source="typo"}', value: 1}
+
+  - name: Slow calls fire above the threshold of their service, and long polls do not
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - {series: 'praetor:mesh_latency_threshold:seconds{service_name="reports"}', values: 5+0x30}
+      - {series: 'praetor:mesh_latency_threshold:seconds{service_name="search"}', values: 0.01+0x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="api",le="0.1"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="api",le="1"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="api",le="2.5"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="api",le="20"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="api",le="+Inf"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="reports",le="0.1"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="reports",le="1"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="reports",le="2.5"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="reports",le="20"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="reports",le="+Inf"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="search",le="0.1"}', values: 0+9x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="search",le="1"}', values: 0+9x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="search",le="2.5"}', values: 0+9x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="search",le="20"}', values: 0+9x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="search",le="+Inf"}', values: 0+9x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="poll",le="0.1"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="poll",le="1"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="poll",le="2.5"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="poll",le="20"}', values: 0+1x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="poll",le="+Inf"}', values: 0+10x30}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsSlow",service_name="api"}', value: 1}
+          - {labels: '{alertname="PraetorCallsSlow",service_name="search"}', value: 1}

@@ -120,6 +120,6 @@ public sealed partial class PrometheusTests : IAsyncLifetime
     [GeneratedRegex(@"\b(consul|praetor|process|go)_[A-Za-z0-9_:]+")]
     private static partial Regex Name();
 
-    [GeneratedRegex("_(sum|count)$")]
+    [GeneratedRegex("_(sum|count|bucket)$")]
     private static partial Regex Suffix();
 }

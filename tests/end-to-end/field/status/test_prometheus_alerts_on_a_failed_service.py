@@ -4,51 +4,20 @@ Expected: one alert fires when the last instance of a service fails, and resolve
 lost.
 """
 
-import http.client
 import json
-import re
-import shutil
-import textwrap
-import urllib.parse
 
 import pytest
 
 from field.status.findings import start_healthy_cluster
-from harness.files import REPOSITORY, make_directory, write_file
-from harness.processes import Process
-from harness.waiting import wait_until
+from field.status.prometheus import Prometheus
+from harness.files import REPOSITORY
 
 
 @pytest.mark.full(reason="the rule waits for a minute")
 def test_prometheus_alerts_on_a_failed_service():
-    guide = (REPOSITORY / "docs/howto/monitor-with-prometheus.md").read_text()
     servers, (worker,) = start_healthy_cluster(clients=1)
-    files = make_directory()
-    write_file(
-        f"{files}/metrics.token", servers[0].create_token(re.search(r"-rules '(.*?)'", guide, re.S)[1])["SecretID"]
-    )
-    shutil.copy(f"{servers[0].config_dir}/tls/servers-ca.pem", files)
-    shutil.copy(REPOSITORY / "deploy/prometheus/alerts.yml", f"{files}/praetor-alerts.yml")
-    config = textwrap.dedent(re.search(r"```yaml\n(.*?)```", guide, re.S)[1]).replace("/etc/prometheus", files)
-    config = re.sub(r"10\.0\.0\.1(\d)", lambda it: servers[int(it[1]) - 1].address, config)
-    write_file(f"{files}/prometheus.yml", re.sub(r": \d+s\n", ": 5s\n", config))
-    flags = ["--config.file=prometheus.yml", "--storage.tsdb.path=data", f"--web.listen-address={worker.address}:9090"]
-    Process("prometheus", ["prometheus", "--log.level=warn", *flags], cwd=files).start()
-
-    def query(expression):
-        """The series, or None if Prometheus has not started or rejects the expression."""
-        try:
-            connection = http.client.HTTPConnection(worker.address, 9090, timeout=10)
-            connection.request("GET", "/api/v1/query?query=" + urllib.parse.quote(expression))
-            response = connection.getresponse()
-            return json.load(response)["data"]["result"] if response.status == 200 else None
-        except OSError:
-            return None
-
-    def wait_for_series(expression, what):
-        wait_until(
-            lambda: query(expression), what, pause=0.5, show=lambda: query('{__name__=~"up|ALERTS|praetor_findings"}')
-        )
+    prometheus = Prometheus(servers, interval="5s")
+    query, wait_for_series = prometheus.query, prometheus.wait_for_series
 
     def report(instance, result):
         worker.manage("PUT", f"/v1/agent/check/{result}/service:{instance}")

@@ -24,7 +24,7 @@ public sealed class StatusMetricsTests
 
         Assert.Equal(
             ["""{datacenter="dc1",kind="new",severity="warning",service_name="api",source="web"} 2"""],
-            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, []))
+            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty))
         );
     }
 
@@ -42,7 +42,7 @@ public sealed class StatusMetricsTests
             ],
         };
 
-        var text = StatusMetrics.Format(status, CatalogSummary.Empty, []);
+        var text = StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty);
 
         Assert.Equal(["""{datacenter="dc1"} 0"""], SeriesOf("has_leader", text));
         Assert.Equal(["""{datacenter="dc1",kind="disk"} 1"""], SeriesOf("findings", text));
@@ -61,7 +61,7 @@ public sealed class StatusMetricsTests
                 $$"""{datacenter="dc1",service_name="{{longest}}"} 2""",
                 "{datacenter=\"dc1\",service_name=\"\ufffd\"} 2",
             ],
-            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, []))
+            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty))
         );
     }
 
@@ -87,7 +87,7 @@ public sealed class StatusMetricsTests
             ],
         };
 
-        var text = StatusMetrics.Format(Healthy, catalog, []);
+        var text = StatusMetrics.Format(Healthy, catalog, CallTotalsReply.Empty);
 
         Assert.Equal(
             [
@@ -102,24 +102,26 @@ public sealed class StatusMetricsTests
     }
 
     [Fact]
-    public void Series_limit_keeps_the_service_pair_with_failing_calls()
+    public void Calls_have_a_counter_for_every_outcome_and_a_cumulative_histogram()
     {
-        const string Labels = """{datacenter="dc1",service_name="api",source="web"}""";
-        var idle = Enumerable.Range(0, 10_000).Select(static it => new EdgeTraffic { Source = $"s{it}" });
-        var failing = new EdgeTraffic
+        const string Labels = """{datacenter="dc1",service_name="api",source="web",reporter="source""";
+        var total = new CallTotal
         {
             Source = "web",
             Destination = "api",
-            Rate = 9,
-            FailedRate = 2.5,
-            DeniedRate = 1,
+            Outcomes = [5, 0, 0, 0, 2, 0, 0],
+            Buckets = [1, 3, .. new double[8], 1],
+            Seconds = 30.5,
         };
 
-        var text = StatusMetrics.Format(Healthy, CatalogSummary.Empty, [.. idle, failing]);
+        var text = StatusMetrics.Format(Healthy, CatalogSummary.Empty, new() { Totals = [total], Omitted = 1 });
 
-        Assert.Contains($"{Labels} 9", SeriesOf("mesh_calls_per_second", text));
-        Assert.Contains($"{Labels} 2.5", SeriesOf("mesh_failed_calls_per_second", text));
-        Assert.Contains($"{Labels} 1", SeriesOf("mesh_denied_calls_per_second", text));
+        Assert.Equal(7, SeriesOf("mesh_calls_total", text).Count());
+        Assert.Contains($"{Labels}\",outcome=\"timeout\"}} 2", SeriesOf("mesh_calls_total", text));
+        Assert.Contains($"{Labels}\",le=\"20\"}} 4", SeriesOf("mesh_response_seconds_bucket", text));
+        Assert.Contains($"{Labels}\",le=\"+Inf\"}} 5", SeriesOf("mesh_response_seconds_bucket", text));
+        Assert.Equal([$"{Labels}\"}} 5"], SeriesOf("mesh_response_seconds_count", text));
+        Assert.Equal([$"{Labels}\"}} 30.5"], SeriesOf("mesh_response_seconds_sum", text));
         Assert.Equal(["""{datacenter="dc1"} 1"""], SeriesOf("mesh_pairs_omitted", text));
     }
 

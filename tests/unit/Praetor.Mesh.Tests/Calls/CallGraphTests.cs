@@ -8,6 +8,20 @@ namespace Praetor.Mesh.Tests.Calls;
 public sealed class CallGraphTests
 {
     [Fact]
+    public void Traffic_of_a_mesh_gateway_is_not_an_edge()
+    {
+        var gateway = new NodeService { Service = "mesh", Kind = ServiceKinds.MeshGateway };
+
+        var topology = new CallGraph([], allowsByDefault: false, static _ => true).Of(
+            new ServiceDump { Nodes = [new() { Service = gateway }] },
+            "dc1",
+            [new() { Source = "mesh", Destination = "api" }, new() { Source = "web", Destination = "api" }]
+        );
+
+        Assert.Equal("web", Assert.Single(topology.Edges ?? []).Source);
+    }
+
+    [Fact]
     public void Gateways_have_their_kind_and_external_services_name_their_terminating_gateway()
     {
         var proxies = new ServiceDump

@@ -79,6 +79,40 @@ public sealed class FindingsTests
     public void Calls_pass_only_if_some_were_observed(double rate, string status) =>
         Assert.Equal(status, Assert.Single(CallSteps.OfTraffic("api", [new() { Rate = rate }])).Status);
 
+    [Fact]
+    public void Unconfirmed_connections_have_an_unknown_verdict_and_no_finding()
+    {
+        var edge = new EdgeTraffic { Rate = 1, IsUnconfirmed = true };
+
+        Assert.Equal("unknown", Assert.Single(CallSteps.OfTraffic("db", [edge])).Status);
+        Assert.Empty(MeshFindings.OfCalls([edge]));
+    }
+
+    [Theory]
+    [InlineData("edge", 30, "")]
+    [InlineData("edge", 90, "warning calls-no-route edge")]
+    [InlineData("other", 30, "warning calls-no-route edge")]
+    public void Calls_without_a_route_are_reported_only_if_the_gateway_has_no_other_calls(
+        string routedBy,
+        int idleSeconds,
+        string found
+    )
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(60);
+        var routed = new EdgeTraffic { Source = routedBy, LastCall = GoTime.From(now.AddSeconds(-idleSeconds)) };
+        var unrouted = new EdgeTraffic
+        {
+            Source = "edge",
+            HasNoRoute = true,
+            Rate = 100,
+            FailedRate = 100,
+        };
+
+        var findings = MeshFindings.FindMissingRoutes([routed, unrouted], now).Concat(MeshFindings.OfCalls([unrouted]));
+
+        Assert.Equal(found, string.Concat(findings.Select(static it => $"{it.Severity} {it.Kind} {it.Service}")));
+    }
+
     [Theory]
     [InlineData(ProxyStatus.Current, 6, "note")]
     [InlineData(ProxyStatus.Current, 4, null)]
@@ -86,7 +120,7 @@ public sealed class FindingsTests
     public void Running_mesh_without_recent_calls_is_reported_as_a_note(string state, int idleMinutes, string? severity)
     {
         var now = DateTimeOffset.UnixEpoch.AddYears(60);
-        var edge = new EdgeTraffic { Allowed = new() { Last = GoTime.From(now.AddMinutes(-idleMinutes)) } };
+        var edge = new EdgeTraffic { LastCall = GoTime.From(now.AddMinutes(-idleMinutes)) };
 
         Assert.Equal(
             severity,

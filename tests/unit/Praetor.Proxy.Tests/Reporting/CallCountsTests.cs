@@ -23,6 +23,16 @@ public sealed class CallCountsTests
         Assert.Equal([8, 0, 8, 0], ReportsOf(["web", "web"], ["web"]).Select(it => it[0].Milliseconds));
 
     [Fact]
+    public void A_counter_keeps_its_start_time_and_accumulates_its_histogram()
+    {
+        var reports = ReportsOf(["web", "web"], ["web"]);
+        var (first, last) = (reports[0][0], reports[^1][0]);
+
+        Assert.Equal([0, 3, .. new long[9]], last.Buckets);
+        Assert.Equal((24_000, first.SinceMilliseconds), (last.TotalMicroseconds, last.SinceMilliseconds));
+    }
+
+    [Fact]
     public void The_largest_report_is_accepted_and_old_series_make_room_for_new_ones()
     {
         string[] many = [.. Enumerable.Range(0, 2000).Select(it => $"{it}".PadRight(ProxyTraffic.NamesLengthMax))];
@@ -90,7 +100,10 @@ public sealed class CallCountsTests
                     Array.ForEach(
                         callers,
                         it =>
-                            counts.Count(new(IsInbound: true, (it, ""), CallCount.Passed), TimeSpan.FromMilliseconds(8))
+                            counts.Count(
+                                new(IsInbound: true, (it, ""), CallOutcomes.Passed),
+                                TimeSpan.FromMilliseconds(8)
+                            )
                     );
                 }
 

@@ -14,7 +14,7 @@ public sealed class TrafficSumsTests
     private static readonly CallCount Sent = new()
     {
         Service = "api",
-        Outcome = CallCount.Passed,
+        Outcome = CallOutcomes.Passed,
         Total = 10,
         Rate = 2,
     };
@@ -31,13 +31,13 @@ public sealed class TrafficSumsTests
                 Sent with
                 {
                     Subset = "v2",
-                    Outcome = CallCount.Failed,
+                    Outcome = CallOutcomes.Failed,
                     Rate = 1,
                 },
                 Received,
                 Received with
                 {
-                    Outcome = CallCount.Denied,
+                    Outcome = CallOutcomes.Denied,
                     Total = 7,
                 }
             )
@@ -54,7 +54,7 @@ public sealed class TrafficSumsTests
     [Fact]
     public void Cancelled_request_counts_as_allowed_but_not_toward_the_request_rate()
     {
-        var edge = Assert.Single(SumsOf("", Received with { Outcome = CallCount.Cancelled }));
+        var edge = Assert.Single(SumsOf("", Received with { Outcome = CallOutcomes.Cancelled }));
 
         Assert.Equal((0, 0, 10), (edge.Rate, edge.FailedRate, edge.Allowed?.Count));
     }
@@ -92,7 +92,7 @@ public sealed class TrafficSumsTests
         bool isLast
     )
     {
-        var failure = Sent with { Outcome = CallCount.Failed, LastError = "refused", LastSeconds = failed };
+        var failure = Sent with { Outcome = CallOutcomes.Failed, LastError = "refused", LastSeconds = failed };
 
         var edge = Assert.Single(SumsOf(policy, failure, Sent with { LastSeconds = passed }));
 
@@ -119,6 +119,10 @@ public sealed class TrafficSumsTests
                 },
                 Received with
                 {
+                    Buckets = [1],
+                },
+                Received with
+                {
                     Service = "",
                 }
             )
@@ -135,12 +139,24 @@ public sealed class TrafficSumsTests
         Assert.Empty(SumsOf(policy, Sent, Received));
 
     [Theory]
-    [InlineData(ServiceKinds.ConnectProxy, "web", true)]
-    [InlineData(ServiceKinds.ConnectProxy, "own", false)]
-    [InlineData(ServiceKinds.IngressGateway, "own", true)]
-    [InlineData(ServiceKinds.IngressGateway, "web", false)]
-    [InlineData(ServiceKinds.MeshGateway, "own", false)]
-    public void A_proxy_reports_only_for_the_service_of_its_registration(string kind, string claimed, bool may)
+    [InlineData(ServiceKinds.ConnectProxy, "web", "", true)]
+    [InlineData(ServiceKinds.ConnectProxy, "own", "", false)]
+    [InlineData(ServiceKinds.ConnectProxy, "web", "db", false)]
+    [InlineData(ServiceKinds.IngressGateway, "own", "", true)]
+    [InlineData(ServiceKinds.IngressGateway, "web", "", false)]
+    [InlineData(ServiceKinds.MeshGateway, "own", "", true)]
+    [InlineData(ServiceKinds.MeshGateway, "own", "db", false)]
+    [InlineData(ServiceKinds.TerminatingGateway, "own", "db", true)]
+    [InlineData(ServiceKinds.TerminatingGateway, "web", "db", false)]
+    [InlineData(ServiceKinds.TerminatingGateway, "own", "api", false)]
+    [InlineData(ServiceKinds.TerminatingGateway, "own", "", false)]
+    [InlineData(ServiceKinds.Typical, "own", "", false)]
+    public void A_proxy_reports_only_for_its_own_service_or_for_a_linked_service(
+        string kind,
+        string claimed,
+        string linked,
+        bool may
+    )
     {
         var registered = new NodeService
         {
@@ -148,15 +164,73 @@ public sealed class TrafficSumsTests
             Service = "own",
             Proxy = new() { DestinationServiceName = "web" },
         };
+        var proxy = new ProxyStatus { Service = claimed, Traffic = [Received with { LinkedService = linked }] };
 
-        Assert.Equal(may, TrafficSums.MayReport(new() { Service = claimed }, registered));
-        Assert.False(TrafficSums.MayReport(new() { Service = claimed }, null));
+        Assert.Equal(may, TrafficSums.Filter(proxy, registered, static it => it == "db").Count == 1);
+        Assert.Empty(TrafficSums.Filter(proxy, null, static _ => true));
+    }
+
+    /// <summary>Bug: the source's connection to a terminating gateway counted as a success during an outage.</summary>
+    [Fact]
+    public void A_call_through_a_gateway_has_failed_if_its_last_hop_has_failed()
+    {
+        var source = new ProxyStatus { Service = "web", Traffic = [Sent] };
+        var gateway = new ProxyStatus
+        {
+            Service = "egress",
+            Traffic = [Received with { LinkedService = "api", Outcome = CallOutcomes.Failed }],
+        };
+
+        var edge = Assert.Single(TrafficSums.Of([source, gateway], CreatePermissions(""), Now));
+
+        Assert.Equal(("web", "api", 2, 2), (edge.Source, edge.Destination, edge.Rate, edge.FailedRate));
+    }
+
+    [Fact]
+    public void Connections_are_unconfirmed_until_the_destination_counts_them()
+    {
+        Assert.True(SumsOf("", Sent)[0].IsUnconfirmed);
+        Assert.False(SumsOf("", Sent, Received)[0].IsUnconfirmed);
+        Assert.False(SumsOf("", Sent with { Milliseconds = 1 })[0].IsUnconfirmed);
+    }
+
+    [Theory]
+    [InlineData(CallOutcomes.NoRoute, 1, true)]
+    [InlineData(CallOutcomes.Timeout, 1, false)]
+    [InlineData(CallOutcomes.NoRoute, 0, false)]
+    public void A_sidecar_reports_calls_without_a_destination_only_if_they_have_no_route(
+        string failure,
+        long since,
+        bool isKept
+    )
+    {
+        var count = Sent with { Service = "", Outcome = CallOutcomes.Failed, Failure = failure };
+
+        var edges = SumsOf("", count with { SinceMilliseconds = since });
+
+        Assert.Equal(isKept ? [true] : [], edges.Select(static it => it.HasNoRoute));
+    }
+
+    internal static Authorizer CreatePermissions(string policy)
+    {
+        Assert.True(PolicyParser.TryParse(policy, out var rules, out _));
+        return new Authorizer(new RuleSet(rules, allowsByDefault: true), "a");
     }
 
     private static List<EdgeTraffic> SumsOf(string policy, params CallCount[] counts)
     {
-        Assert.True(PolicyParser.TryParse(policy, out var rules, out _));
-        var proxies = counts.Select(it => new ProxyStatus { Service = it.IsInbound ? "api" : "web", Traffic = [it] });
-        return TrafficSums.Of(proxies, new Authorizer(new RuleSet(rules, allowsByDefault: true), "a"), Now);
+        var proxies =
+            from count in counts
+            let proxy = new ProxyStatus { Service = count.IsInbound ? "api" : "web", Traffic = [count] }
+            let registered = new NodeService
+            {
+                Kind = ServiceKinds.ConnectProxy,
+                Proxy = new() { DestinationServiceName = proxy.Service },
+            }
+            select proxy with
+            {
+                Traffic = TrafficSums.Filter(proxy, registered, static _ => false),
+            };
+        return TrafficSums.Of(proxies, CreatePermissions(policy), Now);
     }
 }
