@@ -86,7 +86,7 @@ internal static class ClusterFindings
     /// <summary>A green status must not rest on evidence that could not be read.</summary>
     public static Finding OfUnexaminedServices(string error) =>
         Warning(
-            "not-examined",
+            FindingKinds.NotExamined,
             $"The services could not be examined: {error}",
             "Fix the other findings, and run the command again"
         );
@@ -95,7 +95,7 @@ internal static class ClusterFindings
         new()
         {
             Severity = Finding.Note,
-            Kind = "partial",
+            Kind = FindingKinds.Partial,
             Problem =
                 $"Problems may be hidden, because the ACL token lacks {string.Join(", ", missing)} for some names",
             Remedy = "To see all problems, use a token with the policy builtin/global-read-only",
@@ -118,13 +118,15 @@ internal static class ClusterFindings
         var copies =
             from copy in reports.SelectMany(static it => it.Report.CopiedServers ?? []).DistinctBy(static it => it.Node)
             select $"Two servers run as {copy.Node}, at {copy.Addresses}, so the cluster may have two histories";
-        return contradictions.Concat(copies).Select(static problem => Critical("split-brain", problem, Remedy));
+        return contradictions
+            .Concat(copies)
+            .Select(static problem => Critical(FindingKinds.SplitBrain, problem, Remedy));
     }
 
     /// <summary>A server that rejects this agent's certificate is not down, and must not be removed.</summary>
     private static Finding OfLockedOut(IReadOnlyList<AgentStatus> agents) =>
         Warning(
-            "not-examined",
+            FindingKinds.NotExamined,
             "This agent has an invalid certificate, and could not examine these servers: "
                 + FormatNames(agents.Where(static it => it is { Server: true, Failure.Length: > 0 })),
             "Repair the certificate first, or run `praetor status` on a server"
@@ -140,7 +142,7 @@ internal static class ClusterFindings
         if (!agents.Any(static it => it is { Server: true, Failure: "" }))
         {
             return Critical(
-                "no-server",
+                FindingKinds.NoServer,
                 "This agent cannot reach any server",
                 "Check that the servers are running. Then check this agent's retry_join setting and gossip key"
             );
@@ -149,7 +151,7 @@ internal static class ClusterFindings
         if (status.Voters == 0)
         {
             return Critical(
-                "no-leader",
+                FindingKinds.NoLeader,
                 "The servers have not formed a cluster yet",
                 "Start and join the number of servers that bootstrap_expect specifies"
             );
@@ -158,7 +160,7 @@ internal static class ClusterFindings
         if (!agents.Any(static it => it.Leader))
         {
             return Critical(
-                "no-leader",
+                FindingKinds.NoLeader,
                 Invariant($"{status.Datacenter} has no leader: {count}, and {quorum} are needed"),
                 responding < quorum
                     ? "Start the missing servers. If they are lost, follow docs/howto/recover-a-cluster.md"
@@ -169,7 +171,7 @@ internal static class ClusterFindings
         if (responding <= quorum)
         {
             return Warning(
-                "quorum",
+                FindingKinds.Quorum,
                 $"{count}: one more failure will cause an outage of {status.Datacenter}",
                 "Start the missing servers, or add servers until there are three or five"
             );
@@ -177,7 +179,7 @@ internal static class ClusterFindings
 
         if (responding < status.VotersExpected)
         {
-            return Warning("quorum", count, "Start or replace the missing servers");
+            return Warning(FindingKinds.Quorum, count, "Start or replace the missing servers");
         }
 
         return null;
@@ -192,7 +194,7 @@ internal static class ClusterFindings
                 ? $"run: praetor operator raft remove-peer -address={server.Address}"
                 : "follow docs/howto/recover-a-cluster.md";
             return Critical(
-                "server-down",
+                FindingKinds.ServerDown,
                 $"The server {server.Node} does not respond: {server.Failure}",
                 $"Start the server, or read its log. If it is permanently lost, {ifLost}"
             );
@@ -201,7 +203,7 @@ internal static class ClusterFindings
         if (server.EntriesBehind > 0)
         {
             return Warning(
-                "server-behind",
+                FindingKinds.ServerBehind,
                 Invariant($"The server {server.Node} is {server.EntriesBehind} log entries behind the leader"),
                 "A server that has just started catches up automatically. If it stays behind, check its disk and read its log"
             );
@@ -210,7 +212,7 @@ internal static class ClusterFindings
         if (server.ReportError.Length > 0)
         {
             return Warning(
-                "not-examined",
+                FindingKinds.NotExamined,
                 $"The server {server.Node} did not return a status report: {server.ReportError}",
                 "Use an ACL token with operator:read. If the server runs an older version, upgrade it"
             );
@@ -221,7 +223,7 @@ internal static class ClusterFindings
 
     private static Finding OfUnknownToken() =>
         Critical(
-            "agent-token",
+            FindingKinds.AgentToken,
             "The servers do not recognize this agent's ACL token",
             "If the node was revoked with `machine revoke`, empty its directories and join again. Otherwise run: "
                 + "praetor acl set-agent-token agent TOKEN"
@@ -236,7 +238,7 @@ internal static class ClusterFindings
             select it.Agent;
         return FormatNames(servers) is { Length: > 0 } names
             ? Warning(
-                "agent-token",
+                FindingKinds.AgentToken,
                 $"Servers have no working agent token, and cannot update their own nodes in the catalog: {names}",
                 "Create an ACL token with the node identity of each server, and run on that server: praetor acl "
                     + "set-agent-token agent TOKEN. With Consul's Helm chart, run `helm upgrade` again instead"
@@ -249,7 +251,7 @@ internal static class ClusterFindings
         from port in it.Report.ClosedPorts ?? []
         group it.Agent by port into closed
         select Warning(
-            "port",
+            FindingKinds.Port,
             $"{closed.Key.Node} is not reachable at {closed.Key.Address} from {FormatNames(closed)}",
             "If the agent is running, open the port in the firewalls between these nodes. "
                 + "UDP must pass in both directions, and the nodes need the same gossip key"
@@ -267,12 +269,12 @@ internal static class ClusterFindings
 
         if (free < DiskBytesCritical)
         {
-            return Critical("disk", problem, Remedy);
+            return Critical(FindingKinds.Disk, problem, Remedy);
         }
 
         if (free < Math.Min(total / 10, DiskBytesPlenty))
         {
-            return Warning("disk", problem, Remedy);
+            return Warning(FindingKinds.Disk, problem, Remedy);
         }
 
         return null;
@@ -290,8 +292,12 @@ internal static class ClusterFindings
         );
         return ((double)leader.StateBytes / leader.StateQuotaBytes) switch
         {
-            >= QuotaFullShare => Critical("state-quota", $"{size}, so writes that enlarge it fail", QuotaRemedy),
-            >= AgentReport.QuotaWarningShare => Warning("state-quota", size, QuotaRemedy),
+            >= QuotaFullShare => Critical(
+                FindingKinds.StateQuota,
+                $"{size}, so writes that enlarge it fail",
+                QuotaRemedy
+            ),
+            >= AgentReport.QuotaWarningShare => Warning(FindingKinds.StateQuota, size, QuotaRemedy),
             _ => null,
         };
     }
@@ -307,7 +313,7 @@ internal static class ClusterFindings
         if (overload.MemoryPercent > 0)
         {
             yield return Warning(
-                "memory",
+                FindingKinds.Memory,
                 Invariant($"{it.Agent.Node} uses {overload.MemoryPercent}% of its heap limit. {clients}"),
                 MemoryRemedy
             );
@@ -327,7 +333,7 @@ internal static class ClusterFindings
                 _ => MemoryRemedy,
             };
             yield return Warning(
-                "overload",
+                FindingKinds.Overload,
                 Invariant(
                     $"{it.Agent.Node} has recently rejected {rejected.Count} requests ({rejected.Reason}). {clients}"
                 ),
@@ -345,12 +351,12 @@ internal static class ClusterFindings
             : null
         select end.Status == HealthStatus.Warning
             ? Warning(
-                "certificate",
+                FindingKinds.Certificate,
                 $"{name} expires at {end.NotAfter}",
                 renewal ?? "Replace the certificate file. The agent reloads the file automatically"
             )
             : Critical(
-                "certificate",
+                FindingKinds.Certificate,
                 $"{name} has expired or is not yet valid (expiry time: {end.NotAfter})",
                 renewal ?? "Replace the certificate file, or correct the clock"
             );
@@ -367,7 +373,7 @@ internal static class ClusterFindings
             where offset.Duration() > ClockOffsetMax
             let side = offset > TimeSpan.Zero ? "ahead of" : "behind"
             select Warning(
-                "clock",
+                FindingKinds.Clock,
                 Invariant($"The clock of {it.Agent.Node} is {offset.Duration().TotalSeconds:F0} s {side} the others"),
                 "Synchronize the clock with NTP. The validity of certificates and ACL tokens depends on the clock"
             );
@@ -376,7 +382,7 @@ internal static class ClusterFindings
     private static Finding? OfFailedClients(IReadOnlyList<AgentStatus> agents) =>
         FormatNames(agents.Where(static it => !it.Server && it.Failure.Length > 0)) is { Length: > 0 } names
             ? Warning(
-                "agent-down",
+                FindingKinds.AgentDown,
                 $"Client agents have failed: {names}",
                 "Start these agents. If a node is permanently lost, run: praetor force-leave -prune NODE"
             )
@@ -388,7 +394,7 @@ internal static class ClusterFindings
         var list = string.Join("; ", versions.Select(static it => $"{it.Key} on {FormatNames(it)}"));
         return versions.Count > 1
             ? Warning(
-                "versions",
+                FindingKinds.Versions,
                 $"The agents run different versions: {list}",
                 "Finish the upgrade: docs/howto/upgrade-a-cluster.md"
             )
@@ -398,7 +404,7 @@ internal static class ClusterFindings
     private static Finding? OfFailedBackup(List<Reported> reports) =>
         reports.Find(static it => it.Report.BackupFailure.Length > 0) is { } leader
             ? Warning(
-                "backup",
+                FindingKinds.Backup,
                 $"The last backup on {leader.Agent.Node} has failed: {leader.Report.BackupFailure}",
                 "Repair the storage. The leader retries within five minutes. See docs/howto/take-backups.md"
             )
@@ -407,7 +413,7 @@ internal static class ClusterFindings
     private static Finding? OfPausedBackups(List<Reported> reports) =>
         reports.Any(static it => it.Report.BackupsPaused)
             ? Warning(
-                "backups-paused",
+                FindingKinds.BackupsPaused,
                 "Backups are paused",
                 "Unless this cluster is a rehearsal of a recovery, run `praetor settings backups -resume`"
             )
@@ -416,7 +422,7 @@ internal static class ClusterFindings
     private static Finding? OfRecoveryKey(List<Reported> reports) =>
         reports.Any(static it => it.Report.RecoveryKeyUnusable)
             ? Warning(
-                "recovery-key",
+                FindingKinds.RecoveryKey,
                 "The recovery key was created for another server CA, so new backups cannot rebuild the cluster",
                 "Create a new recovery key with `praetor settings recovery-key`"
             )
@@ -433,11 +439,12 @@ internal static class ClusterFindings
 
         // The age is an absolute value, because a date in the future would otherwise silence the warning.
         return newest is null ? null
-            : newest.LastBackup.IsZero ? Warning("backup", "Backups are configured, but none has succeeded", Remedy)
+            : newest.LastBackup.IsZero
+                ? Warning(FindingKinds.Backup, "Backups are configured, but none has succeeded", Remedy)
             : (newest.Ended.ToDateTimeOffset() - newest.LastBackup.ToDateTimeOffset()).Duration()
             > 2 * newest.BackupInterval.ToTimeSpan()
                 ? Warning(
-                    "backup",
+                    FindingKinds.Backup,
                     $"The last backup is from {newest.LastBackup}, but the backup interval is {newest.BackupInterval}",
                     Remedy
                 )
@@ -450,7 +457,7 @@ internal static class ClusterFindings
         where setting != OwnReport.AgentTokenSetting
         group it.Agent by setting into open
         select Warning(
-            "open",
+            FindingKinds.Open,
             $"{OpenSettings.RiskWithout(open.Key)}: {FormatNames(open)}",
             $"Set {open.Key}. See docs/howto/prepare-for-production.md"
         );

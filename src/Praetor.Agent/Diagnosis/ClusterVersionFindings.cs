@@ -19,7 +19,7 @@ internal static class ClusterVersionFindings
             yield return new Finding
             {
                 Severity = HealthStatus.Critical,
-                Kind = "server-too-old",
+                Kind = FindingKinds.ServerTooOld,
                 Problem = conflict,
                 Remedy =
                     "Upgrade or stop that server, or change the records that this command lists: praetor operator downgrade-check",
@@ -38,7 +38,7 @@ internal static class ClusterVersionFindings
             yield return new Finding
             {
                 Severity = HealthStatus.Warning,
-                Kind = "older-agents",
+                Kind = FindingKinds.OlderAgents,
                 Problem = Invariant(
                     $"Client agents do not support cluster version {status.Version}, and ignore its access rules and other features: {ClusterFindings.FormatList(older)}"
                 ),
@@ -51,7 +51,7 @@ internal static class ClusterVersionFindings
             yield return new Finding
             {
                 Severity = Finding.Note,
-                Kind = "version-held",
+                Kind = FindingKinds.VersionHeld,
                 Problem = Invariant($"An operator holds the cluster at version {status.Version}"),
                 Remedy = "To allow newer features, run: praetor operator cluster-version -release",
             };

@@ -3,13 +3,42 @@ using Praetor.Model.Catalog;
 namespace Praetor.Model.Diagnosis;
 
 /// <summary>
-/// The kinds of findings about services, nodes and calls, and the order of all findings. The web UI translates these
-/// kinds (<c>ui/src/overview</c>), and docs/howto/check-a-cluster.md explains them.
+/// Every kind of finding, and the order of findings. The test <c>FindingKindRules</c> compares these kinds with the
+/// alert rules and with docs/howto/check-a-cluster.md. The web UI translates some of them (<c>ui/src/overview</c>).
 /// </summary>
 public static class FindingKinds
 {
+    // Agents and servers.
+    public const string AgentDown = "agent-down";
+    public const string AgentToken = "agent-token";
+    public const string Backup = "backup";
+    public const string BackupsPaused = "backups-paused";
+    public const string Certificate = "certificate";
+    public const string Clock = "clock";
+    public const string Disk = "disk";
+    public const string Memory = "memory";
+    public const string NoLeader = "no-leader";
+    public const string NoServer = "no-server";
+    public const string NotExamined = "not-examined";
+    public const string OlderAgents = "older-agents";
+    public const string Open = "open";
+    public const string Overload = "overload";
+    public const string Partial = "partial";
+    public const string Port = "port";
+    public const string Quorum = "quorum";
+    public const string RecoveryKey = "recovery-key";
+    public const string Replication = "replication";
+    public const string ServerBehind = "server-behind";
+    public const string ServerDown = "server-down";
+    public const string ServerTooOld = "server-too-old";
+    public const string SplitBrain = "split-brain";
+    public const string StateQuota = "state-quota";
+    public const string VersionHeld = "version-held";
+    public const string Versions = "versions";
     public const string TwoClusters = "two-clusters";
     public const string ServerFaulty = "server-faulty";
+
+    // Services, nodes and calls.
     public const string CASigning = "ca-signing";
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
@@ -40,12 +69,12 @@ public static class FindingKinds
     // A cause comes before its symptoms, and an outage comes before a risk. The kinds that are not listed are risks.
     private static readonly string[] Order =
     [
-        "split-brain",
+        SplitBrain,
         TwoClusters,
-        "no-server",
-        "no-leader",
+        NoServer,
+        NoLeader,
         ServerFaulty,
-        "clock",
+        Clock,
         CASigning,
         ProxyRejects,
         ProxyCertificate,

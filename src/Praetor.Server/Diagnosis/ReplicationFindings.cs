@@ -38,7 +38,7 @@ internal sealed class ReplicationFindings(ServerMetrics metrics, ServerSettings 
         yield return new Finding
         {
             Severity = HealthStatus.Warning,
-            Kind = "replication",
+            Kind = FindingKinds.Replication,
             Problem =
                 $"Replication from the primary datacenter {settings.PrimaryDatacenter} is failing for "
                 + string.Join(", ", failing.Select(static it => it.Content)),
