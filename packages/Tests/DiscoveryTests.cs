@@ -243,6 +243,41 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         Assert.Equal(["http://203.0.113.1:2"], await ResolveAsync(caller, "http://moved"));
     }
 
+    [Theory]
+    [InlineData("praetor-moves", "", true)]
+    [InlineData("praetor-moves", "db", false)]
+    [InlineData("other", "", false)]
+    public async Task Last_instance_is_kept_only_if_it_can_move_and_only_its_node_is_critical(
+        string metaKey,
+        string checkedService,
+        bool isKept
+    )
+    {
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.HasChangeStream = false;
+        gateway.Fault = _ => Respond("passing");
+        await using var caller = await StartCallerAsync(it =>
+            it.Configuration["Praetor:Address"] = $"{gateway.Address}"
+        );
+        await Eventually.TrueAsync(IsResolvedAsync);
+
+        gateway.Fault = _ => Respond("critical");
+        await gateway.FaultsAsync(3);
+        Assert.Equal(isKept, await IsResolvedAsync());
+
+        async Task<bool> IsResolvedAsync() => await ResolveAsync(caller, "http://db") is ["http://203.0.113.1:81"];
+
+        RequestDelegate Respond(string status) =>
+            Gateway.Answer(
+                200,
+                $$"""
+                [{"Node":{"Node":"n","Address":"203.0.113.1"},"Service":{"ID":"db","Port":81,"Meta":{"{{metaKey}}":"0"} },
+                  "Checks":[{"CheckID":"maintenance","ServiceID":"{{checkedService}}","Status":"{{status}}"}]}]
+                """,
+                "1"
+            );
+    }
+
     /// <summary>A provider after ours, which takes part in each refresh and is dropped with ours.</summary>
     private sealed class Bystander : IServiceEndpointProviderFactory, IServiceEndpointProvider
     {

@@ -51,9 +51,12 @@ public sealed class ServerListTests : IAsyncLifetime
     [Trait("Needs", "Consul1.9")]
     public async Task No_call_fails_when_the_first_server_is_lost(string fault)
     {
+        // Maintenance of the other nodes puts both instances on the server that will be lost.
+        await Task.WhenAll(_servers[1..].Select(it => it.Client.Agent.SetNodeMaintenanceAsync(true)));
         await using WebApplication one = await StartAsync("orders"),
             two = await StartAsync("orders");
         await Eventually.TrueAsync(async () => await ListAsync() is [{ Node.Name: "s11" }, { Node.Name: "s11" }]);
+        await Task.WhenAll(_servers[1..].Select(it => it.Client.Agent.SetNodeMaintenanceAsync(false)));
         await using var caller = await StartAsync("storefront");
         var http = caller.Services.GetRequiredService<HttpClient>();
         await Eventually.TrueAsync(async () => await http.GetStringAsync("http://orders") is not "");

@@ -12,12 +12,12 @@ internal static class MovedInstances
         [.. instances.OrderByDescending(GetMoves).DistinctBy(Identify)];
 
     /// <summary>
-    /// Whether an instance that can move has lost only its agent, and has not failed a check of its own.
+    /// Whether an instance that can move has lost only its agent or its node, and has not failed a check of its own.
     /// </summary>
     public static bool MayBeMoving(IReadOnlyList<ServiceEntry> before, IReadOnlyList<ServiceEntry> now)
     {
         var failed = now.Where(it =>
-            it.Checks.Any(check => check.Status == CheckStatus.Critical && check.CheckId != "serfHealth")
+            it.Checks.Any(check => check.Status == CheckStatus.Critical && check.ServiceId is not "")
         );
         return before
             .Where(it => it.Status != CheckStatus.Critical && GetMoves(it) is not null)

@@ -1,4 +1,6 @@
 using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
 using Microsoft.AspNetCore.Http;
 
 namespace Praetor.Hosting;
@@ -75,11 +77,21 @@ internal sealed class OwnInstance
     public string CheckId => $"service:{Id}";
 
     /// <summary>A sidecar proxy is connected to one agent, and an empty address means that agent's node.</summary>
-    public bool IsBoundToAgent => HasSidecar || Options.Address is "";
+    private bool IsBoundToAgent => HasSidecar || Options.Address is "";
 
     private bool HasSidecar => Options.Sidecar || Options.Upstreams.Count > 0;
 
     public static string PortKey(string scheme) => $"{scheme}-port";
+
+    /// <summary>
+    /// Returns the agents that may have the registration, in the order of preference. The order differs between
+    /// instances, so that they spread over the agents. It is not random, so that a process that restarts after a crash
+    /// replaces its old registration.
+    /// </summary>
+    public Uri[] RankAgents(IReadOnlyList<Uri> agents) =>
+        IsBoundToAgent
+            ? [agents[0]]
+            : [.. agents.OrderBy(it => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{Id} {it}"))))];
 
     /// <summary>Whether another process has registered with the same ID since.</summary>
     public bool IsReplacedIn(IReadOnlyDictionary<string, ServiceInstance> registered) =>

@@ -6,8 +6,8 @@ namespace Praetor.Hosting;
 
 /// <summary>
 /// Keeps one instance registered with one agent. With several addresses, it moves the registration when that agent
-/// fails or has no leader. Its requests are not cancelled, because a registration that was abandoned could reach the
-/// agent after the deregistration.
+/// fails or has no leader, or when its node is critical. Its requests are not cancelled, because a registration that
+/// was abandoned could reach the agent after the deregistration.
 /// </summary>
 internal sealed partial class Registration(
     OwnInstance instance,
@@ -22,11 +22,16 @@ internal sealed partial class Registration(
 
     private readonly TimeProvider _time = clientOptions.TimeProvider ?? TimeProvider.System;
 
-    private readonly Uri[] _agents = [.. clientOptions.GetAddresses().Take(instance.IsBoundToAgent ? 1 : int.MaxValue)];
+    private readonly Uri[] _agents = instance.RankAgents(clientOptions.GetAddresses());
+    private readonly CriticalNodes _criticalNodes = new(
+        client,
+        RequestMax,
+        clientOptions.TimeProvider ?? TimeProvider.System
+    );
 
     // The agents that may have a copy of the registration, each with the latest attempt to remove that copy.
     private readonly Dictionary<Uri, Task<bool>?> _copies = [];
-    private Uri _agent = clientOptions.GetAddresses()[0];
+    private Uri _agent = instance.RankAgents(clientOptions.GetAddresses())[0];
     private int _moves;
 
     // The token of the last registration. It is empty if there was no token, and null before the first registration.
@@ -45,9 +50,14 @@ internal sealed partial class Registration(
             var (status, output) = await reporter.CheckAsync(stopping).ConfigureAwait(false);
             try
             {
-                await ChooseAgentAsync(stopping).ConfigureAwait(false);
-                await PublishAsync(status, output).ConfigureAwait(false);
-                await RemoveOldCopiesAsync().ConfigureAwait(false);
+                // The node of an agent is known only after a registration, so the next node can be critical too.
+                var movesLeft = await TryFindLeaderAsync(stopping).ConfigureAwait(false) ? _agents.Length - 1 : 0;
+                do
+                {
+                    await PublishAsync(status, output).ConfigureAwait(false);
+                    await RemoveOldCopiesAsync().ConfigureAwait(false);
+                } while (movesLeft-- > 0 && await TryLeaveCriticalNodeAsync(stopping).ConfigureAwait(false));
+
                 _lastError = null;
             }
             catch (Exception failure) when (!stopping.IsCancellationRequested)
@@ -94,14 +104,23 @@ internal sealed partial class Registration(
     /// An isolated agent still accepts heartbeats, but cannot pass them on. If no agent has a leader, a move would not
     /// help.
     /// </summary>
-    private async Task ChooseAgentAsync(CancellationToken stopping)
-    {
-        if (_agents.Length == 1 || await HasLeaderAsync(_agent, stopping).ConfigureAwait(false))
-        {
-            return;
-        }
+    private async Task<bool> TryFindLeaderAsync(CancellationToken stopping) =>
+        _agents.Length == 1
+        || await HasLeaderAsync(_agent, stopping).ConfigureAwait(false)
+        || await TryMoveAsync(_agents, "is unreachable or has no leader", stopping).ConfigureAwait(false);
 
-        foreach (var other in _agents.Where(it => it != _agent))
+    private async Task<bool> TryLeaveCriticalNodeAsync(CancellationToken stopping)
+    {
+        var better = await _criticalNodes
+            .FindBetterAgentsAsync(instance.Id, _agent, _agents, stopping)
+            .ConfigureAwait(false);
+        return await TryMoveAsync(better, "has a node that is critical or in maintenance", stopping)
+            .ConfigureAwait(false);
+    }
+
+    private async Task<bool> TryMoveAsync(Uri[] candidates, string reason, CancellationToken stopping)
+    {
+        foreach (var other in candidates.Where(it => it != _agent))
         {
             // A removal that is still running could arrive after the new registration.
             if (
@@ -109,13 +128,15 @@ internal sealed partial class Registration(
                 && await HasLeaderAsync(other, stopping).ConfigureAwait(false)
             )
             {
-                LogMoving(logger, _agent.Authority, other.Authority, instance.Id);
+                LogMoving(logger, _agent.Authority, reason, other.Authority, instance.Id);
                 _agent = other;
                 _moves++;
                 _registeredToken = null;
-                return;
+                return true;
             }
         }
+
+        return false;
     }
 
     private async Task<bool> HasLeaderAsync(Uri agent, CancellationToken stopping)
@@ -228,12 +249,8 @@ internal sealed partial class Registration(
         }
     }
 
-    [LoggerMessage(
-        9,
-        LogLevel.Warning,
-        "The agent {From} is unreachable or has no leader, so the registration moves to {To}: id={Id}"
-    )]
-    private static partial void LogMoving(ILogger logger, string from, string to, string id);
+    [LoggerMessage(9, LogLevel.Warning, "The agent {From} {Reason}, so the registration moves to {To}: id={Id}")]
+    private static partial void LogMoving(ILogger logger, string from, string reason, string to, string id);
 
     [LoggerMessage(1, LogLevel.Information, "Registered with the agent: id={Id} address={Address}")]
     private static partial void LogRegistered(ILogger logger, string id, string address);
