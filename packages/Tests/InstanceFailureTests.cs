@@ -94,6 +94,42 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
         }
     }
 
+    [Theory]
+    [InlineData("error")]
+    [InlineData("cancellation")]
+    public async Task Failure_of_all_instances_excludes_at_most_half_of_them(string fault)
+    {
+        CancellationTokenSource? call = null;
+        var instances = await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ServeAsync(RespondAsync)));
+        await RegisterAsync(fault, instances);
+        await using var caller = await StartCallerAsync();
+        await Eventually.TrueAsync(async () => (await ResolveAsync(caller, $"http://{fault}")).Length == 6);
+        for (var failures = 0; failures < 18; failures++)
+        {
+            using var limit = call = new(Eventually.Limit);
+            await Assert.ThrowsAnyAsync<Exception>(() =>
+                GetClient(caller).GetStringAsync($"http://{fault}/{fault}", limit.Token)
+            );
+        }
+
+        List<string> served = [];
+        while (served.Count < 30)
+        {
+            served.Add(await GetAsync(caller, $"http://{fault}"));
+        }
+
+        await Task.WhenAll(instances.Select(it => it.DisposeAsync().AsTask()));
+        Assert.InRange(served.CountBy(it => it).Max(it => it.Value), 1, 12);
+
+        Task RespondAsync(HttpContext context) =>
+            context.Request.Path.Value switch
+            {
+                "/error" => Gateway.Answer(500, "")(context),
+                "/cancellation" => Task.WhenAll(call!.CancelAsync(), Gateway.HangAsync(context)),
+                _ => context.Response.WriteAsync($"{context.Connection.LocalPort}"),
+            };
+    }
+
     [Fact]
     public async Task WebSocket_reaches_an_instance_that_serves_HTTP()
     {

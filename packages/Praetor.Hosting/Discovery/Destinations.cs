@@ -58,8 +58,9 @@ internal sealed class Destinations(Destination[] all, string problem, RecentFail
             candidates = Prefer(candidates, it => !tried.Contains(it.Address));
         }
 
-        candidates = Prefer(candidates, static it => !it.Record.IsFailing);
+        candidates = Prefer(candidates, static it => !it.Record.IsUnreachable);
         candidates = Prefer(candidates, static it => !it.Record.IsSilent);
+        candidates = ExcludeFailing(candidates);
 
         return _hasWeights ? ChooseByWeight(candidates) : ChooseInTurn(candidates, isRetry: tried.Length > 0);
     }
@@ -68,6 +69,24 @@ internal sealed class Destinations(Destination[] all, string problem, RecentFail
         !Array.TrueForAll(candidates, isPreferred) && Array.FindAll(candidates, isPreferred) is [_, ..] preferred
             ? preferred
             : candidates;
+
+    /// <summary>
+    /// Excludes at most half of the candidates, namely those that have failed last. All instances can fail together,
+    /// for example with their database. Without the limit, the first instance to recover would get all requests.
+    /// </summary>
+    private static Candidate[] ExcludeFailing(Candidate[] candidates)
+    {
+        if (!Array.Exists(candidates, static it => it.Record.IsFailing))
+        {
+            return candidates;
+        }
+
+        var excluded = candidates
+            .Where(static it => it.Record.IsFailing)
+            .OrderByDescending(static it => it.Record.FailedAt)
+            .Take(candidates.Length / 2);
+        return [.. candidates.Except(excluded)];
+    }
 
     // A retry does not advance the counter. Otherwise, the next request would start at the failing instance again.
     private Candidate ChooseInTurn(Candidate[] candidates, bool isRetry)

@@ -30,6 +30,7 @@ internal sealed class InstanceRecord(TimeProvider time)
     private readonly object _gate = new();
     private int _failures;
     private long _failedAt;
+    private volatile bool _hasLostConnection;
     private int _pending;
 
     // The time of the last response, or of the request that ended an idle time.
@@ -37,8 +38,12 @@ internal sealed class InstanceRecord(TimeProvider time)
 
     /// <summary>After the time of avoidance, one more failure is enough to start it again.</summary>
     public bool IsFailing =>
-        Volatile.Read(ref _failures) >= FailuresMax
-        && time.GetElapsedTime(Volatile.Read(ref _failedAt)) < AvoidanceTime;
+        Volatile.Read(ref _failures) >= FailuresMax && time.GetElapsedTime(FailedAt) < AvoidanceTime;
+
+    /// <summary>Whether the instance is failing, and has not responded since a connection to it failed.</summary>
+    public bool IsUnreachable => _hasLostConnection && IsFailing;
+
+    public long FailedAt => Volatile.Read(ref _failedAt);
 
     /// <summary>A frozen instance would otherwise collect requests until the first of them times out.</summary>
     public bool IsSilent => Volatile.Read(ref _pending) >= UnansweredMax && Silence >= SilenceMax;
@@ -60,6 +65,11 @@ internal sealed class InstanceRecord(TimeProvider time)
         lock (_gate)
         {
             _pending--;
+            if (outcome is not RequestOutcome.Abandoned)
+            {
+                _hasLostConnection = outcome is RequestOutcome.ConnectionFailure;
+            }
+
             if (outcome is RequestOutcome.Success)
             {
                 _failures = 0;
