@@ -29,6 +29,72 @@ public sealed class ChangeStreamTests(AgentProcess agent) : ApplicationTests(age
     }
 
     [Fact]
+    [Trait("Needs", "Consul1.9")]
+    public async Task Stream_reconnects_with_a_new_token_and_outlasts_a_token_that_cannot_be_read()
+    {
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+        await Keys.PutStringAsync("rotated/a", "1");
+        await Keys.PutStringAsync("rotated/b", "1");
+        var old = await Permissions.CreateAsync(Agent, """key "rotated/a" { policy = "read" }""");
+        var (token, clock) = (old.Token, new PausedClock());
+        using var client = new PraetorClient(
+            new()
+            {
+                Addresses = { Agent.Address },
+                TokenProvider = _ => new(token),
+                TimeProvider = clock,
+            }
+        );
+        await using var stream = client.KeyValue.StreamChangesAsync("rotated/", null, limit.Token).GetAsyncEnumerator();
+        Assert.Equal(["rotated/a"], await ReadKeysAsync());
+
+        token = "";
+        clock.Pause += TimeSpan.FromSeconds(10);
+        await Keys.PutStringAsync("rotated/a", "2");
+        Assert.Equal(["rotated/a"], await ReadKeysAsync());
+
+        // With the old token, the next item would be an empty state.
+        token = AgentProcess.RootToken;
+        clock.Pause += TimeSpan.FromSeconds(10);
+        await old.ChangeAsync("""key "other" { policy = "read" }""");
+        Assert.Equal(["rotated/a", "rotated/b"], await ReadKeysAsync());
+
+        async Task<IEnumerable<string>> ReadKeysAsync() =>
+            await stream.MoveNextAsync() ? stream.Current.Changed.Keys.Order() : [];
+    }
+
+    [Fact]
+    public async Task Configuration_gets_the_settings_that_only_a_new_token_may_read()
+    {
+        await Keys.PutStringAsync("shop/Size", "1");
+        await Keys.PutStringAsync("shop/Db/Password", "secret");
+        var old = await Permissions.CreateAsync(
+            Agent,
+            """
+            key_prefix "shop/" { policy = "read" }
+            key_prefix "shop/Db/" { policy = "deny" }
+            """
+        );
+        var token = old.Token;
+        using var settings = Applications.Builder(Agent).Configuration;
+        settings.AddPraetor(
+            "shop",
+            it => (it.LoadTimeout, it.Client.TokenProvider) = (Eventually.Limit, _ => new(token))
+        );
+
+        // The first change can come with the read that follows the stream's first item.
+        foreach (var size in new[] { "2", "3" })
+        {
+            await Keys.PutStringAsync("shop/Size", size);
+            await Eventually.TrueAsync(() => settings["Size"] == size);
+        }
+
+        Assert.Null(settings["Db:Password"]);
+        token = AgentProcess.RootToken;
+        await Eventually.TrueAsync(() => settings["Db:Password"] == "secret");
+    }
+
+    [Fact]
     public async Task Incomplete_events_and_states_are_discarded_when_the_stream_reconnects()
     {
         const string Reset = "event: reset\ndata: {}\nid: r\n\nevent: state\ndata: {\"Entries\":[{\"Key\":\"a\"}]}\n\n";

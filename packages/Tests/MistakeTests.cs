@@ -103,12 +103,4 @@ public sealed class MistakeTests(AgentProcess agent) : ApplicationTests(agent)
         await Client.KeyValue.PutStringAsync("ticking", "1");
         Assert.True(await watch.MoveNextAsync());
     }
-
-    /// <summary>The time jumps, but no timer has fired yet, as in a process that has just been resumed.</summary>
-    private sealed class PausedClock : TimeProvider
-    {
-        public TimeSpan Pause { get; set; }
-
-        public override long GetTimestamp() => base.GetTimestamp() + (long)(Pause.TotalSeconds * TimestampFrequency);
-    }
 }

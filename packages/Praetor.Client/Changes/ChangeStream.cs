@@ -12,6 +12,9 @@ internal sealed class ChangeStream<T>(
 {
     // Three missed heartbeats.
     private readonly TimeSpan _silenceMax = TimeSpan.FromSeconds(16);
+
+    // A busy stream must not read the token's file for each event.
+    private readonly TimeSpan _tokenCheckInterval = TimeSpan.FromSeconds(1);
     private readonly Func<PraetorException, bool>? _shouldRetry = (
         request.Options as StreamChangesOptions
     )?.ShouldRetry;
@@ -22,6 +25,7 @@ internal sealed class ChangeStream<T>(
 
     // The agent of the open connection, or null while the stream connects.
     private int? _agent;
+    private long _tokenCheckedAt;
     private int _failures;
     private bool _hasSucceeded;
 
@@ -86,19 +90,55 @@ internal sealed class ChangeStream<T>(
     {
         _agent = null;
         _state = null;
+
+        // If the token changes before the request reads it again, the stream only reconnects once too often.
+        var token = await GetTokenAsync(cancellationToken).ConfigureAwait(false);
         var response = await ApiStreams
             .OpenAsync(transport, request.With("cursor", _cursor), cancellationToken)
             .ConfigureAwait(false);
         using var body = response.Value;
         _agent = response.Agent;
+        _tokenCheckedAt = transport.Time.GetTimestamp();
         await foreach (
             var text in ApiStreams.SplitAsync(body, MeasureEvent, _silenceMax, cancellationToken).ConfigureAwait(false)
         )
         {
+            // This comes before the event, which may show that the old token has lost its permissions.
+            if (await HasTokenChangedAsync(token, cancellationToken).ConfigureAwait(false))
+            {
+                yield break;
+            }
+
             if (Apply(text.Span) is { } changes)
             {
                 yield return changes;
             }
+        }
+    }
+
+    private async ValueTask<string?> GetTokenAsync(CancellationToken cancellationToken) =>
+        request.Options?.Token ?? await transport.GetTokenAsync(cancellationToken).ConfigureAwait(false);
+
+    private async ValueTask<bool> HasTokenChangedAsync(string? token, CancellationToken cancellationToken)
+    {
+        // A state that has begun is completed, so that the stream makes progress even if each token is different.
+        if (_state is not null || transport.Time.GetElapsedTime(_tokenCheckedAt) < _tokenCheckInterval)
+        {
+            return false;
+        }
+
+        try
+        {
+            return await GetTokenAsync(cancellationToken).ConfigureAwait(false) != token;
+        }
+        catch (PraetorException)
+        {
+            // The connection still works with its token. If it ends, the next request reports this failure.
+            return false;
+        }
+        finally
+        {
+            _tokenCheckedAt = transport.Time.GetTimestamp();
         }
     }
 
