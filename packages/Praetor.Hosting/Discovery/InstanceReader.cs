@@ -55,17 +55,37 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
                 return true;
             },
         };
+        try
+        {
+            await FollowAsync(service, options, publish, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            _known.GetValueOrDefault(service)?.UnwatchedSince ??= time.GetTimestamp();
+        }
+    }
+
+    private async Task FollowAsync(
+        ServiceName service,
+        WatchOptions options,
+        Func<QueryResult<IReadOnlyList<ServiceEntry>>, Task> publish,
+        CancellationToken cancellationToken
+    )
+    {
+        // If the first read finds no instance, the instances may have been missing since the previous watch ended.
+        var unwatchedSince = _known.GetValueOrDefault(service)?.UnwatchedSince;
         var streamEnded = time.GetTimestamp();
         var pause = service is { IsPreparedQuery: false, Peer: null } ? TimeSpan.Zero : TimeSpan.MaxValue;
         while (true)
         {
             var watch = client.WatchAsync(
-                (_, query, token) => ReadAsync(service, query.WaitIndex, token),
+                (_, query, token) => ReadAsync(service, query.WaitIndex, unwatchedSince, token),
                 options,
                 cancellationToken
             );
             await foreach (var found in watch.ConfigureAwait(false))
             {
+                unwatchedSince = null;
                 await publish(found).ConfigureAwait(false);
                 if (
                     HasHealthy(found.Value)
@@ -139,12 +159,12 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
     private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> ReadAsync(
         ServiceName service,
         ulong index,
+        long? unwatchedSince,
         CancellationToken cancellationToken
     )
     {
         var found = await ReadCurrentAsync(service, index, cancellationToken).ConfigureAwait(false);
-        var since = time.GetTimestamp();
-        while (!HasHealthy(found.Value) && MayRecover(service, found.Value, since))
+        while (!HasHealthy(found.Value) && MayRecover(service, found.Value, unwatchedSince))
         {
             await Task.Delay(_forKnown.Pause, time, cancellationToken).ConfigureAwait(false);
             found = await ReadCurrentAsync(service, 0, cancellationToken).ConfigureAwait(false);
@@ -162,12 +182,14 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
         return found;
     }
 
-    private bool MayRecover(ServiceName service, IReadOnlyList<ServiceEntry> found, long since)
+    private bool MayRecover(ServiceName service, IReadOnlyList<ServiceEntry> found, long? unwatchedSince)
     {
         if (_known.GetValueOrDefault(service) is not { } known)
         {
             return false;
         }
+
+        var since = known.MissingSince ??= unwatchedSince ?? time.GetTimestamp();
 
         // An agent that returns has lost its instances or let their checks expire, so they get time to report.
         var hasAgentReturned = known.FailedAt is { } failed && time.GetElapsedTime(failed) < RecoveryMax;
@@ -284,5 +306,11 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
     private sealed record Known(IReadOnlyList<ServiceEntry> Instances)
     {
         public long? FailedAt { get; set; }
+
+        /// <summary>When a provider that had followed these instances was dropped.</summary>
+        public long? UnwatchedSince { get; set; }
+
+        /// <summary>The start of <see cref="MoveMax"/>. It is stored here, because it must outlast a provider.</summary>
+        public long? MissingSince { get; set; }
     }
 }
