@@ -165,6 +165,20 @@ public sealed class CredentialTests(AgentProcess agent) : IClassFixture<AgentPro
     }
 
     [Fact]
+    public async Task Request_waits_for_the_next_login_when_a_new_token_is_deleted_at_once()
+    {
+        var secrets = new Queue<string>([$"{Guid.NewGuid()}", AgentProcess.RootToken]);
+        await using var gateway = await Gateway.StartAsync(agent);
+        gateway.Fault = it => it.Path == "/v1/acl/login" ? IssueToken(secrets.Dequeue()) : null;
+        using var client = CreateLoginClient(new() { Addresses = { gateway.Address } });
+
+        var time = System.Diagnostics.Stopwatch.StartNew();
+        await client.KeyValue.DeleteAsync("k");
+        // Logins are still two seconds apart. A timer may be a tick early.
+        Assert.InRange(time.Elapsed, TimeSpan.FromSeconds(1.9), TimeSpan.MaxValue);
+    }
+
+    [Fact]
     public async Task Login_goes_to_the_datacenter_of_the_agent()
     {
         await using var gateway = await Gateway.StartAsync(agent);

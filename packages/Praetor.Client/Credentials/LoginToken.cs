@@ -25,13 +25,13 @@ internal sealed partial class LoginToken(string authMethod, TokenSource bearer, 
         {
             var time = transport.Time;
             var used = _current is null ? 1 : time.GetElapsedTime(_current.Requested) / _current.Lifetime;
-            if (
-                _login is null
-                || (used >= 0.5 && _login.IsCompleted && time.GetElapsedTime(_loginStarted) >= IntervalMin)
-            )
+            var pause = _login is null ? TimeSpan.Zero : IntervalMin - time.GetElapsedTime(_loginStarted);
+            var isDue = used >= 0.5 && pause <= TimeSpan.Zero;
+
+            // During the pause, a request gets the error of a failed login, but never a token that has been rejected.
+            if (_login is null || (_login.IsCompleted && isDue) || (_login.IsCompletedSuccessfully && used >= 1))
             {
-                _loginStarted = time.GetTimestamp();
-                _login = Task.Run(() => LogInAsync(transport), CancellationToken.None);
+                _login = Task.Run(() => LogInAsync(transport, pause), CancellationToken.None);
             }
 
             // A request does not wait for a renewal while the old token is valid.
@@ -54,9 +54,19 @@ internal sealed partial class LoginToken(string authMethod, TokenSource bearer, 
         }
     }
 
-    private async Task<string> LogInAsync(ApiTransport transport)
+    private async Task<string> LogInAsync(ApiTransport transport, TimeSpan pause)
     {
+        if (pause > TimeSpan.Zero)
+        {
+            await Task.Delay(pause, transport.Time).ConfigureAwait(false);
+        }
+
         var requested = transport.Time.GetTimestamp();
+        lock (_gate)
+        {
+            _loginStarted = requested;
+        }
+
         try
         {
             var proof = await bearer.GetAsync(transport, CancellationToken.None).ConfigureAwait(false);
