@@ -13,6 +13,13 @@ namespace Microsoft.Extensions.DependencyInjection;
 /// </summary>
 public static class PraetorServiceCollectionExtensions
 {
+    private static readonly string[] TimeSettings =
+    [
+        nameof(PraetorServiceOptions.HeartbeatInterval),
+        nameof(PraetorServiceOptions.DrainTime),
+        nameof(PraetorServiceOptions.DeregisterCriticalAfter),
+    ];
+
     /// <summary>
     /// Registers the application as an instance of a service while it runs, reports its health checks to the agent,
     /// and adds service discovery. To register a second service on another port, call this method again.
@@ -68,7 +75,7 @@ public static class PraetorServiceCollectionExtensions
     private static void AddOptions(IServiceCollection services, AddedService service)
     {
         var section = service.OptionsName is "" ? "Praetor:Service" : $"Praetor:Services:{service.Name}";
-        services
+        var builder = services
             .AddOptions<PraetorServiceOptions>(service.OptionsName)
             .Configure<IConfiguration>(
                 (options, configuration) =>
@@ -94,6 +101,14 @@ public static class PraetorServiceCollectionExtensions
                 it => it.Upstreams.Values.Append(it.Port ?? 1).All(port => port is > 0 and <= ushort.MaxValue),
                 "A port must be from 1 to 65535."
             );
+        foreach (var key in TimeSettings.Select(it => $"{section}:{it}"))
+        {
+            // .NET reads a time span without a colon as a number of days.
+            builder.Validate<IConfiguration>(
+                (_, configuration) => configuration[key] is not { } text || text is "" or "0" || text.Contains(':'),
+                $"The setting {key} must be a time span such as 00:00:05, and not a number."
+            );
+        }
     }
 
     private static void AddDiscovery(IServiceCollection services)

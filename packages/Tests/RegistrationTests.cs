@@ -89,6 +89,18 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
             StartAsync(name, it => it.Configuration["Praetor:Service:Address"] = address)
         );
 
+    [Theory]
+    [InlineData("HeartbeatInterval")]
+    [InlineData("DrainTime")]
+    [InlineData("DeregisterCriticalAfter")]
+    public async Task Time_without_a_unit_is_rejected(string key)
+    {
+        var failure = await Assert.ThrowsAsync<OptionsValidationException>(() =>
+            StartAsync("days", it => it.Configuration[$"Praetor:Service:{key}"] = "5")
+        );
+        Assert.Contains($"Praetor:Service:{key}", failure.Message);
+    }
+
     // spring-cloud-consul#691; containerpilot#225
     [Fact]
     public async Task Removed_instance_returns_as_passing()
