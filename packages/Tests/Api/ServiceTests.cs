@@ -68,6 +68,30 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
     }
 
     [Fact]
+    public async Task Registration_with_a_new_address_keeps_only_the_tagged_addresses_that_were_chosen()
+    {
+        var tagged = new Dictionary<string, ServiceAddress>
+        {
+            ["wan_ipv4"] = new() { Address = "203.0.113.1", Port = 80 },
+        };
+        await _client.Agent.RegisterServiceAsync(
+            new()
+            {
+                Name = "readdressed",
+                Address = "10.0.0.1",
+                Port = 80,
+                TaggedAddresses = tagged,
+            }
+        );
+        var registration = (await _client.Agent.GetServiceAsync("readdressed")).Value!.ToRegistration();
+        registration.Address = "10.0.0.2";
+        await _client.Agent.RegisterServiceAsync(registration);
+
+        var changed = (await _client.Agent.GetServiceAsync("readdressed")).Value!.TaggedAddresses!;
+        Assert.Equal(("10.0.0.2", "203.0.113.1"), (changed["lan_ipv4"].Address, changed["wan_ipv4"].Address));
+    }
+
+    [Fact]
     public async Task Bad_health_of_a_local_instance_is_a_result()
     {
         var local = _client.Agent;
