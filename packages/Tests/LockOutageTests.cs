@@ -69,6 +69,23 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await candidate.WaitAsync(Eventually.Limit);
     }
 
+    [Fact]
+    public async Task Lease_that_was_disposed_of_during_an_outage_is_released_afterwards()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        var options = new LockOptions { SessionTtl = TimeSpan.FromHours(1), LockDelay = TimeSpan.FromMinutes(1) };
+        var lease = await client.Locks.AcquireAsync("abandoned", options);
+        gateway.Fault = _ => Gateway.Answer(502, "");
+        await lease.DisposeAsync();
+
+        gateway.Fault = _ => null;
+        await Eventually.TrueAsync(async () => (await agent.Client.Sessions.GetAsync(lease.SessionId)).Value is null);
+        // The release came before the end of the session, so there is no lock delay.
+        await using var next = await client.Locks.TryAcquireAsync("abandoned");
+        Assert.NotNull(next);
+    }
+
     // consul#855
     [Fact]
     public async Task Candidate_outlasts_the_rewriting_of_the_token_file()

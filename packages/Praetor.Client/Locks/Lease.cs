@@ -29,7 +29,8 @@ public abstract class Lease : IAsyncDisposable
     public abstract string SessionId { get; }
 
     /// <summary>
-    /// Releases the lease. If the agent is unreachable, this does not throw, and the session expires.
+    /// Releases the lease. If the agent is unreachable, this does not throw, and the client keeps trying in the
+    /// background. If the process exits before that succeeds, the session expires.
     /// </summary>
     public abstract ValueTask DisposeAsync();
 }

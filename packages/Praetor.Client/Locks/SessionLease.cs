@@ -6,9 +6,6 @@ namespace Praetor.Client;
 internal sealed class SessionLease(PraetorClient client, ApiTransport transport, IClaim claim, LockOptions options)
     : Lease
 {
-    // A release must not hold up a shutdown. If it fails, the session expires.
-    private static readonly RequestOptions Brief = new() { Timeout = TimeSpan.FromSeconds(5) };
-
     // The holder has a source of its own: an exception of its callbacks would end the process on the timer's thread.
     // Neither is disposed, so that Lost stays usable; cancelling frees the timer.
     private readonly CancellationTokenSource _ended = new(Timeout.InfiniteTimeSpan, transport.Time);
@@ -93,16 +90,11 @@ internal sealed class SessionLease(PraetorClient client, ApiTransport transport,
         await Task.WhenAll(_renewing, _watching).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _connection.Dispose();
 
-        // The release comes first, because destroying the session of a holder would start the lock delay.
-        if (_mayHaveWritten)
-        {
-            Task release = client.TransactAsync([claim.Release(SessionId)], Brief);
-            await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
         if (SessionId is not "")
         {
-            await client.Sessions.DestroyAsync(SessionId, Brief).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await new SessionRelease(client, transport.Time, SessionId, _mayHaveWritten ? claim : null)
+                .StartAsync()
+                .ConfigureAwait(false);
         }
     }
 
