@@ -5,6 +5,8 @@ namespace Praetor.Packages.Generator;
 /// <summary>The signature and the body of a generated method.</summary>
 internal sealed class Call
 {
+    private const string WriteResult = "Task<WriteResult>";
+
     private static readonly string[] OfQueryOptions =
     [
         "stale",
@@ -77,7 +79,7 @@ internal sealed class Call
             code.Comment("param name=\"options\"", $"Pass `{OwnOptions}` to set the options of this operation.");
         }
 
-        if (_returned is not "Task")
+        if (_returned is not WriteResult)
         {
             var absent = _returned.Contains('?') && !_returned.Contains("IReadOnly", StringComparison.Ordinal);
             code.Comment("returns", Success.Text("description") + (absent ? " Null if it does not exist." : ""));
@@ -224,7 +226,7 @@ internal sealed class Call
         var isAlwaysTrue = Success.Text("description").Contains("always `true`", StringComparison.OrdinalIgnoreCase);
         if (Success["content"] is null || isAlwaysTrue || _method.Has("void"))
         {
-            return ("Task", "Transport.SendAsync(REQUEST,\n        cancellationToken);");
+            return (WriteResult, "Transport.WriteAsync(REQUEST,\n        cancellationToken);");
         }
 
         if (_method.ValueOf("returns") is { } name)

@@ -6,14 +6,14 @@ namespace Praetor.Client;
 public partial class CatalogClient
 {
     /// <summary>Removes a node with its services and checks. <c>PUT /v1/catalog/deregister</c>.</summary>
-    public virtual Task DeregisterNodeAsync(
+    public virtual Task<WriteResult> DeregisterNodeAsync(
         string node,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) => DeregisterAsync(new(ApiRequest.Require(node)), options, cancellationToken);
 
     /// <summary>Removes one instance with its checks from a node. <c>PUT /v1/catalog/deregister</c>.</summary>
-    public virtual Task DeregisterServiceAsync(
+    public virtual Task<WriteResult> DeregisterServiceAsync(
         string node,
         string serviceId,
         RequestOptions? options = null,
@@ -25,7 +25,7 @@ public partial class CatalogClient
     }
 
     /// <summary>Removes one check from a node. <c>PUT /v1/catalog/deregister</c>.</summary>
-    public virtual Task DeregisterCheckAsync(
+    public virtual Task<WriteResult> DeregisterCheckAsync(
         string node,
         string checkId,
         RequestOptions? options = null,
@@ -36,17 +36,15 @@ public partial class CatalogClient
         return DeregisterAsync(new(ApiRequest.Require(node), CheckId: checkId), options, cancellationToken);
     }
 
-    private async Task DeregisterAsync(
+    private Task<WriteResult> DeregisterAsync(
         CatalogRemoval removal,
         RequestOptions? options,
         CancellationToken cancellationToken
     ) =>
-        await Transport
-            .SendAsync(
-                new ApiRequest(HttpMethod.Put, "catalog/deregister", options).WithJson(removal),
-                cancellationToken
-            )
-            .ConfigureAwait(false);
+        Transport.WriteAsync(
+            new ApiRequest(HttpMethod.Put, "catalog/deregister", options).WithJson(removal),
+            cancellationToken
+        );
 }
 
 internal sealed record CatalogRemoval(

@@ -131,12 +131,12 @@ public partial class AclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="name">The name of the auth method.</param>
-    public virtual Task DeleteAuthMethodAsync(
+    public virtual Task<WriteResult> DeleteAuthMethodAsync(
         string name,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "acl/auth-method/", options)
                 .For(name),
             cancellationToken);
@@ -210,12 +210,12 @@ public partial class AclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the binding rule.</param>
-    public virtual Task DeleteBindingRuleAsync(
+    public virtual Task<WriteResult> DeleteBindingRuleAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "acl/binding-rule/", options)
                 .For(id),
             cancellationToken);
@@ -251,11 +251,11 @@ public partial class AclClient
 
     /// <summary>Deletes the token that the request is sent with. <c>POST /v1/acl/logout</c>.</summary>
     /// <remarks>ACL permission: A token that a login created.</remarks>
-    public virtual Task LogoutAsync(
+    public virtual Task<WriteResult> LogoutAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Post, "acl/logout", options),
             cancellationToken);
 
@@ -353,12 +353,12 @@ public partial class AclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the policy.</param>
-    public virtual Task DeletePolicyAsync(
+    public virtual Task<WriteResult> DeletePolicyAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "acl/policy/", options)
                 .For(id),
             cancellationToken);
@@ -444,12 +444,12 @@ public partial class AclClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="id">The ID of the role.</param>
-    public virtual Task DeleteRoleAsync(
+    public virtual Task<WriteResult> DeleteRoleAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "acl/role/", options)
                 .For(id),
             cancellationToken);
@@ -621,12 +621,12 @@ public partial class AclClient
     /// <summary>Revokes the token with the given accessor ID. <c>DELETE /v1/acl/token/{accessor}</c>.</summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <param name="accessorId">The accessor ID of the token.</param>
-    public virtual Task DeleteTokenAsync(
+    public virtual Task<WriteResult> DeleteTokenAsync(
         string accessorId,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "acl/token/", options)
                 .For(accessorId),
             cancellationToken);
@@ -796,11 +796,11 @@ public partial class AgentClient
     /// /v1/agent/reload</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>agent:write</c> on the agent's node.</remarks>
-    public virtual Task ReloadAsync(
+    public virtual Task<WriteResult> ReloadAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/reload", options),
             cancellationToken);
 
@@ -810,12 +810,12 @@ public partial class AgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>node:write</c> on the agent's node.</remarks>
     /// <param name="enable">Turns maintenance mode on or off.</param>
-    public virtual Task SetNodeMaintenanceAsync(
+    public virtual Task<WriteResult> SetNodeMaintenanceAsync(
         bool enable,
         MaintenanceOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/maintenance", options)
                 .With("enable", enable ? "true" : "false"),
             cancellationToken);
@@ -830,13 +830,13 @@ public partial class AgentClient
     /// <c>config_file_service_registration</c> or <c>dns</c>.
     /// </param>
     /// <param name="token">The secret ID of the ACL token. An empty string removes the token from the agent.</param>
-    public virtual Task SetTokenAsync(
+    public virtual Task<WriteResult> SetTokenAsync(
         string kind,
         string token,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/token/", options)
                 .For(kind)
                 .WithField("Token", ApiRequest.Require(token)),
@@ -845,12 +845,12 @@ public partial class AgentClient
     /// <summary>Makes the agent join the gossip pool of another agent. <c>PUT /v1/agent/join/{address}</c>.</summary>
     /// <remarks>ACL permission: <c>agent:write</c> on the agent's node.</remarks>
     /// <param name="address">The address of the other agent, with an optional gossip port.</param>
-    public virtual Task JoinAsync(
+    public virtual Task<WriteResult> JoinAsync(
         string address,
         JoinClusterOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/join/", options)
                 .For(address),
             cancellationToken);
@@ -861,12 +861,12 @@ public partial class AgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="node">The name of the node.</param>
-    public virtual Task ForceLeaveAsync(
+    public virtual Task<WriteResult> ForceLeaveAsync(
         string node,
         ForceLeaveOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/force-leave/", options)
                 .For(node),
             cancellationToken);
@@ -876,11 +876,11 @@ public partial class AgentClient
     /// /v1/agent/leave</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>agent:write</c> on the agent's node.</remarks>
-    public virtual Task LeaveAsync(
+    public virtual Task<WriteResult> LeaveAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/leave", options),
             cancellationToken);
 
@@ -895,12 +895,12 @@ public partial class AgentClient
     /// other than a TTL check or an alias check.
     /// </remarks>
     /// <param name="registration">The request body. Fields that are null are not sent.</param>
-    public virtual Task RegisterCheckAsync(
+    public virtual Task<WriteResult> RegisterCheckAsync(
         CheckRegistration registration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/check/register", options)
                 .WithJson(registration),
             cancellationToken);
@@ -930,13 +930,13 @@ public partial class AgentClient
     /// </remarks>
     /// <param name="id">The ID of the check.</param>
     /// <param name="update">The request body. Fields that are null are not sent.</param>
-    public virtual Task UpdateCheckAsync(
+    public virtual Task<WriteResult> UpdateCheckAsync(
         string id,
         CheckUpdate update,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/check/update/", options)
                 .For(id)
                 .WithJson(update),
@@ -949,12 +949,12 @@ public partial class AgentClient
     /// ACL permission: <c>service:write</c> on the check's service, or <c>node:write</c> for a node check.
     /// </remarks>
     /// <param name="id">The ID of the check.</param>
-    public virtual Task DeregisterCheckAsync(
+    public virtual Task<WriteResult> DeregisterCheckAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/check/deregister/", options)
                 .For(id),
             cancellationToken);
@@ -970,12 +970,12 @@ public partial class AgentClient
     /// <c>node:write</c> for any check other than a TTL check or an alias check.
     /// </remarks>
     /// <param name="registration">The request body. Fields that are null are not sent.</param>
-    public virtual Task RegisterServiceAsync(
+    public virtual Task<WriteResult> RegisterServiceAsync(
         ServiceRegistration registration,
         RegisterServiceOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/service/register", options)
                 .WithJson(registration),
             cancellationToken);
@@ -1038,13 +1038,13 @@ public partial class AgentClient
     /// <remarks>ACL permission: <c>service:write</c> on the service.</remarks>
     /// <param name="id">The ID of the service instance.</param>
     /// <param name="enable">Turns maintenance mode on or off.</param>
-    public virtual Task SetServiceMaintenanceAsync(
+    public virtual Task<WriteResult> SetServiceMaintenanceAsync(
         string id,
         bool enable,
         MaintenanceOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/service/maintenance/", options)
                 .For(id)
                 .With("enable", enable ? "true" : "false"),
@@ -1056,12 +1056,12 @@ public partial class AgentClient
     /// </summary>
     /// <remarks>ACL permission: <c>service:write</c> on the service.</remarks>
     /// <param name="id">The ID of the service instance.</param>
-    public virtual Task DeregisterServiceAsync(
+    public virtual Task<WriteResult> DeregisterServiceAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "agent/service/deregister/", options)
                 .For(id),
             cancellationToken);
@@ -1140,12 +1140,12 @@ public partial class CAClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="configuration">The request body. Fields that are null are not sent.</param>
-    public virtual Task SetConfigurationAsync(
+    public virtual Task<WriteResult> SetConfigurationAsync(
         CAConfiguration configuration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "connect/ca/configuration", options)
                 .WithJson(configuration),
             cancellationToken);
@@ -1160,12 +1160,12 @@ public partial class CAClient
     /// The ID of the active root certificate. The request fails if another root is active, so repeating the request
     /// does not rotate twice.
     /// </param>
-    public virtual Task RotateRootAsync(
+    public virtual Task<WriteResult> RotateRootAsync(
         string root,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/ca/rotate", options)
                 .With("root", ApiRequest.Require(root)),
             cancellationToken);
@@ -1192,12 +1192,12 @@ public partial class CatalogClient
     /// service that is added or replaced, and on a proxy's destination.
     /// </remarks>
     /// <param name="registration">The request body. Fields that are null are not sent.</param>
-    public virtual Task RegisterAsync(
+    public virtual Task<WriteResult> RegisterAsync(
         CatalogRegistration registration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "catalog/register", options)
                 .WithJson(registration),
             cancellationToken);
@@ -1352,13 +1352,13 @@ public partial class ConfigEntryClient
     /// </remarks>
     /// <param name="kind">The kind of the config entry, for example <c>service-defaults</c>.</param>
     /// <param name="name">The name of the config entry.</param>
-    public virtual Task DeleteAsync(
+    public virtual Task<WriteResult> DeleteAsync(
         string kind,
         string name,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "config/", options)
                 .For(kind)
                 .For(name),
@@ -1421,12 +1421,12 @@ public partial class CoordinateClient
     /// </summary>
     /// <remarks>ACL permission: <c>node:write</c> on the node.</remarks>
     /// <param name="request">The request body. Fields that are null are not sent.</param>
-    public virtual Task UpdateAsync(
+    public virtual Task<WriteResult> UpdateAsync(
         CoordinateUpdateRequest request,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "coordinate/update", options)
                 .WithJson(request),
             cancellationToken);
@@ -1626,13 +1626,13 @@ public partial class IntentionClient
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="source">The name of the source service, or <c>*</c>.</param>
     /// <param name="destination">The name of the destination service, or <c>*</c>.</param>
-    public virtual Task DeleteAsync(
+    public virtual Task<WriteResult> DeleteAsync(
         string source,
         string destination,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "connect/intentions/exact", options)
                 .With("source", ApiRequest.Require(source))
                 .With("destination", ApiRequest.Require(destination)),
@@ -1747,13 +1747,13 @@ public partial class IntentionClient
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="id">The ID of the intention.</param>
     /// <param name="intention">The request body. Fields that are null are not sent.</param>
-    public virtual Task UpdateByIdAsync(
+    public virtual Task<WriteResult> UpdateByIdAsync(
         string id,
         Intention intention,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "connect/intentions/", options)
                 .For(id)
                 .WithJson(intention),
@@ -1762,12 +1762,12 @@ public partial class IntentionClient
     /// <summary>Deletes an intention that was created with an ID. <c>DELETE /v1/connect/intentions/{id}</c>.</summary>
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="id">The ID of the intention.</param>
-    public virtual Task DeleteByIdAsync(
+    public virtual Task<WriteResult> DeleteByIdAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "connect/intentions/", options)
                 .For(id),
             cancellationToken);
@@ -1823,12 +1823,12 @@ public partial class JournalClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="prefixes">The request body. Fields that are null are not sent.</param>
-    public virtual Task SetPrefixesAsync(
+    public virtual Task<WriteResult> SetPrefixesAsync(
         JournalPrefixes prefixes,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/journal/prefixes", options)
                 .WithJson(prefixes),
             cancellationToken);
@@ -1839,12 +1839,12 @@ public partial class JournalClient
     /// </summary>
     /// <remarks>ACL permission: <c>key:write</c> on the key, or on the whole prefix with <c>recurse</c>.</remarks>
     /// <param name="key">The key or prefix, which can contain slashes.</param>
-    public virtual Task PurgeValuesAsync(
+    public virtual Task<WriteResult> PurgeValuesAsync(
         string key,
         PurgeJournalValuesOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "praetor/journal/kv/", options)
                 .For(key),
             cancellationToken);
@@ -1868,13 +1868,13 @@ public partial class KeyValueClient
     /// <remarks>ACL permission: <c>key:write</c> on the key.</remarks>
     /// <param name="key">The key, which can contain slashes.</param>
     /// <param name="value">The request body, which can be empty.</param>
-    public virtual Task PutAsync(
+    public virtual Task<WriteResult> PutAsync(
         string key,
         ReadOnlyMemory<byte> value,
         PutKeyOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "kv/", options)
                 .For(key)
                 .WithBytes(value),
@@ -1943,12 +1943,12 @@ public partial class KeyValueClient
     /// </summary>
     /// <remarks>ACL permission: <c>key:write</c> on the key, or on the whole prefix with <c>recurse</c>.</remarks>
     /// <param name="key">The key or prefix, which can contain slashes.</param>
-    public virtual Task DeleteAsync(
+    public virtual Task<WriteResult> DeleteAsync(
         string key,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "kv/", options)
                 .For(key),
             cancellationToken);
@@ -2064,12 +2064,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="setting">The request body. Fields that are null are not sent.</param>
-    public virtual Task SetExternalChecksAsync(
+    public virtual Task<WriteResult> SetExternalChecksAsync(
         ExternalCheckSetting setting,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/external-checks", options)
                 .WithJson(setting),
             cancellationToken);
@@ -2107,12 +2107,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="id">The ID of the server.</param>
-    public virtual Task RemoveRaftPeerAsync(
+    public virtual Task<WriteResult> RemoveRaftPeerAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
                 .With("id", ApiRequest.Require(id)),
             cancellationToken);
@@ -2123,12 +2123,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="address">The IP address and RPC port of the server.</param>
-    public virtual Task RemoveRaftPeerByAddressAsync(
+    public virtual Task<WriteResult> RemoveRaftPeerByAddressAsync(
         string address,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
                 .With("address", ApiRequest.Require(address)),
             cancellationToken);
@@ -2153,12 +2153,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="configuration">The request body. Fields that are null are not sent.</param>
-    public virtual Task SetAutopilotConfigurationAsync(
+    public virtual Task<WriteResult> SetAutopilotConfigurationAsync(
         AutopilotConfiguration configuration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
                 .WithJson(configuration),
             cancellationToken);
@@ -2228,12 +2228,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:write</c>.</remarks>
     /// <param name="key">The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</param>
-    public virtual Task InstallGossipKeyAsync(
+    public virtual Task<WriteResult> InstallGossipKeyAsync(
         string key,
         GossipKeyOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Post, "operator/keyring", options)
                 .WithField("Key", ApiRequest.Require(key)),
             cancellationToken);
@@ -2243,12 +2243,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:write</c>.</remarks>
     /// <param name="key">The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</param>
-    public virtual Task UseGossipKeyAsync(
+    public virtual Task<WriteResult> UseGossipKeyAsync(
         string key,
         GossipKeyOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "operator/keyring", options)
                 .WithField("Key", ApiRequest.Require(key)),
             cancellationToken);
@@ -2258,12 +2258,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>keyring:write</c>.</remarks>
     /// <param name="key">The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</param>
-    public virtual Task RemoveGossipKeyAsync(
+    public virtual Task<WriteResult> RemoveGossipKeyAsync(
         string key,
         GossipKeyOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "operator/keyring", options)
                 .WithField("Key", ApiRequest.Require(key)),
             cancellationToken);
@@ -2302,12 +2302,12 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="version">The version to hold, which must not be above the current version.</param>
-    public virtual Task HoldClusterVersionAsync(
+    public virtual Task<WriteResult> HoldClusterVersionAsync(
         int version,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold", options)
                 .WithNumber("version", version),
             cancellationToken);
@@ -2317,11 +2317,11 @@ public partial class OperatorClient
     /// /v1/praetor/cluster-version/release</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    public virtual Task ReleaseClusterVersionAsync(
+    public virtual Task<WriteResult> ReleaseClusterVersionAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/cluster-version/release", options),
             cancellationToken);
 
@@ -2375,12 +2375,12 @@ public partial class PeeringClient
     /// </summary>
     /// <remarks>ACL permission: <c>peering:write</c>.</remarks>
     /// <param name="parameters">The request body. Fields that are null are not sent.</param>
-    public virtual Task EstablishAsync(
+    public virtual Task<WriteResult> EstablishAsync(
         PeeringParameters parameters,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Post, "peering/establish", options)
                 .WithJson(parameters),
             cancellationToken);
@@ -2406,12 +2406,12 @@ public partial class PeeringClient
     /// </summary>
     /// <remarks>ACL permission: <c>peering:write</c>.</remarks>
     /// <param name="name">This cluster's name for the peer.</param>
-    public virtual Task DeleteAsync(
+    public virtual Task<WriteResult> DeleteAsync(
         string name,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "peering/", options)
                 .For(name),
             cancellationToken);
@@ -2517,13 +2517,13 @@ public partial class PreparedQueryClient
     /// <remarks>ACL permission: <c>query:write</c> on the old name and on the new name.</remarks>
     /// <param name="id">The ID of the query.</param>
     /// <param name="query">The request body. Fields that are null are not sent.</param>
-    public virtual Task UpdateAsync(
+    public virtual Task<WriteResult> UpdateAsync(
         string id,
         PreparedQuery query,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "query/", options)
                 .For(id)
                 .WithJson(query),
@@ -2532,12 +2532,12 @@ public partial class PreparedQueryClient
     /// <summary>Deletes the prepared query with the given ID. <c>DELETE /v1/query/{query}</c>.</summary>
     /// <remarks>ACL permission: <c>query:write</c> on the query's name.</remarks>
     /// <param name="id">The ID of the query.</param>
-    public virtual Task DeleteAsync(
+    public virtual Task<WriteResult> DeleteAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "query/", options)
                 .For(id),
             cancellationToken);
@@ -2663,12 +2663,12 @@ public partial class SessionClient
     /// </summary>
     /// <remarks>ACL permission: <c>session:write</c> on the session's node.</remarks>
     /// <param name="id">The ID of the session.</param>
-    public virtual Task DestroyAsync(
+    public virtual Task<WriteResult> DestroyAsync(
         string id,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "session/destroy/", options)
                 .For(id),
             cancellationToken);
@@ -2705,12 +2705,12 @@ public partial class SnapshotClient
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>, because a backup contains all ACL tokens.</remarks>
     /// <param name="plan">The request body. Fields that are null are not sent.</param>
-    public virtual Task SetBackupPlanAsync(
+    public virtual Task<WriteResult> SetBackupPlanAsync(
         BackupPlan plan,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/backup-plan", options)
                 .WithJson(plan),
             cancellationToken);
@@ -2720,11 +2720,11 @@ public partial class SnapshotClient
     /// agent is not affected. Consul does not have this endpoint. <c>PUT /v1/praetor/backup-plan/pause</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
-    public virtual Task PauseBackupsAsync(
+    public virtual Task<WriteResult> PauseBackupsAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/backup-plan/pause", options),
             cancellationToken);
 
@@ -2733,11 +2733,11 @@ public partial class SnapshotClient
     /// <c>DELETE /v1/praetor/backup-plan/pause</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
-    public virtual Task ResumeBackupsAsync(
+    public virtual Task<WriteResult> ResumeBackupsAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "praetor/backup-plan/pause", options),
             cancellationToken);
 

@@ -53,7 +53,7 @@ public partial class KeyValueClient
         );
 
     /// <summary>Calls <see cref="PutAsync"/> with a text in UTF-8.</summary>
-    public virtual Task PutStringAsync(
+    public virtual Task<WriteResult> PutStringAsync(
         string key,
         string value,
         PutKeyOptions? options = null,
@@ -84,12 +84,12 @@ public partial class KeyValueClient
     /// <summary>
     /// Deletes all keys that begin with the prefix, which must not be empty. <c>DELETE /v1/kv/{key}?recurse</c>.
     /// </summary>
-    public virtual Task DeleteTreeAsync(
+    public virtual Task<WriteResult> DeleteTreeAsync(
         string prefix,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.SendAsync(
+        Transport.WriteAsync(
             new ApiRequest(HttpMethod.Delete, "kv/", options).For(prefix).With("recurse", ""),
             cancellationToken
         );

@@ -48,11 +48,11 @@ public partial class ConfigEntryClient
             .SelectAsync(DecodeAll<ConfigEntry>);
 
     /// <summary>Creates or replaces the config entry with this kind and name. <c>PUT /v1/config</c>.</summary>
-    public virtual Task PutAsync(
+    public virtual Task<WriteResult> PutAsync(
         ConfigEntry entry,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => Transport.SendAsync(CreateWrite(entry, options), cancellationToken);
+    ) => Transport.WriteAsync(CreateWrite(entry, options), cancellationToken);
 
     /// <summary>
     /// Writes a config entry if the stored one still has its <see cref="ConfigEntry.ModifyIndex"/>, and otherwise

@@ -9,6 +9,16 @@ internal static class ApiResults
         CancellationToken cancellationToken
     ) => transport.SendAsync(request, cancellationToken).SelectAsync(body => ApiJson.Decode<T>(body));
 
+    public static async Task<WriteResult> WriteAsync(
+        this ApiTransport transport,
+        ApiRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        await transport.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        return new();
+    }
+
     /// <summary>An endpoint reports a missing object with status 404, the body <c>null</c>, or an error code.</summary>
     public static async Task<QueryResult<T?>> FindAsync<T>(
         this ApiTransport transport,

@@ -30,14 +30,14 @@ public partial class SnapshotClient
     /// </summary>
     /// <param name="source">The stream, which is read once from its current position and stays open.</param>
     /// <param name="options">The timeout limits the whole call. Its default is 15 minutes for this call.</param>
-    public virtual Task RestoreAsync(
+    public virtual Task<WriteResult> RestoreAsync(
         Stream source,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     )
     {
         ArgumentNullException.ThrowIfNull(source);
-        return Transport.SendAsync(
+        return Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "snapshot", options)
             {
                 DefaultTimeout = DefaultTimeout,

@@ -83,7 +83,8 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
             if (!seen.Contains(found))
             {
                 seen.Add(found);
-                await (found == "1" ? _acl.UpdateRoleAsync(role.Id, role) : _acl.DeleteRoleAsync(role.Id));
+                Task write = found == "1" ? _acl.UpdateRoleAsync(role.Id, role) : _acl.DeleteRoleAsync(role.Id);
+                await write;
             }
         }
 

@@ -16,13 +16,16 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public void Methods_are_virtual_and_have_their_optional_parameters_in_options()
+    public void Methods_are_virtual_and_have_a_result_and_their_optional_parameters_in_options()
     {
         var methods = Types
             .Where(it => it.Name.EndsWith("Client", StringComparison.Ordinal))
             .SelectMany(it => it.GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly))
             .ToList();
         Assert.All(methods, it => Assert.True(it.IsVirtual));
+
+        // A bare task could never get a result.
+        Assert.Equal(["RunAsLeaderAsync"], methods.Where(it => it.ReturnType == typeof(Task)).Select(it => it.Name));
         Assert.Equal(
             ["cancellationToken", "options"],
             methods
