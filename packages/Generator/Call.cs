@@ -16,10 +16,6 @@ internal sealed class Call
         "index",
         "wait",
         "cached",
-        "filter",
-        "near",
-        "node-meta",
-        "merge-central-config",
     ];
 
     private readonly Method _method;
@@ -61,6 +57,21 @@ internal sealed class Call
     /// keeps its signature, and accepts the new class because that class derives from <see cref="CommonOptions"/>.
     /// </summary>
     public bool DeclaresOwnOptions => _method.Has("options") || _method.ValueOf("options") is not null;
+
+    /// <summary>The parameters of the common options that the endpoint has.</summary>
+    public IEnumerable<string> CommonParameters =>
+        _method
+            .Operation.Items("parameters")
+            .Select(it => OpenApi.Parameter(it).Text("name"))
+            // The endpoint with this parameter waits for a hash, which the client passes as the index.
+            .Select(it => it is "hash" ? "index" : it)
+            .Concat(_method.Has("dc-field") ? ["dc"] : [])
+            .Intersect(["dc", .. OfQueryOptions]);
+
+    public bool HasOwnOptions => DeclaresOwnOptions || Options.Count > 0;
+
+    /// <summary>The name of the method's field in the client's class <c>OptionRules</c>.</summary>
+    public string RulesName => _method.Area.Property + _method.Name[..^"Async".Length];
 
     private string Endpoint => $"`{_method.Verb} {_method.Path}`";
 
@@ -107,7 +118,9 @@ internal sealed class Call
     {
         var path = _method.Path["/v1/".Length..];
         var route = path.Split('{')[0];
-        _request.Add($"new ApiRequest(HttpMethod.{Names.Pascal(_method.Verb)}, \"{route}\", options)");
+        _request.Add(
+            $"new ApiRequest(HttpMethod.{Names.Pascal(_method.Verb)}, \"{route}\",\n            OptionRules.{RulesName}.Check(options))"
+        );
         foreach (var segment in path[route.Length..].Split('/', StringSplitOptions.RemoveEmptyEntries))
         {
             if (parameters.Find(it => it.Text("in") == "path" && segment == $"{{{it.Text("name")}}}") is { } parameter)
@@ -134,6 +147,20 @@ internal sealed class Call
         if (_method.Lists("set", key))
         {
             _request.Add($".WithFlag(\"{key}\", true)");
+            return;
+        }
+
+        if (key is "node-meta")
+        {
+            const string Pairs = "IReadOnlyDictionary<string, string>?";
+            Options.Add(
+                new(
+                    Pairs,
+                    "NodeMeta",
+                    "Selects the nodes that have all of this metadata.",
+                    $".WithPairs(\"{key}\", NodeMeta)"
+                )
+            );
             return;
         }
 
@@ -212,6 +239,11 @@ internal sealed class Call
             _models.AddBodyType(type);
             _parameters.Add(new(type, Names.OfBody(type), "The request body. Fields that are null are not sent."));
             _request.Add($".WithJson({Names.OfBody(type)})");
+            if (_method.Has("dc-field"))
+            {
+                _request.Add(".WithDatacenterField(Transport.Datacenter)");
+            }
+
             if (_method.Has("cas"))
             {
                 _request.Add($".WithNumber(\"cas\", {Names.OfBody(type)}.ModifyIndex)");

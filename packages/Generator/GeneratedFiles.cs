@@ -18,6 +18,7 @@ public sealed class GeneratedFiles
         var calls = methods.FindAll(it => !it.IsSkipped).ConvertAll(it => new Call(it, models));
         Check($"{Repository.Generated}/Clients.g.cs", WriteClients(calls));
         Check($"{Repository.Generated}/Options.g.cs", WriteOptions(calls));
+        Check($"{Repository.Generated}/OptionRules.g.cs", WriteOptionRules(calls));
         Check($"{Repository.Generated}/Models.g.cs", models.WriteClasses());
         Check($"{Repository.Generated}/ModelJson.g.cs", models.WriteJsonContext());
         Check(Page, Repository.Read(Page).Split(TableHeading)[0] + TableHeading + WriteTables(methods));
@@ -79,14 +80,28 @@ public sealed class GeneratedFiles
     private static string WriteOptions(List<Call> calls)
     {
         var code = new Code("Praetor.Client");
-        foreach (
-            var users in calls.Where(it => it.DeclaresOwnOptions || it.Options.Count > 0).GroupBy(it => it.OwnOptions)
-        )
+        foreach (var users in calls.Where(it => it.HasOwnOptions).GroupBy(it => it.OwnOptions))
         {
             OptionsClass.Write(code, users);
         }
 
         return code.ToString();
+    }
+
+    private static string WriteOptionRules(List<Call> calls)
+    {
+        var code = new Code("Praetor.Client");
+        code.Gap();
+        code.Block("internal sealed partial class OptionRules", () => calls.ForEach(WriteField));
+        return code.ToString();
+
+        void WriteField(Call call)
+        {
+            var own = call.HasOwnOptions ? $"typeof({call.OwnOptions})" : "null";
+            var parameters = string.Join(", ", call.CommonParameters.Select(it => $"\"{it}\""));
+            code.Line($"public static readonly OptionRules {call.RulesName} =");
+            code.Line($"    new(\"{call.Method.Area.Class}.{call.Method.Name}\", {own}, [{parameters}]);");
+        }
     }
 
     private static string WriteTables(List<Method> methods)

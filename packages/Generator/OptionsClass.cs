@@ -12,6 +12,14 @@ internal static class OptionsClass
     {
         var parent = calls.Select(it => it.CommonOptions).Distinct().Single();
         var options = calls.SelectMany(it => it.Options).DistinctBy(it => it.Name).ToList();
+        if (calls.FirstOrDefault(it => it.Options.Count != options.Count) is { } lacking)
+        {
+            throw new InvalidOperationException(
+                $"{lacking.Method.Name} would ignore a property of {calls.Key}. Methods that share an options class "
+                    + "must have the same optional parameters. Change their lines in methods.txt."
+            );
+        }
+
         var methods = calls.Select(it => $"`{it.Method.Area.Class}.{it.Method.Name}`");
         var properties = Regex
             .Matches(Repository.HandWrittenPartOf(calls.Key), @"(\w+) \{ get; (set|init);")
@@ -48,6 +56,7 @@ internal static class OptionsClass
                 }
 
                 var steps = string.Concat(options.Select(it => $"\n    {it.Apply}"));
+                code.Line("\ninternal override bool BelongsToOperation => true;");
                 code.Line($"\ninternal override ApiRequest AddTo(ApiRequest request) => request{steps};");
             }
         );

@@ -131,9 +131,12 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
             "meshed",
             it => it.Upstreams["billing"] = 9191
         );
-        var query = new QueryOptions { Filter = "Service.Proxy.Upstreams is not empty and Service.Address == ``" };
+        var query = new HealthInstancesOptions
+        {
+            Filter = "Service.Proxy.Upstreams is not empty and Service.Address == ``",
+        };
         await Eventually.TrueAsync(async () =>
-            (await Agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", new(query))).Value.Count == 1
+            (await Agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", query)).Value.Count == 1
         );
         Assert.Equal(["http://127.0.0.1:9191"], await ResolveAsync(app, "http://billing"));
     }

@@ -22,7 +22,11 @@ public sealed class MistakeTests(AgentProcess agent) : ApplicationTests(agent)
     public async Task Watch_with_a_misspelled_filter_throws()
     {
         using var limit = new CancellationTokenSource(Eventually.Limit);
-        var watch = Client.WatchServiceAsync("consul", new() { Query = new() { Filter = "Nod == 1" } }, limit.Token);
+        var watch = Client.WatchServiceAsync(
+            "consul",
+            new() { Query = new HealthInstancesOptions { Filter = "Nod == 1" } },
+            limit.Token
+        );
         await Assert.ThrowsAsync<PraetorException>(async () => await watch.FirstAsync());
     }
 

@@ -15,7 +15,9 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     )
     {
-        var request = new ApiRequest(HttpMethod.Get, "agent/service/", options).For(id).OrNotFound();
+        var request = new ApiRequest(HttpMethod.Get, "agent/service/", OptionRules.AgentGetService.Check(options))
+            .For(id)
+            .OrNotFound();
         var found = await Transport
             .FindAsync<ServiceInstance>(request with { IndexIsHash = true }, cancellationToken)
             .ConfigureAwait(false);
@@ -37,7 +39,7 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.StreamAsync(
-            new ApiRequest(HttpMethod.Get, "agent/monitor", options),
+            new ApiRequest(HttpMethod.Get, "agent/monitor", OptionRules.AgentStreamLogs.Check(options)),
             static bytes => bytes.Span.IndexOf((byte)'\n') + 1,
             static line => Encoding.UTF8.GetString(line.Span).TrimEnd(),
             cancellationToken
@@ -48,11 +50,11 @@ public partial class AgentClient
     /// until the agent begins to respond. <c>GET /v1/agent/metrics/stream</c>.
     /// </summary>
     public virtual IAsyncEnumerable<AgentMetrics> StreamMetricsAsync(
-        QueryOptions? options = null,
+        RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.StreamAsync(
-            new ApiRequest(HttpMethod.Get, "agent/metrics/stream", options),
+            new ApiRequest(HttpMethod.Get, "agent/metrics/stream", OptionRules.AgentStreamMetrics.Check(options)),
             ApiStreams.LengthOfJson,
             static json => ApiJson.Decode<AgentMetrics>(json.Span),
             cancellationToken

@@ -10,7 +10,12 @@ public partial class CatalogClient
         string node,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => DeregisterAsync(new(ApiRequest.Require(node)), options, cancellationToken);
+    ) =>
+        DeregisterAsync(
+            new(ApiRequest.Require(node)),
+            OptionRules.CatalogDeregisterNode.Check(options),
+            cancellationToken
+        );
 
     /// <summary>Removes one instance with its checks from a node. <c>PUT /v1/catalog/deregister</c>.</summary>
     public virtual Task<WriteResult> DeregisterServiceAsync(
@@ -21,7 +26,11 @@ public partial class CatalogClient
     )
     {
         ArgumentException.ThrowIfNullOrEmpty(serviceId);
-        return DeregisterAsync(new(ApiRequest.Require(node), ServiceId: serviceId), options, cancellationToken);
+        return DeregisterAsync(
+            new(ApiRequest.Require(node), ServiceId: serviceId),
+            OptionRules.CatalogDeregisterService.Check(options),
+            cancellationToken
+        );
     }
 
     /// <summary>Removes one check from a node. <c>PUT /v1/catalog/deregister</c>.</summary>
@@ -33,7 +42,11 @@ public partial class CatalogClient
     )
     {
         ArgumentException.ThrowIfNullOrEmpty(checkId);
-        return DeregisterAsync(new(ApiRequest.Require(node), CheckId: checkId), options, cancellationToken);
+        return DeregisterAsync(
+            new(ApiRequest.Require(node), CheckId: checkId),
+            OptionRules.CatalogDeregisterCheck.Check(options),
+            cancellationToken
+        );
     }
 
     private Task<WriteResult> DeregisterAsync(
@@ -42,7 +55,9 @@ public partial class CatalogClient
         CancellationToken cancellationToken
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/deregister", options).WithJson(removal),
+            new ApiRequest(HttpMethod.Put, "catalog/deregister", options)
+                .WithJson(removal)
+                .WithDatacenterField(Transport.Datacenter),
             cancellationToken
         );
 }

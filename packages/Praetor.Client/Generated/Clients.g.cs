@@ -85,7 +85,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclAuthMethod>(
-            new ApiRequest(HttpMethod.Put, "acl/auth-method", options)
+            new ApiRequest(HttpMethod.Put, "acl/auth-method",
+                OptionRules.AclCreateAuthMethod.Check(options))
                 .WithJson(method),
             cancellationToken)
             .ValueAsync();
@@ -100,7 +101,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclAuthMethod>(
-            new ApiRequest(HttpMethod.Get, "acl/auth-method/", options)
+            new ApiRequest(HttpMethod.Get, "acl/auth-method/",
+                OptionRules.AclGetAuthMethod.Check(options))
                 .For(name)
                 .OrNotFound(),
             cancellationToken);
@@ -119,7 +121,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclAuthMethod>(
-            new ApiRequest(HttpMethod.Put, "acl/auth-method/", options)
+            new ApiRequest(HttpMethod.Put, "acl/auth-method/",
+                OptionRules.AclUpdateAuthMethod.Check(options))
                 .For(name)
                 .WithJson(method),
             cancellationToken)
@@ -137,7 +140,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/auth-method/", options)
+            new ApiRequest(HttpMethod.Delete, "acl/auth-method/",
+                OptionRules.AclDeleteAuthMethod.Check(options))
                 .For(name),
             cancellationToken);
 
@@ -149,7 +153,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<AclAuthMethodSummary>(
-            new ApiRequest(HttpMethod.Get, "acl/auth-methods", options),
+            new ApiRequest(HttpMethod.Get, "acl/auth-methods",
+                OptionRules.AclListAuthMethods.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -164,7 +169,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclBindingRule>(
-            new ApiRequest(HttpMethod.Put, "acl/binding-rule", options)
+            new ApiRequest(HttpMethod.Put, "acl/binding-rule",
+                OptionRules.AclCreateBindingRule.Check(options))
                 .WithJson(rule),
             cancellationToken)
             .ValueAsync();
@@ -179,7 +185,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclBindingRule>(
-            new ApiRequest(HttpMethod.Get, "acl/binding-rule/", options)
+            new ApiRequest(HttpMethod.Get, "acl/binding-rule/",
+                OptionRules.AclGetBindingRule.Check(options))
                 .For(id)
                 .OrNotFound(),
             cancellationToken);
@@ -198,7 +205,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclBindingRule>(
-            new ApiRequest(HttpMethod.Put, "acl/binding-rule/", options)
+            new ApiRequest(HttpMethod.Put, "acl/binding-rule/",
+                OptionRules.AclUpdateBindingRule.Check(options))
                 .For(id)
                 .WithJson(rule),
             cancellationToken)
@@ -216,7 +224,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/binding-rule/", options)
+            new ApiRequest(HttpMethod.Delete, "acl/binding-rule/",
+                OptionRules.AclDeleteBindingRule.Check(options))
                 .For(id),
             cancellationToken);
 
@@ -228,7 +237,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<AclBindingRule>(
-            new ApiRequest(HttpMethod.Get, "acl/binding-rules", options),
+            new ApiRequest(HttpMethod.Get, "acl/binding-rules",
+                OptionRules.AclListBindingRules.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -244,7 +254,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclToken>(
-            new ApiRequest(HttpMethod.Post, "acl/login", options)
+            new ApiRequest(HttpMethod.Post, "acl/login",
+                OptionRules.AclLogin.Check(options))
                 .WithJson(parameters),
             cancellationToken)
             .ValueAsync();
@@ -256,7 +267,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Post, "acl/logout", options),
+            new ApiRequest(HttpMethod.Post, "acl/logout",
+                OptionRules.AclLogout.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -272,7 +284,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<OidcAuthUrlReply>(
-            new ApiRequest(HttpMethod.Post, "acl/oidc/auth-url", options)
+            new ApiRequest(HttpMethod.Post, "acl/oidc/auth-url",
+                OptionRules.AclStartOidcLogin.Check(options))
                 .WithJson(parameters),
             cancellationToken)
             .SelectAsync(static it => it.AuthUrl)
@@ -290,7 +303,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclToken>(
-            new ApiRequest(HttpMethod.Post, "acl/oidc/callback", options)
+            new ApiRequest(HttpMethod.Post, "acl/oidc/callback",
+                OptionRules.AclFinishOidcLogin.Check(options))
                 .WithJson(parameters),
             cancellationToken)
             .ValueAsync();
@@ -307,7 +321,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclPolicy>(
-            new ApiRequest(HttpMethod.Put, "acl/policy", options)
+            new ApiRequest(HttpMethod.Put, "acl/policy",
+                OptionRules.AclCreatePolicy.Check(options))
                 .WithJson(policy),
             cancellationToken)
             .ValueAsync();
@@ -322,7 +337,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclPolicy>(
-            new ApiRequest(HttpMethod.Get, "acl/policy/", options)
+            new ApiRequest(HttpMethod.Get, "acl/policy/",
+                OptionRules.AclGetPolicy.Check(options))
                 .For(id)
                 .OrNotFound(),
             cancellationToken);
@@ -341,7 +357,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclPolicy>(
-            new ApiRequest(HttpMethod.Put, "acl/policy/", options)
+            new ApiRequest(HttpMethod.Put, "acl/policy/",
+                OptionRules.AclUpdatePolicy.Check(options))
                 .For(id)
                 .WithJson(policy),
             cancellationToken)
@@ -359,7 +376,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/policy/", options)
+            new ApiRequest(HttpMethod.Delete, "acl/policy/",
+                OptionRules.AclDeletePolicy.Check(options))
                 .For(id),
             cancellationToken);
 
@@ -373,7 +391,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclPolicy>(
-            new ApiRequest(HttpMethod.Get, "acl/policy/name/", options)
+            new ApiRequest(HttpMethod.Get, "acl/policy/name/",
+                OptionRules.AclGetPolicyByName.Check(options))
                 .For(name)
                 .OrNotFound(),
             cancellationToken);
@@ -386,7 +405,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<AclPolicySummary>(
-            new ApiRequest(HttpMethod.Get, "acl/policies", options),
+            new ApiRequest(HttpMethod.Get, "acl/policies",
+                OptionRules.AclListPolicies.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -401,7 +421,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclRole>(
-            new ApiRequest(HttpMethod.Put, "acl/role", options)
+            new ApiRequest(HttpMethod.Put, "acl/role",
+                OptionRules.AclCreateRole.Check(options))
                 .WithJson(role),
             cancellationToken)
             .ValueAsync();
@@ -416,7 +437,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclRole>(
-            new ApiRequest(HttpMethod.Get, "acl/role/", options)
+            new ApiRequest(HttpMethod.Get, "acl/role/",
+                OptionRules.AclGetRole.Check(options))
                 .For(id)
                 .OrNotFound(),
             cancellationToken);
@@ -433,7 +455,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclRole>(
-            new ApiRequest(HttpMethod.Put, "acl/role/", options)
+            new ApiRequest(HttpMethod.Put, "acl/role/",
+                OptionRules.AclUpdateRole.Check(options))
                 .For(id)
                 .WithJson(role),
             cancellationToken)
@@ -450,7 +473,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/role/", options)
+            new ApiRequest(HttpMethod.Delete, "acl/role/",
+                OptionRules.AclDeleteRole.Check(options))
                 .For(id),
             cancellationToken);
 
@@ -464,7 +488,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclRole>(
-            new ApiRequest(HttpMethod.Get, "acl/role/name/", options)
+            new ApiRequest(HttpMethod.Get, "acl/role/name/",
+                OptionRules.AclGetRoleByName.Check(options))
                 .For(name)
                 .OrNotFound(),
             cancellationToken);
@@ -477,7 +502,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<AclRole>(
-            new ApiRequest(HttpMethod.Get, "acl/roles", options),
+            new ApiRequest(HttpMethod.Get, "acl/roles",
+                OptionRules.AclListRoles.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the built-in policy templates. <c>GET /v1/acl/templated-policies</c>.</summary>
@@ -488,7 +514,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<IReadOnlyDictionary<string, AclTemplateDescription>>(
-            new ApiRequest(HttpMethod.Get, "acl/templated-policies", options),
+            new ApiRequest(HttpMethod.Get, "acl/templated-policies",
+                OptionRules.AclListTemplatedPolicies.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -503,7 +530,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclTemplateDescription>(
-            new ApiRequest(HttpMethod.Get, "acl/templated-policy/name/", options)
+            new ApiRequest(HttpMethod.Get, "acl/templated-policy/name/",
+                OptionRules.AclGetTemplatedPolicy.Check(options))
                 .For(name),
             cancellationToken);
 
@@ -522,7 +550,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclPolicy>(
-            new ApiRequest(HttpMethod.Post, "acl/templated-policy/preview/", options)
+            new ApiRequest(HttpMethod.Post, "acl/templated-policy/preview/",
+                OptionRules.AclPreviewTemplatedPolicy.Check(options))
                 .For(name)
                 .WithJson(variables),
             cancellationToken)
@@ -539,7 +568,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclBootstrapToken>(
-            new ApiRequest(HttpMethod.Put, "acl/bootstrap", options)
+            new ApiRequest(HttpMethod.Put, "acl/bootstrap",
+                OptionRules.AclBootstrap.Check(options))
                 .WithField("BootstrapSecret", null),
             cancellationToken)
             .ValueAsync();
@@ -557,7 +587,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclToken>(
-            new ApiRequest(HttpMethod.Put, "acl/token", options)
+            new ApiRequest(HttpMethod.Put, "acl/token",
+                OptionRules.AclCreateToken.Check(options))
                 .WithJson(token),
             cancellationToken)
             .ValueAsync();
@@ -575,7 +606,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclToken>(
-            new ApiRequest(HttpMethod.Get, "acl/token/", options)
+            new ApiRequest(HttpMethod.Get, "acl/token/",
+                OptionRules.AclGetToken.Check(options))
                 .For(accessorId),
             cancellationToken);
 
@@ -592,7 +624,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AclExpandedToken>(
-            new ApiRequest(HttpMethod.Get, "acl/token/", options)
+            new ApiRequest(HttpMethod.Get, "acl/token/",
+                OptionRules.AclGetExpandedToken.Check(options))
                 .For(accessorId)
                 .WithFlag("expanded", true),
             cancellationToken);
@@ -612,7 +645,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclToken>(
-            new ApiRequest(HttpMethod.Put, "acl/token/", options)
+            new ApiRequest(HttpMethod.Put, "acl/token/",
+                OptionRules.AclUpdateToken.Check(options))
                 .For(accessorId)
                 .WithJson(token),
             cancellationToken)
@@ -627,7 +661,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "acl/token/", options)
+            new ApiRequest(HttpMethod.Delete, "acl/token/",
+                OptionRules.AclDeleteToken.Check(options))
                 .For(accessorId),
             cancellationToken);
 
@@ -639,7 +674,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclToken>(
-            new ApiRequest(HttpMethod.Get, "acl/token/self", options),
+            new ApiRequest(HttpMethod.Get, "acl/token/self",
+                OptionRules.AclGetOwnToken.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the local and global ACL tokens. <c>GET /v1/acl/tokens</c>.</summary>
@@ -650,7 +686,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<AclToken>(
-            new ApiRequest(HttpMethod.Get, "acl/tokens", options),
+            new ApiRequest(HttpMethod.Get, "acl/tokens",
+                OptionRules.AclListTokens.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -666,7 +703,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclToken>(
-            new ApiRequest(HttpMethod.Put, "acl/token/", options)
+            new ApiRequest(HttpMethod.Put, "acl/token/",
+                OptionRules.AclCloneToken.Check(options))
                 .For(accessorId)
                 .For("clone")
                 .WithField("Description", null),
@@ -690,7 +728,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclExplanation>(
-            new ApiRequest(HttpMethod.Get, "acl/explain", options)
+            new ApiRequest(HttpMethod.Get, "acl/explain",
+                OptionRules.AclExplainPermission.Check(options))
                 .With("resource", ApiRequest.Require(resource))
                 .With("access", ApiRequest.Require(access)),
             cancellationToken);
@@ -706,7 +745,8 @@ public partial class AclClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AclReplicationStatus>(
-            new ApiRequest(HttpMethod.Get, "acl/replication", options),
+            new ApiRequest(HttpMethod.Get, "acl/replication",
+                OptionRules.AclGetReplication.Check(options)),
             cancellationToken);
 }
 
@@ -731,7 +771,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AgentSelf>(
-            new ApiRequest(HttpMethod.Get, "agent/self", options),
+            new ApiRequest(HttpMethod.Get, "agent/self",
+                OptionRules.AgentGetSelf.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -745,7 +786,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AgentVersion>(
-            new ApiRequest(HttpMethod.Get, "agent/version", options),
+            new ApiRequest(HttpMethod.Get, "agent/version",
+                OptionRules.AgentGetVersion.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -759,7 +801,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<JsonObject>(
-            new ApiRequest(HttpMethod.Get, "agent/host", options),
+            new ApiRequest(HttpMethod.Get, "agent/host",
+                OptionRules.AgentGetHost.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -773,7 +816,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<GossipMember>(
-            new ApiRequest(HttpMethod.Get, "agent/members", options),
+            new ApiRequest(HttpMethod.Get, "agent/members",
+                OptionRules.AgentListMembers.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -788,7 +832,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AgentMetrics>(
-            new ApiRequest(HttpMethod.Get, "agent/metrics", options),
+            new ApiRequest(HttpMethod.Get, "agent/metrics",
+                OptionRules.AgentGetMetrics.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -801,7 +846,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/reload", options),
+            new ApiRequest(HttpMethod.Put, "agent/reload",
+                OptionRules.AgentReload.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -816,7 +862,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/maintenance", options)
+            new ApiRequest(HttpMethod.Put, "agent/maintenance",
+                OptionRules.AgentSetNodeMaintenance.Check(options))
                 .With("enable", enable ? "true" : "false"),
             cancellationToken);
 
@@ -837,7 +884,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/token/", options)
+            new ApiRequest(HttpMethod.Put, "agent/token/",
+                OptionRules.AgentSetToken.Check(options))
                 .For(kind)
                 .WithField("Token", ApiRequest.Require(token)),
             cancellationToken);
@@ -851,7 +899,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/join/", options)
+            new ApiRequest(HttpMethod.Put, "agent/join/",
+                OptionRules.AgentJoin.Check(options))
                 .For(address),
             cancellationToken);
 
@@ -867,7 +916,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/force-leave/", options)
+            new ApiRequest(HttpMethod.Put, "agent/force-leave/",
+                OptionRules.AgentForceLeave.Check(options))
                 .For(node),
             cancellationToken);
 
@@ -881,7 +931,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/leave", options),
+            new ApiRequest(HttpMethod.Put, "agent/leave",
+                OptionRules.AgentLeave.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -901,7 +952,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/register", options)
+            new ApiRequest(HttpMethod.Put, "agent/check/register",
+                OptionRules.AgentRegisterCheck.Check(options))
                 .WithJson(registration),
             cancellationToken);
 
@@ -914,11 +966,12 @@ public partial class AgentClient
     /// </remarks>
     /// <returns>The checks, by their IDs.</returns>
     public virtual Task<QueryResult<IReadOnlyDictionary<string, CheckResult>>> ListChecksAsync(
-        QueryOptions? options = null,
+        ListAgentChecksOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<IReadOnlyDictionary<string, CheckResult>>(
-            new ApiRequest(HttpMethod.Get, "agent/checks", options),
+            new ApiRequest(HttpMethod.Get, "agent/checks",
+                OptionRules.AgentListChecks.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -937,7 +990,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/update/", options)
+            new ApiRequest(HttpMethod.Put, "agent/check/update/",
+                OptionRules.AgentUpdateCheck.Check(options))
                 .For(id)
                 .WithJson(update),
             cancellationToken);
@@ -955,7 +1009,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/check/deregister/", options)
+            new ApiRequest(HttpMethod.Put, "agent/check/deregister/",
+                OptionRules.AgentDeregisterCheck.Check(options))
                 .For(id),
             cancellationToken);
 
@@ -976,7 +1031,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/register", options)
+            new ApiRequest(HttpMethod.Put, "agent/service/register",
+                OptionRules.AgentRegisterService.Check(options))
                 .WithJson(registration),
             cancellationToken);
 
@@ -986,11 +1042,12 @@ public partial class AgentClient
     /// <remarks>ACL permission: <c>service:read</c>. The response omits what the token may not read.</remarks>
     /// <returns>The instances, by their IDs.</returns>
     public virtual Task<QueryResult<IReadOnlyDictionary<string, ServiceInstance>>> ListServicesAsync(
-        QueryOptions? options = null,
+        ListAgentServicesOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<IReadOnlyDictionary<string, ServiceInstance>>(
-            new ApiRequest(HttpMethod.Get, "agent/services", options),
+            new ApiRequest(HttpMethod.Get, "agent/services",
+                OptionRules.AgentListServices.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1006,7 +1063,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<AgentServiceHealth>(
-            new ApiRequest(HttpMethod.Get, "agent/health/service/id/", options)
+            new ApiRequest(HttpMethod.Get, "agent/health/service/id/",
+                OptionRules.AgentGetServiceHealth.Check(options))
                 .For(id)
                 .WithHealthAsStatus()
                 .OrNotFound(),
@@ -1025,7 +1083,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<AgentServiceHealth>(
-            new ApiRequest(HttpMethod.Get, "agent/health/service/name/", options)
+            new ApiRequest(HttpMethod.Get, "agent/health/service/name/",
+                OptionRules.AgentListServiceHealth.Check(options))
                 .For(service)
                 .WithHealthAsStatus()
                 .OrNotFound(),
@@ -1045,7 +1104,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/maintenance/", options)
+            new ApiRequest(HttpMethod.Put, "agent/service/maintenance/",
+                OptionRules.AgentSetServiceMaintenance.Check(options))
                 .For(id)
                 .With("enable", enable ? "true" : "false"),
             cancellationToken);
@@ -1062,7 +1122,8 @@ public partial class AgentClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/deregister/", options)
+            new ApiRequest(HttpMethod.Put, "agent/service/deregister/",
+                OptionRules.AgentDeregisterService.Check(options))
                 .For(id),
             cancellationToken);
 }
@@ -1089,7 +1150,8 @@ public partial class CAClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<CARoots>(
-            new ApiRequest(HttpMethod.Get, "connect/ca/roots", options),
+            new ApiRequest(HttpMethod.Get, "connect/ca/roots",
+                OptionRules.CAListRoots.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1103,7 +1165,8 @@ public partial class CAClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<CARoots>(
-            new ApiRequest(HttpMethod.Get, "agent/connect/ca/roots", options),
+            new ApiRequest(HttpMethod.Get, "agent/connect/ca/roots",
+                OptionRules.CAListCachedRoots.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1119,7 +1182,8 @@ public partial class CAClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<LeafCertificate>(
-            new ApiRequest(HttpMethod.Get, "agent/connect/ca/leaf/", options)
+            new ApiRequest(HttpMethod.Get, "agent/connect/ca/leaf/",
+                OptionRules.CAGetLeafCertificate.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1131,7 +1195,8 @@ public partial class CAClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<CAConfiguration>(
-            new ApiRequest(HttpMethod.Get, "connect/ca/configuration", options),
+            new ApiRequest(HttpMethod.Get, "connect/ca/configuration",
+                OptionRules.CAGetConfiguration.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1146,7 +1211,8 @@ public partial class CAClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "connect/ca/configuration", options)
+            new ApiRequest(HttpMethod.Put, "connect/ca/configuration",
+                OptionRules.CASetConfiguration.Check(options))
                 .WithJson(configuration),
             cancellationToken);
 
@@ -1166,7 +1232,8 @@ public partial class CAClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/ca/rotate", options)
+            new ApiRequest(HttpMethod.Put, "praetor/ca/rotate",
+                OptionRules.CARotateRoot.Check(options))
                 .With("root", ApiRequest.Require(root)),
             cancellationToken);
 }
@@ -1198,8 +1265,10 @@ public partial class CatalogClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/register", options)
-                .WithJson(registration),
+            new ApiRequest(HttpMethod.Put, "catalog/register",
+                OptionRules.CatalogRegister.Check(options))
+                .WithJson(registration)
+                .WithDatacenterField(Transport.Datacenter),
             cancellationToken);
 
     /// <summary>Returns the names of all known datacenters. <c>GET /v1/catalog/datacenters</c>.</summary>
@@ -1210,18 +1279,20 @@ public partial class CatalogClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<string>(
-            new ApiRequest(HttpMethod.Get, "catalog/datacenters", options),
+            new ApiRequest(HttpMethod.Get, "catalog/datacenters",
+                OptionRules.CatalogListDatacenters.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the nodes of the datacenter. <c>GET /v1/catalog/nodes</c>.</summary>
     /// <remarks>ACL permission: <c>node:read</c>. The response omits what the token may not read.</remarks>
     /// <returns>The nodes.</returns>
     public virtual Task<QueryResult<IReadOnlyList<CatalogNode>>> ListNodesAsync(
-        QueryOptions? options = null,
+        ListNodesOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<CatalogNode>(
-            new ApiRequest(HttpMethod.Get, "catalog/nodes", options),
+            new ApiRequest(HttpMethod.Get, "catalog/nodes",
+                OptionRules.CatalogListNodes.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1231,11 +1302,12 @@ public partial class CatalogClient
     /// <remarks>ACL permission: <c>service:read</c>. The response omits what the token may not read.</remarks>
     /// <returns>The tags of each service, by service name.</returns>
     public virtual Task<QueryResult<IReadOnlyDictionary<string, IReadOnlyList<string>>>> ListServicesAsync(
-        QueryOptions? options = null,
+        ListServicesOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<IReadOnlyDictionary<string, IReadOnlyList<string>>>(
-            new ApiRequest(HttpMethod.Get, "catalog/services", options),
+            new ApiRequest(HttpMethod.Get, "catalog/services",
+                OptionRules.CatalogListServices.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1253,7 +1325,8 @@ public partial class CatalogClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<CatalogService>(
-            new ApiRequest(HttpMethod.Get, "catalog/service/", options)
+            new ApiRequest(HttpMethod.Get, "catalog/service/",
+                OptionRules.CatalogListInstances.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1272,7 +1345,8 @@ public partial class CatalogClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<CatalogService>(
-            new ApiRequest(HttpMethod.Get, "catalog/connect/", options)
+            new ApiRequest(HttpMethod.Get, "catalog/connect/",
+                OptionRules.CatalogListMeshInstances.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1287,11 +1361,12 @@ public partial class CatalogClient
     /// <returns>The node, or null if the node does not exist. Null if it does not exist.</returns>
     public virtual Task<QueryResult<NodeServices?>> GetNodeAsync(
         string node,
-        QueryOptions? options = null,
+        GetNodeOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<NodeServices>(
-            new ApiRequest(HttpMethod.Get, "catalog/node/", options)
+            new ApiRequest(HttpMethod.Get, "catalog/node/",
+                OptionRules.CatalogGetNode.Check(options))
                 .For(node),
             cancellationToken);
 
@@ -1306,11 +1381,12 @@ public partial class CatalogClient
     /// <returns>The node and its instances.</returns>
     public virtual Task<QueryResult<NodeServiceList>> ListNodeServicesAsync(
         string node,
-        QueryOptions? options = null,
+        ListNodeServicesOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<NodeServiceList>(
-            new ApiRequest(HttpMethod.Get, "catalog/node-services/", options)
+            new ApiRequest(HttpMethod.Get, "catalog/node-services/",
+                OptionRules.CatalogListNodeServices.Check(options))
                 .For(node),
             cancellationToken);
 
@@ -1326,7 +1402,8 @@ public partial class CatalogClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<GatewayService>(
-            new ApiRequest(HttpMethod.Get, "catalog/gateway-services/", options)
+            new ApiRequest(HttpMethod.Get, "catalog/gateway-services/",
+                OptionRules.CatalogListGatewayServices.Check(options))
                 .For(gateway),
             cancellationToken);
 }
@@ -1359,7 +1436,8 @@ public partial class ConfigEntryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "config/", options)
+            new ApiRequest(HttpMethod.Delete, "config/",
+                OptionRules.ConfigEntriesDelete.Check(options))
                 .For(kind)
                 .For(name),
             cancellationToken);
@@ -1386,7 +1464,8 @@ public partial class CoordinateClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<DatacenterMap>(
-            new ApiRequest(HttpMethod.Get, "coordinate/datacenters", options),
+            new ApiRequest(HttpMethod.Get, "coordinate/datacenters",
+                OptionRules.CoordinatesListDatacenters.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the coordinates of the datacenter's nodes. <c>GET /v1/coordinate/nodes</c>.</summary>
@@ -1397,7 +1476,8 @@ public partial class CoordinateClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<NodeCoordinate>(
-            new ApiRequest(HttpMethod.Get, "coordinate/nodes", options),
+            new ApiRequest(HttpMethod.Get, "coordinate/nodes",
+                OptionRules.CoordinatesListNodes.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the LAN coordinates of one node. <c>GET /v1/coordinate/node/{node}</c>.</summary>
@@ -1410,7 +1490,8 @@ public partial class CoordinateClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<NodeCoordinate>(
-            new ApiRequest(HttpMethod.Get, "coordinate/node/", options)
+            new ApiRequest(HttpMethod.Get, "coordinate/node/",
+                OptionRules.CoordinatesListForNode.Check(options))
                 .For(node)
                 .OrNotFound(),
             cancellationToken);
@@ -1427,7 +1508,8 @@ public partial class CoordinateClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "coordinate/update", options)
+            new ApiRequest(HttpMethod.Put, "coordinate/update",
+                OptionRules.CoordinatesUpdate.Check(options))
                 .WithJson(request),
             cancellationToken);
 }
@@ -1458,7 +1540,8 @@ public partial class EventClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<UserEvent>(
-            new ApiRequest(HttpMethod.Put, "event/fire/", options)
+            new ApiRequest(HttpMethod.Put, "event/fire/",
+                OptionRules.EventsFire.Check(options))
                 .For(name)
                 .WithBytes(payload),
             cancellationToken)
@@ -1475,7 +1558,8 @@ public partial class EventClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<UserEvent>(
-            new ApiRequest(HttpMethod.Get, "event/list", options),
+            new ApiRequest(HttpMethod.Get, "event/list",
+                OptionRules.EventsList.Check(options)),
             cancellationToken);
 }
 
@@ -1506,7 +1590,8 @@ public partial class HealthClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<ServiceEntry>(
-            new ApiRequest(HttpMethod.Get, "health/service/", options)
+            new ApiRequest(HttpMethod.Get, "health/service/",
+                OptionRules.HealthListInstances.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1526,7 +1611,8 @@ public partial class HealthClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<ServiceEntry>(
-            new ApiRequest(HttpMethod.Get, "health/connect/", options)
+            new ApiRequest(HttpMethod.Get, "health/connect/",
+                OptionRules.HealthListMeshInstances.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1546,7 +1632,8 @@ public partial class HealthClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<ServiceEntry>(
-            new ApiRequest(HttpMethod.Get, "health/ingress/", options)
+            new ApiRequest(HttpMethod.Get, "health/ingress/",
+                OptionRules.HealthListIngressGateways.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1561,11 +1648,12 @@ public partial class HealthClient
     /// <returns>The checks.</returns>
     public virtual Task<QueryResult<IReadOnlyList<CheckResult>>> ListServiceChecksAsync(
         string service,
-        QueryOptions? options = null,
+        ListServiceChecksOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<CheckResult>(
-            new ApiRequest(HttpMethod.Get, "health/checks/", options)
+            new ApiRequest(HttpMethod.Get, "health/checks/",
+                OptionRules.HealthListServiceChecks.Check(options))
                 .For(service),
             cancellationToken);
 
@@ -1579,11 +1667,12 @@ public partial class HealthClient
     /// <returns>The checks.</returns>
     public virtual Task<QueryResult<IReadOnlyList<CheckResult>>> ListNodeChecksAsync(
         string node,
-        QueryOptions? options = null,
+        ListNodeChecksOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<CheckResult>(
-            new ApiRequest(HttpMethod.Get, "health/node/", options)
+            new ApiRequest(HttpMethod.Get, "health/node/",
+                OptionRules.HealthListNodeChecks.Check(options))
                 .For(node),
             cancellationToken);
 }
@@ -1614,7 +1703,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<Intention>(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/exact", options)
+            new ApiRequest(HttpMethod.Get, "connect/intentions/exact",
+                OptionRules.IntentionsGet.Check(options))
                 .With("source", ApiRequest.Require(source))
                 .With("destination", ApiRequest.Require(destination))
                 .OrNotFound(),
@@ -1633,7 +1723,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "connect/intentions/exact", options)
+            new ApiRequest(HttpMethod.Delete, "connect/intentions/exact",
+                OptionRules.IntentionsDelete.Check(options))
                 .With("source", ApiRequest.Require(source))
                 .With("destination", ApiRequest.Require(destination)),
             cancellationToken);
@@ -1642,11 +1733,12 @@ public partial class IntentionClient
     /// <remarks>ACL permission: <c>intention:read</c> on the source or on the destination.</remarks>
     /// <returns>The intentions.</returns>
     public virtual Task<QueryResult<IReadOnlyList<Intention>>> ListAsync(
-        QueryOptions? options = null,
+        ListIntentionsOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<Intention>(
-            new ApiRequest(HttpMethod.Get, "connect/intentions", options),
+            new ApiRequest(HttpMethod.Get, "connect/intentions",
+                OptionRules.IntentionsList.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1662,7 +1754,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<ObjectId>(
-            new ApiRequest(HttpMethod.Post, "connect/intentions", options)
+            new ApiRequest(HttpMethod.Post, "connect/intentions",
+                OptionRules.IntentionsCreateWithId.Check(options))
                 .WithJson(intention),
             cancellationToken)
             .SelectAsync(static it => it.Id)
@@ -1683,7 +1776,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<IReadOnlyDictionary<string, IReadOnlyList<Intention>?>>(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/match", options)
+            new ApiRequest(HttpMethod.Get, "connect/intentions/match",
+                OptionRules.IntentionsMatch.Check(options))
                 .With("by", ApiRequest.Require(by))
                 .WithEach("name", ApiRequest.Require(names)),
             cancellationToken);
@@ -1703,7 +1797,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<IntentionCheckResponse>(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/check", options)
+            new ApiRequest(HttpMethod.Get, "connect/intentions/check",
+                OptionRules.IntentionsIsAllowed.Check(options))
                 .With("source", ApiRequest.Require(source))
                 .With("destination", ApiRequest.Require(destination)),
             cancellationToken)
@@ -1723,7 +1818,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<ConnectAuthorizeResponse>(
-            new ApiRequest(HttpMethod.Post, "agent/connect/authorize", options)
+            new ApiRequest(HttpMethod.Post, "agent/connect/authorize",
+                OptionRules.IntentionsAuthorizeConnection.Check(options))
                 .WithJson(request),
             cancellationToken)
             .ValueAsync();
@@ -1738,7 +1834,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<Intention>(
-            new ApiRequest(HttpMethod.Get, "connect/intentions/", options)
+            new ApiRequest(HttpMethod.Get, "connect/intentions/",
+                OptionRules.IntentionsGetById.Check(options))
                 .For(id)
                 .OrNotFound(),
             cancellationToken);
@@ -1754,7 +1851,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "connect/intentions/", options)
+            new ApiRequest(HttpMethod.Put, "connect/intentions/",
+                OptionRules.IntentionsUpdateById.Check(options))
                 .For(id)
                 .WithJson(intention),
             cancellationToken);
@@ -1768,7 +1866,8 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "connect/intentions/", options)
+            new ApiRequest(HttpMethod.Delete, "connect/intentions/",
+                OptionRules.IntentionsDeleteById.Check(options))
                 .For(id),
             cancellationToken);
 }
@@ -1798,7 +1897,8 @@ public partial class JournalClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<JournalPage>(
-            new ApiRequest(HttpMethod.Get, "praetor/journal", options),
+            new ApiRequest(HttpMethod.Get, "praetor/journal",
+                OptionRules.JournalListEvents.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1812,7 +1912,8 @@ public partial class JournalClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<JournalPrefixes>(
-            new ApiRequest(HttpMethod.Get, "praetor/journal/prefixes", options),
+            new ApiRequest(HttpMethod.Get, "praetor/journal/prefixes",
+                OptionRules.JournalGetPrefixes.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -1829,7 +1930,8 @@ public partial class JournalClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/journal/prefixes", options)
+            new ApiRequest(HttpMethod.Put, "praetor/journal/prefixes",
+                OptionRules.JournalSetPrefixes.Check(options))
                 .WithJson(prefixes),
             cancellationToken);
 
@@ -1845,7 +1947,8 @@ public partial class JournalClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "praetor/journal/kv/", options)
+            new ApiRequest(HttpMethod.Delete, "praetor/journal/kv/",
+                OptionRules.JournalPurgeValues.Check(options))
                 .For(key),
             cancellationToken);
 }
@@ -1875,7 +1978,8 @@ public partial class KeyValueClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "kv/", options)
+            new ApiRequest(HttpMethod.Put, "kv/",
+                OptionRules.KeyValuePut.Check(options))
                 .For(key)
                 .WithBytes(value),
             cancellationToken);
@@ -1902,7 +2006,8 @@ public partial class KeyValueClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<bool>(
-            new ApiRequest(HttpMethod.Put, "kv/", options)
+            new ApiRequest(HttpMethod.Put, "kv/",
+                OptionRules.KeyValueTryAcquire.Check(options))
                 .For(key)
                 .With("acquire", ApiRequest.Require(sessionId))
                 .WithBytes(value),
@@ -1930,7 +2035,8 @@ public partial class KeyValueClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<bool>(
-            new ApiRequest(HttpMethod.Put, "kv/", options)
+            new ApiRequest(HttpMethod.Put, "kv/",
+                OptionRules.KeyValueTryRelease.Check(options))
                 .For(key)
                 .With("release", ApiRequest.Require(sessionId))
                 .WithBytes(value),
@@ -1949,7 +2055,8 @@ public partial class KeyValueClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "kv/", options)
+            new ApiRequest(HttpMethod.Delete, "kv/",
+                OptionRules.KeyValueDelete.Check(options))
                 .For(key),
             cancellationToken);
 
@@ -1970,7 +2077,8 @@ public partial class KeyValueClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<bool>(
-            new ApiRequest(HttpMethod.Delete, "kv/", options)
+            new ApiRequest(HttpMethod.Delete, "kv/",
+                OptionRules.KeyValueTryDelete.Check(options))
                 .For(key)
                 .WithNumber("cas", modifyIndex),
             cancellationToken)
@@ -2001,7 +2109,8 @@ public partial class MeshClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<CompiledChain>(
-            new ApiRequest(HttpMethod.Get, "discovery-chain/", options)
+            new ApiRequest(HttpMethod.Get, "discovery-chain/",
+                OptionRules.MeshGetDiscoveryChain.Check(options))
                 .For(service),
             cancellationToken)
             .SelectAsync(static it => ApiJson.Required(it.Chain));
@@ -2021,7 +2130,8 @@ public partial class MeshClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<CompiledChain>(
-            new ApiRequest(HttpMethod.Post, "discovery-chain/", options)
+            new ApiRequest(HttpMethod.Post, "discovery-chain/",
+                OptionRules.MeshCompileDiscoveryChain.Check(options))
                 .For(service)
                 .WithJson(overrides),
             cancellationToken)
@@ -2053,7 +2163,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<ExternalCheckReport>(
-            new ApiRequest(HttpMethod.Get, "praetor/external-checks", options),
+            new ApiRequest(HttpMethod.Get, "praetor/external-checks",
+                OptionRules.OperatorGetExternalChecks.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2070,7 +2181,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/external-checks", options)
+            new ApiRequest(HttpMethod.Put, "praetor/external-checks",
+                OptionRules.OperatorSetExternalChecks.Check(options))
                 .WithJson(setting),
             cancellationToken);
 
@@ -2085,7 +2197,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<RaftConfiguration>(
-            new ApiRequest(HttpMethod.Get, "operator/raft/configuration", options),
+            new ApiRequest(HttpMethod.Get, "operator/raft/configuration",
+                OptionRules.OperatorGetRaftConfiguration.Check(options)),
             cancellationToken);
 
     /// <summary>Makes another voting server the leader. <c>POST /v1/operator/raft/transfer-leader</c>.</summary>
@@ -2096,7 +2209,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<LeaderTransfer>(
-            new ApiRequest(HttpMethod.Post, "operator/raft/transfer-leader", options),
+            new ApiRequest(HttpMethod.Post, "operator/raft/transfer-leader",
+                OptionRules.OperatorTransferLeader.Check(options)),
             cancellationToken)
             .SelectAsync(static it => it.Success)
             .ValueAsync();
@@ -2113,7 +2227,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
+            new ApiRequest(HttpMethod.Delete, "operator/raft/peer",
+                OptionRules.OperatorRemoveRaftPeer.Check(options))
                 .With("id", ApiRequest.Require(id)),
             cancellationToken);
 
@@ -2129,7 +2244,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "operator/raft/peer", options)
+            new ApiRequest(HttpMethod.Delete, "operator/raft/peer",
+                OptionRules.OperatorRemoveRaftPeerByAddress.Check(options))
                 .With("address", ApiRequest.Require(address)),
             cancellationToken);
 
@@ -2144,7 +2260,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AutopilotConfiguration>(
-            new ApiRequest(HttpMethod.Get, "operator/autopilot/configuration", options),
+            new ApiRequest(HttpMethod.Get, "operator/autopilot/configuration",
+                OptionRules.OperatorGetAutopilotConfiguration.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2159,7 +2276,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
+            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration",
+                OptionRules.OperatorSetAutopilotConfiguration.Check(options))
                 .WithJson(configuration),
             cancellationToken);
 
@@ -2176,7 +2294,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<bool>(
-            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration", options)
+            new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration",
+                OptionRules.OperatorTrySetAutopilotConfiguration.Check(options))
                 .WithJson(configuration)
                 .WithNumber("cas", configuration.ModifyIndex),
             cancellationToken)
@@ -2192,7 +2311,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AutopilotHealth>(
-            new ApiRequest(HttpMethod.Get, "operator/autopilot/health", options)
+            new ApiRequest(HttpMethod.Get, "operator/autopilot/health",
+                OptionRules.OperatorGetAutopilotHealth.Check(options))
                 .WithHealthAsStatus(),
             cancellationToken);
 
@@ -2207,7 +2327,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<AutopilotReport>(
-            new ApiRequest(HttpMethod.Get, "operator/autopilot/state", options),
+            new ApiRequest(HttpMethod.Get, "operator/autopilot/state",
+                OptionRules.OperatorGetAutopilotState.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2220,7 +2341,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<KeyringResponse>(
-            new ApiRequest(HttpMethod.Get, "operator/keyring", options),
+            new ApiRequest(HttpMethod.Get, "operator/keyring",
+                OptionRules.OperatorListGossipKeys.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2234,7 +2356,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Post, "operator/keyring", options)
+            new ApiRequest(HttpMethod.Post, "operator/keyring",
+                OptionRules.OperatorInstallGossipKey.Check(options))
                 .WithField("Key", ApiRequest.Require(key)),
             cancellationToken);
 
@@ -2249,7 +2372,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "operator/keyring", options)
+            new ApiRequest(HttpMethod.Put, "operator/keyring",
+                OptionRules.OperatorUseGossipKey.Check(options))
                 .WithField("Key", ApiRequest.Require(key)),
             cancellationToken);
 
@@ -2264,7 +2388,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "operator/keyring", options)
+            new ApiRequest(HttpMethod.Delete, "operator/keyring",
+                OptionRules.OperatorRemoveGossipKey.Check(options))
                 .WithField("Key", ApiRequest.Require(key)),
             cancellationToken);
 
@@ -2276,7 +2401,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<UsageReply>(
-            new ApiRequest(HttpMethod.Get, "operator/usage", options),
+            new ApiRequest(HttpMethod.Get, "operator/usage",
+                OptionRules.OperatorGetUsage.Check(options)),
             cancellationToken)
             .SelectAsync(static it => it.Usage);
 
@@ -2293,7 +2419,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<ClusterVersionStatus>(
-            new ApiRequest(HttpMethod.Get, "praetor/cluster-version", options),
+            new ApiRequest(HttpMethod.Get, "praetor/cluster-version",
+                OptionRules.OperatorGetClusterVersion.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2308,7 +2435,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold", options)
+            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold",
+                OptionRules.OperatorHoldClusterVersion.Check(options))
                 .WithNumber("version", version),
             cancellationToken);
 
@@ -2322,7 +2450,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/release", options),
+            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/release",
+                OptionRules.OperatorReleaseClusterVersion.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2336,7 +2465,8 @@ public partial class OperatorClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<DowngradeObstacle>(
-            new ApiRequest(HttpMethod.Get, "praetor/downgrade-check", options),
+            new ApiRequest(HttpMethod.Get, "praetor/downgrade-check",
+                OptionRules.OperatorCheckDowngrade.Check(options)),
             cancellationToken);
 }
 
@@ -2364,7 +2494,8 @@ public partial class PeeringClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<PeeringTokenReply>(
-            new ApiRequest(HttpMethod.Post, "peering/token", options)
+            new ApiRequest(HttpMethod.Post, "peering/token",
+                OptionRules.PeeringsGenerateToken.Check(options))
                 .WithJson(parameters),
             cancellationToken)
             .SelectAsync(static it => it.PeeringToken)
@@ -2381,7 +2512,8 @@ public partial class PeeringClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Post, "peering/establish", options)
+            new ApiRequest(HttpMethod.Post, "peering/establish",
+                OptionRules.PeeringsEstablish.Check(options))
                 .WithJson(parameters),
             cancellationToken);
 
@@ -2395,7 +2527,8 @@ public partial class PeeringClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.FindAsync<PeeringDetails>(
-            new ApiRequest(HttpMethod.Get, "peering/", options)
+            new ApiRequest(HttpMethod.Get, "peering/",
+                OptionRules.PeeringsGet.Check(options))
                 .For(name)
                 .OrNotFound(),
             cancellationToken);
@@ -2412,7 +2545,8 @@ public partial class PeeringClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "peering/", options)
+            new ApiRequest(HttpMethod.Delete, "peering/",
+                OptionRules.PeeringsDelete.Check(options))
                 .For(name),
             cancellationToken);
 
@@ -2424,7 +2558,8 @@ public partial class PeeringClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<PeeringDetails>(
-            new ApiRequest(HttpMethod.Get, "peerings", options),
+            new ApiRequest(HttpMethod.Get, "peerings",
+                OptionRules.PeeringsList.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2434,11 +2569,12 @@ public partial class PeeringClient
     /// <remarks>ACL permission: <c>mesh:read</c>.</remarks>
     /// <returns>The services and their consumers.</returns>
     public virtual Task<QueryResult<IReadOnlyList<ResolvedExportedService>>> ListExportedServicesAsync(
-        QueryOptions? options = null,
+        ListExportedServicesOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<ResolvedExportedService>(
-            new ApiRequest(HttpMethod.Get, "exported-services", options),
+            new ApiRequest(HttpMethod.Get, "exported-services",
+                OptionRules.PeeringsListExportedServices.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2455,7 +2591,8 @@ public partial class PeeringClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<ImportedServiceName>(
-            new ApiRequest(HttpMethod.Get, "imported-services", options),
+            new ApiRequest(HttpMethod.Get, "imported-services",
+                OptionRules.PeeringsListImportedServices.Check(options)),
             cancellationToken);
 }
 
@@ -2480,7 +2617,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<ObjectId>(
-            new ApiRequest(HttpMethod.Post, "query", options)
+            new ApiRequest(HttpMethod.Post, "query",
+                OptionRules.PreparedQueriesCreate.Check(options))
                 .WithJson(query),
             cancellationToken)
             .SelectAsync(static it => it.Id)
@@ -2494,7 +2632,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<PreparedQuery>(
-            new ApiRequest(HttpMethod.Get, "query", options),
+            new ApiRequest(HttpMethod.Get, "query",
+                OptionRules.PreparedQueriesList.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the definition of one prepared query. <c>GET /v1/query/{query}</c>.</summary>
@@ -2507,7 +2646,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<PreparedQuery>(
-            new ApiRequest(HttpMethod.Get, "query/", options)
+            new ApiRequest(HttpMethod.Get, "query/",
+                OptionRules.PreparedQueriesGet.Check(options))
                 .For(id)
                 .OrNotFound(),
             cancellationToken)
@@ -2524,7 +2664,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "query/", options)
+            new ApiRequest(HttpMethod.Put, "query/",
+                OptionRules.PreparedQueriesUpdate.Check(options))
                 .For(id)
                 .WithJson(query),
             cancellationToken);
@@ -2538,7 +2679,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "query/", options)
+            new ApiRequest(HttpMethod.Delete, "query/",
+                OptionRules.PreparedQueriesDelete.Check(options))
                 .For(id),
             cancellationToken);
 
@@ -2559,7 +2701,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<PreparedQueryResult>(
-            new ApiRequest(HttpMethod.Get, "query/", options)
+            new ApiRequest(HttpMethod.Get, "query/",
+                OptionRules.PreparedQueriesExecute.Check(options))
                 .For(id)
                 .For("execute"),
             cancellationToken);
@@ -2577,7 +2720,8 @@ public partial class PreparedQueryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<PreparedQueryExplainResponse>(
-            new ApiRequest(HttpMethod.Get, "query/", options)
+            new ApiRequest(HttpMethod.Get, "query/",
+                OptionRules.PreparedQueriesExplain.Check(options))
                 .For(id)
                 .For("explain"),
             cancellationToken)
@@ -2608,7 +2752,8 @@ public partial class SessionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<ObjectId>(
-            new ApiRequest(HttpMethod.Put, "session/create", options)
+            new ApiRequest(HttpMethod.Put, "session/create",
+                OptionRules.SessionsCreate.Check(options))
                 .WithJson(definition),
             cancellationToken)
             .SelectAsync(static it => it.Id)
@@ -2627,7 +2772,8 @@ public partial class SessionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<SessionEntry>(
-            new ApiRequest(HttpMethod.Get, "session/info/", options)
+            new ApiRequest(HttpMethod.Get, "session/info/",
+                OptionRules.SessionsGet.Check(options))
                 .For(id),
             cancellationToken)
             .SelectAsync(static it => it.FirstOrDefault());
@@ -2640,7 +2786,8 @@ public partial class SessionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<SessionEntry>(
-            new ApiRequest(HttpMethod.Get, "session/list", options),
+            new ApiRequest(HttpMethod.Get, "session/list",
+                OptionRules.SessionsList.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the sessions that belong to one node. <c>GET /v1/session/node/{node}</c>.</summary>
@@ -2653,7 +2800,8 @@ public partial class SessionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<SessionEntry>(
-            new ApiRequest(HttpMethod.Get, "session/node/", options)
+            new ApiRequest(HttpMethod.Get, "session/node/",
+                OptionRules.SessionsListForNode.Check(options))
                 .For(node),
             cancellationToken);
 
@@ -2669,7 +2817,8 @@ public partial class SessionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "session/destroy/", options)
+            new ApiRequest(HttpMethod.Put, "session/destroy/",
+                OptionRules.SessionsDestroy.Check(options))
                 .For(id),
             cancellationToken);
 }
@@ -2696,7 +2845,8 @@ public partial class SnapshotClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<BackupSettings>(
-            new ApiRequest(HttpMethod.Get, "praetor/backup-plan", options),
+            new ApiRequest(HttpMethod.Get, "praetor/backup-plan",
+                OptionRules.SnapshotsGetBackupPlan.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2711,7 +2861,8 @@ public partial class SnapshotClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/backup-plan", options)
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan",
+                OptionRules.SnapshotsSetBackupPlan.Check(options))
                 .WithJson(plan),
             cancellationToken);
 
@@ -2725,7 +2876,8 @@ public partial class SnapshotClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/pause", options),
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/pause",
+                OptionRules.SnapshotsPauseBackups.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2738,7 +2890,8 @@ public partial class SnapshotClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "praetor/backup-plan/pause", options),
+            new ApiRequest(HttpMethod.Delete, "praetor/backup-plan/pause",
+                OptionRules.SnapshotsResumeBackups.Check(options)),
             cancellationToken);
 
     /// <summary>
@@ -2758,7 +2911,8 @@ public partial class SnapshotClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<PublicRecoveryKey>(
-            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/recovery-key", options)
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/recovery-key",
+                OptionRules.SnapshotsSetRecoveryKey.Check(options))
                 .With("public-key", ApiRequest.Require(publicKey)),
             cancellationToken)
             .ValueAsync();
@@ -2783,7 +2937,8 @@ public partial class StatusClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.QueryAsync<string>(
-            new ApiRequest(HttpMethod.Get, "status/leader", options),
+            new ApiRequest(HttpMethod.Get, "status/leader",
+                OptionRules.StatusGetLeader.Check(options)),
             cancellationToken);
 
     /// <summary>Returns the RPC addresses of the datacenter's Raft peers. <c>GET /v1/status/peers</c>.</summary>
@@ -2794,6 +2949,7 @@ public partial class StatusClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<string>(
-            new ApiRequest(HttpMethod.Get, "status/peers", options),
+            new ApiRequest(HttpMethod.Get, "status/peers",
+                OptionRules.StatusListPeers.Check(options)),
             cancellationToken);
 }

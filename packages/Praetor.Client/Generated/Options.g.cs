@@ -21,6 +21,8 @@ public sealed partial class ListBindingRulesOptions : QueryOptions
     /// <summary>Returns only the rules of the auth method with this name.</summary>
     public string? AuthMethod { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("authmethod", AuthMethod);
 }
@@ -43,6 +45,8 @@ public sealed partial class ListRolesOptions : QueryOptions
     /// <summary>Returns only the roles that are linked to the policy with this ID.</summary>
     public string? Policy { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("policy", Policy);
 }
@@ -64,6 +68,8 @@ public sealed partial class BootstrapAclOptions : RequestOptions
 
     /// <summary>The UUID to use as the token's secret ID. The default is a random UUID.</summary>
     public string? BootstrapSecret { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithField("BootstrapSecret", BootstrapSecret);
@@ -99,6 +105,8 @@ public sealed partial class ListTokensOptions : QueryOptions
     /// <summary>Returns only the tokens that have a service identity with this name.</summary>
     public string? ServiceName { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("policy", Policy)
         .With("role", Role)
@@ -123,6 +131,8 @@ public sealed partial class CloneTokenOptions : RequestOptions
 
     /// <summary>Your own description of the token.</summary>
     public string? Description { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithField("Description", Description);
@@ -150,6 +160,8 @@ public sealed partial class ExplainPermissionOptions : QueryOptions
     /// <summary>The accessor ID of the token to evaluate. The default is the request's own token.</summary>
     public string? AccessorId { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("name", Name)
         .With("accessor", AccessorId);
@@ -167,6 +179,7 @@ public sealed partial class ListMembersOptions : QueryOptions
         if (options is ListMembersOptions same)
         {
             Wan = same.Wan;
+            Filter = same.Filter;
         }
     }
 
@@ -175,18 +188,24 @@ public sealed partial class ListMembersOptions : QueryOptions
     /// </summary>
     public bool Wan { get; set; }
 
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
-        .WithFlag("wan", Wan);
+        .WithFlag("wan", Wan)
+        .With("filter", Filter);
 }
 
 /// <summary>The options of <c>AgentClient.StreamLogsAsync</c>.</summary>
-public sealed partial class StreamLogsOptions : QueryOptions
+public sealed partial class StreamLogsOptions : RequestOptions
 {
     /// <summary>Creates the default options.</summary>
     public StreamLogsOptions() { }
 
     /// <summary>Copies the common properties, or all those of an object of this class.</summary>
-    public StreamLogsOptions(QueryOptions options) : base(options)
+    public StreamLogsOptions(RequestOptions options) : base(options)
     {
         if (options is StreamLogsOptions same)
         {
@@ -203,6 +222,8 @@ public sealed partial class StreamLogsOptions : QueryOptions
 
     /// <summary>Sends each line as a JSON object.</summary>
     public bool Json { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("loglevel", Level)
@@ -229,6 +250,8 @@ public sealed partial class MaintenanceOptions : RequestOptions
     /// <summary>A note that is stored with the maintenance check.</summary>
     public string? Reason { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("reason", Reason);
 }
@@ -252,6 +275,8 @@ public sealed partial class JoinClusterOptions : RequestOptions
     /// Uses the WAN gossip pool, which only servers join. This flag needs a value, as in <c>wan=true</c>.
     /// </summary>
     public bool Wan { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithFlag("wan", Wan);
@@ -279,9 +304,35 @@ public sealed partial class ForceLeaveOptions : RequestOptions
     /// <summary>Applies the request to the WAN gossip pool.</summary>
     public bool Wan { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithFlag("prune", Prune)
         .WithFlag("wan", Wan);
+}
+
+/// <summary>The options of <c>AgentClient.ListChecksAsync</c>.</summary>
+public sealed partial class ListAgentChecksOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListAgentChecksOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListAgentChecksOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListAgentChecksOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
 }
 
 /// <summary>The options of <c>AgentClient.RegisterServiceAsync</c>.</summary>
@@ -302,8 +353,99 @@ public sealed partial class RegisterServiceOptions : RequestOptions
     /// <summary>Removes the instance's existing checks that are not in this request.</summary>
     public bool ReplaceExistingChecks { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithFlag("replace-existing-checks", ReplaceExistingChecks);
+}
+
+/// <summary>The options of <c>AgentClient.ListServicesAsync</c>.</summary>
+public sealed partial class ListAgentServicesOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListAgentServicesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListAgentServicesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListAgentServicesOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
+}
+
+/// <summary>The options of <c>CatalogClient.ListNodesAsync</c>.</summary>
+public sealed partial class ListNodesOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListNodesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListNodesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListNodesOptions same)
+        {
+            Filter = same.Filter;
+            Near = same.Near;
+            NodeMeta = same.NodeMeta;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node.
+    /// </summary>
+    public string? Near { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter)
+        .With("near", Near)
+        .WithPairs("node-meta", NodeMeta);
+}
+
+/// <summary>The options of <c>CatalogClient.ListServicesAsync</c>.</summary>
+public sealed partial class ListServicesOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListServicesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListServicesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListServicesOptions same)
+        {
+            Filter = same.Filter;
+            NodeMeta = same.NodeMeta;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter)
+        .WithPairs("node-meta", NodeMeta);
 }
 
 /// <summary>
@@ -319,15 +461,120 @@ public sealed partial class CatalogInstancesOptions : QueryOptions
     {
         if (options is CatalogInstancesOptions same)
         {
+            Filter = same.Filter;
+            Near = same.Near;
+            NodeMeta = same.NodeMeta;
             Tags = same.Tags;
+            MergeCentralConfig = same.MergeCentralConfig;
         }
     }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node.
+    /// </summary>
+    public string? Near { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
 
     /// <summary>Selects the instances that have this tag. Repeat it to require several tags.</summary>
     public IReadOnlyList<string>? Tags { get; set; }
 
+    /// <summary>
+    /// Merges <c>proxy-defaults</c> and <c>service-defaults</c> into the returned proxies and gateways.
+    /// </summary>
+    public bool MergeCentralConfig { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
-        .WithEach("tag", Tags);
+        .With("filter", Filter)
+        .With("near", Near)
+        .WithPairs("node-meta", NodeMeta)
+        .WithEach("tag", Tags)
+        .WithFlag("merge-central-config", MergeCentralConfig);
+}
+
+/// <summary>The options of <c>CatalogClient.GetNodeAsync</c>.</summary>
+public sealed partial class GetNodeOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public GetNodeOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public GetNodeOptions(QueryOptions options) : base(options)
+    {
+        if (options is GetNodeOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
+}
+
+/// <summary>The options of <c>CatalogClient.ListNodeServicesAsync</c>.</summary>
+public sealed partial class ListNodeServicesOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListNodeServicesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListNodeServicesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListNodeServicesOptions same)
+        {
+            Filter = same.Filter;
+            MergeCentralConfig = same.MergeCentralConfig;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Merges <c>proxy-defaults</c> and <c>service-defaults</c> into the returned proxies and gateways.
+    /// </summary>
+    public bool MergeCentralConfig { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter)
+        .WithFlag("merge-central-config", MergeCentralConfig);
+}
+
+/// <summary>The options of <c>ConfigEntryClient.ListAsync</c>.</summary>
+public sealed partial class ListConfigEntriesOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListConfigEntriesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListConfigEntriesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListConfigEntriesOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
 }
 
 /// <summary>
@@ -349,6 +596,8 @@ public sealed partial class DiscoveryChainOptions : QueryOptions
 
     /// <summary>Compiles the chain for a proxy in this datacenter.</summary>
     public string? CompileDatacenter { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("compile-dc", CompileDatacenter);
@@ -380,6 +629,8 @@ public sealed partial class FireEventOptions : RequestOptions
     /// <summary>A regular expression that a tag of the service must match. Also set <c>service</c>.</summary>
     public string? Tag { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("node", Node)
         .With("service", Service)
@@ -404,6 +655,8 @@ public sealed partial class ListEventsOptions : QueryOptions
     /// <summary>Returns only the events with this name.</summary>
     public string? Name { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("name", Name);
 }
@@ -424,7 +677,11 @@ public sealed partial class HealthInstancesOptions : QueryOptions
             Passing = same.Passing;
             Peer = same.Peer;
             SamenessGroup = same.SamenessGroup;
+            Filter = same.Filter;
+            Near = same.Near;
+            NodeMeta = same.NodeMeta;
             Tags = same.Tags;
+            MergeCentralConfig = same.MergeCentralConfig;
         }
     }
 
@@ -442,14 +699,36 @@ public sealed partial class HealthInstancesOptions : QueryOptions
     /// </summary>
     public string? SamenessGroup { get; set; }
 
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node.
+    /// </summary>
+    public string? Near { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
+
     /// <summary>Selects the instances that have this tag. Repeat it to require several tags.</summary>
     public IReadOnlyList<string>? Tags { get; set; }
+
+    /// <summary>
+    /// Merges <c>proxy-defaults</c> and <c>service-defaults</c> into the returned proxies and gateways.
+    /// </summary>
+    public bool MergeCentralConfig { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithFlag("passing", Passing)
         .With("peer", Peer)
         .With("sameness-group", SamenessGroup)
-        .WithEach("tag", Tags);
+        .With("filter", Filter)
+        .With("near", Near)
+        .WithPairs("node-meta", NodeMeta)
+        .WithEach("tag", Tags)
+        .WithFlag("merge-central-config", MergeCentralConfig);
 }
 
 /// <summary>The options of <c>HealthClient.ListIngressGatewaysAsync</c>.</summary>
@@ -464,6 +743,9 @@ public sealed partial class ListIngressGatewaysOptions : QueryOptions
         if (options is ListIngressGatewaysOptions same)
         {
             Passing = same.Passing;
+            Filter = same.Filter;
+            Near = same.Near;
+            NodeMeta = same.NodeMeta;
         }
     }
 
@@ -472,8 +754,84 @@ public sealed partial class ListIngressGatewaysOptions : QueryOptions
     /// </summary>
     public bool Passing { get; set; }
 
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node.
+    /// </summary>
+    public string? Near { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
-        .WithFlag("passing", Passing);
+        .WithFlag("passing", Passing)
+        .With("filter", Filter)
+        .With("near", Near)
+        .WithPairs("node-meta", NodeMeta);
+}
+
+/// <summary>The options of <c>HealthClient.ListServiceChecksAsync</c>.</summary>
+public sealed partial class ListServiceChecksOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListServiceChecksOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListServiceChecksOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListServiceChecksOptions same)
+        {
+            Filter = same.Filter;
+            Near = same.Near;
+            NodeMeta = same.NodeMeta;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node.
+    /// </summary>
+    public string? Near { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter)
+        .With("near", Near)
+        .WithPairs("node-meta", NodeMeta);
+}
+
+/// <summary>The options of <c>HealthClient.ListNodeChecksAsync</c>.</summary>
+public sealed partial class ListNodeChecksOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListNodeChecksOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListNodeChecksOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListNodeChecksOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
 }
 
 /// <summary>The options of <c>HealthClient.ListChecksAsync</c>.</summary>
@@ -488,10 +846,53 @@ public sealed partial class ListChecksOptions : QueryOptions
         if (options is ListChecksOptions same)
         {
             Status = same.Status;
+            Filter = same.Filter;
+            Near = same.Near;
+            NodeMeta = same.NodeMeta;
         }
     }
 
-    internal override ApiRequest AddTo(ApiRequest request) => request;
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node.
+    /// </summary>
+    public string? Near { get; set; }
+
+    /// <summary>Selects the nodes that have all of this metadata.</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter)
+        .With("near", Near)
+        .WithPairs("node-meta", NodeMeta);
+}
+
+/// <summary>The options of <c>IntentionClient.ListAsync</c>.</summary>
+public sealed partial class ListIntentionsOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListIntentionsOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListIntentionsOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListIntentionsOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
 }
 
 /// <summary>The options of <c>JournalClient.ListEventsAsync</c>.</summary>
@@ -553,6 +954,8 @@ public sealed partial class ListJournalEventsOptions : QueryOptions
     /// <summary>Adds <c>Before</c> and <c>After</c> to the events that have <c>HasValues</c>.</summary>
     public bool Values { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("kind", Kind)
         .With("name", Name)
@@ -584,6 +987,8 @@ public sealed partial class PurgeJournalValuesOptions : RequestOptions
     /// <summary>Purges the values of all keys that start with the prefix.</summary>
     public bool Recurse { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithFlag("recurse", Recurse);
 }
@@ -608,6 +1013,8 @@ public sealed partial class ListKeysOptions : QueryOptions
     /// one level of a hierarchy.
     /// </summary>
     public string? Separator { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("separator", Separator);
@@ -649,6 +1056,8 @@ public sealed partial class PutKeyOptions : RequestOptions
     /// </summary>
     public DateTimeOffset? ExpiresAt { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithNumber("flags", Flags)
         .WithDuration("ttl", Ttl)
@@ -672,6 +1081,8 @@ public sealed partial class TransferLeaderOptions : RequestOptions
 
     /// <summary>The ID of the new leader. By default, the current leader chooses a server.</summary>
     public string? Id { get; set; }
+
+    internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
         .With("id", Id);
@@ -701,6 +1112,8 @@ public sealed partial class ListGossipKeysOptions : QueryOptions
     /// <summary>With <c>true</c>, queries only the local datacenter.</summary>
     public bool LocalOnly { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithNumber("relay-factor", RelayFactor)
         .WithFlag("local-only", LocalOnly);
@@ -729,6 +1142,8 @@ public sealed partial class GossipKeyOptions : RequestOptions
     /// </summary>
     public int? RelayFactor { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithNumber("relay-factor", RelayFactor);
 }
@@ -751,8 +1166,55 @@ public sealed partial class GetUsageOptions : QueryOptions
     /// <summary>Includes all known datacenters.</summary>
     public bool Global { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
         .WithFlag("global", Global);
+}
+
+/// <summary>The options of <c>PeeringClient.ListExportedServicesAsync</c>.</summary>
+public sealed partial class ListExportedServicesOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public ListExportedServicesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public ListExportedServicesOptions(QueryOptions options) : base(options)
+    {
+        if (options is ListExportedServicesOptions same)
+        {
+            Filter = same.Filter;
+        }
+    }
+
+    /// <summary>Returns only the results that match this filter expression.</summary>
+    public string? Filter { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("filter", Filter);
+}
+
+/// <summary>The options of <c>KeyValueClient.StreamChangesAsync</c>, <c>HealthClient.StreamChangesAsync</c>.</summary>
+public sealed partial class StreamChangesOptions : RequestOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public StreamChangesOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public StreamChangesOptions(RequestOptions options) : base(options)
+    {
+        if (options is StreamChangesOptions same)
+        {
+            Cursor = same.Cursor;
+            ShouldRetry = same.ShouldRetry;
+        }
+    }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request;
 }
 
 /// <summary>The options of <c>PreparedQueryClient.ExecuteAsync</c>.</summary>
@@ -766,10 +1228,17 @@ public sealed partial class ExecutePreparedQueryOptions : QueryOptions
     {
         if (options is ExecutePreparedQueryOptions same)
         {
+            Near = same.Near;
             Limit = same.Limit;
             Connect = same.Connect;
         }
     }
+
+    /// <summary>
+    /// Sorts the instances by round-trip time from this node. <c>_agent</c> means the agent's node, and <c>_ip</c>
+    /// means the node with the client's address.
+    /// </summary>
+    public string? Near { get; set; }
 
     /// <summary>The maximum number of instances to return. By default, there is no limit.</summary>
     public int? Limit { get; set; }
@@ -777,7 +1246,10 @@ public sealed partial class ExecutePreparedQueryOptions : QueryOptions
     /// <summary>With <c>true</c>, returns the service's sidecar proxies and mesh-native instances.</summary>
     public bool Connect { get; set; }
 
+    internal override bool BelongsToOperation => true;
+
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("near", Near)
         .WithNumber("limit", Limit)
         .WithFlag("connect", Connect);
 }

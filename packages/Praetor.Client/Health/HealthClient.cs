@@ -8,7 +8,9 @@ public partial class HealthClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.ListAsync<CheckResult>(
-            new ApiRequest(HttpMethod.Get, "health/state/", options).For(options?.Status?.ToString() ?? "any"),
+            new ApiRequest(HttpMethod.Get, "health/state/", OptionRules.HealthListChecks.Check(options)).For(
+                options?.Status?.ToString() ?? "any"
+            ),
             cancellationToken
         );
 
@@ -26,7 +28,10 @@ public partial class HealthClient
         ArgumentException.ThrowIfNullOrEmpty(service);
         return ChangeStream<ServiceEntry>.FollowAsync(
             Transport,
-            new ApiRequest(HttpMethod.Get, "praetor/watch", options).With("service", service),
+            new ApiRequest(HttpMethod.Get, "praetor/watch", OptionRules.HealthStreamChanges.Check(options)).With(
+                "service",
+                service
+            ),
             static it => it.ToInstanceChanges(),
             cancellationToken
         );

@@ -14,7 +14,7 @@ public partial class KeyValueClient
     ) =>
         Transport
             .ListAsync<KeyValueEntry>(
-                new ApiRequest(HttpMethod.Get, "kv/", options).For(key).OrAbsent(),
+                new ApiRequest(HttpMethod.Get, "kv/", OptionRules.KeyValueGet.Check(options)).For(key).OrAbsent(),
                 cancellationToken
             )
             .SelectAsync(static it => it is [var entry, ..] ? entry : null);
@@ -26,14 +26,22 @@ public partial class KeyValueClient
         string prefix,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => Transport.ListAsync<KeyValueEntry>(Below(prefix, options).With("recurse", ""), cancellationToken);
+    ) =>
+        Transport.ListAsync<KeyValueEntry>(
+            Below(prefix, OptionRules.KeyValueList.Check(options)).With("recurse", ""),
+            cancellationToken
+        );
 
     /// <summary>Lists the keys that begin with the prefix. <c>GET /v1/kv/{key}?keys</c>.</summary>
     public virtual Task<QueryResult<IReadOnlyList<string>>> ListKeysAsync(
         string prefix,
         ListKeysOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => Transport.ListAsync<string>(Below(prefix, options).With("keys", ""), cancellationToken);
+    ) =>
+        Transport.ListAsync<string>(
+            Below(prefix, OptionRules.KeyValueListKeys.Check(options)).With("keys", ""),
+            cancellationToken
+        );
 
     /// <summary>Yields the entries under a prefix, and then each change. <c>GET /v1/praetor/watch</c>.</summary>
     /// <remarks>
@@ -47,7 +55,10 @@ public partial class KeyValueClient
     ) =>
         ChangeStream<KeyValueEntry>.FollowAsync(
             Transport,
-            new ApiRequest(HttpMethod.Get, "praetor/watch", options).With("prefix", ApiRequest.Require(prefix)),
+            new ApiRequest(HttpMethod.Get, "praetor/watch", OptionRules.KeyValueStreamChanges.Check(options)).With(
+                "prefix",
+                ApiRequest.Require(prefix)
+            ),
             static it => it.ToKeyChanges(),
             cancellationToken
         );
@@ -72,7 +83,7 @@ public partial class KeyValueClient
     )
     {
         ArgumentNullException.ThrowIfNull(entry);
-        var request = new ApiRequest(HttpMethod.Put, "kv/", options)
+        var request = new ApiRequest(HttpMethod.Put, "kv/", OptionRules.KeyValueTryPut.Check(options))
             .For(entry.Key)
             .WithNumber("cas", entry.ModifyIndex)
             .WithNumber("flags", options?.Flags is null ? entry.Flags : null)
@@ -90,11 +101,13 @@ public partial class KeyValueClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Delete, "kv/", options).For(prefix).With("recurse", ""),
+            new ApiRequest(HttpMethod.Delete, "kv/", OptionRules.KeyValueDeleteTree.Check(options))
+                .For(prefix)
+                .With("recurse", ""),
             cancellationToken
         );
 
-    private static ApiRequest Below(string prefix, QueryOptions? options)
+    private static ApiRequest Below(string prefix, RequestOptions? options)
     {
         var all = new ApiRequest(HttpMethod.Get, "kv/", options).OrAbsent();
         return prefix is "" ? all : all.For(prefix);

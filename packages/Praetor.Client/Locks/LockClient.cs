@@ -135,6 +135,7 @@ public class LockClient
         CancellationToken cancellationToken = default
     )
     {
+        OptionRules.KeyValueTryDelete.Check(options);
         var read = await Client
             .KeyValue.GetAsync(
                 key,

@@ -17,20 +17,25 @@ public partial class ConfigEntryClient
         where T : ConfigEntry =>
         Transport
             .FindAsync<JsonObject>(
-                new ApiRequest(HttpMethod.Get, "config/", options).For(GetKind<T>()).For(name).OrAbsent(),
+                new ApiRequest(HttpMethod.Get, "config/", OptionRules.ConfigEntriesGet.Check(options))
+                    .For(GetKind<T>())
+                    .For(name)
+                    .OrAbsent(),
                 cancellationToken
             )
             .SelectAsync(static it => it is null ? null : Decode<T>(it));
 
     /// <summary>Lists the config entries of one kind. <c>GET /v1/config/{kind}</c>.</summary>
     public virtual Task<QueryResult<IReadOnlyList<T>>> ListAsync<T>(
-        QueryOptions? options = null,
+        ListConfigEntriesOptions? options = null,
         CancellationToken cancellationToken = default
     )
         where T : ConfigEntry =>
         Transport
             .ListAsync<JsonObject>(
-                new ApiRequest(HttpMethod.Get, "config/", options).For(GetKind<T>()),
+                new ApiRequest(HttpMethod.Get, "config/", OptionRules.ConfigEntriesList.Check(options)).For(
+                    GetKind<T>()
+                ),
                 cancellationToken
             )
             .SelectAsync(DecodeAll<T>);
@@ -44,7 +49,10 @@ public partial class ConfigEntryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport
-            .ListAsync<JsonObject>(new ApiRequest(HttpMethod.Get, "config/", options), cancellationToken)
+            .ListAsync<JsonObject>(
+                new ApiRequest(HttpMethod.Get, "config/", OptionRules.ConfigEntriesListAll.Check(options)),
+                cancellationToken
+            )
             .SelectAsync(DecodeAll<ConfigEntry>);
 
     /// <summary>Creates or replaces the config entry with this kind and name. <c>PUT /v1/config</c>.</summary>
@@ -52,7 +60,7 @@ public partial class ConfigEntryClient
         ConfigEntry entry,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => Transport.WriteAsync(CreateWrite(entry, options), cancellationToken);
+    ) => Transport.WriteAsync(CreateWrite(entry, OptionRules.ConfigEntriesPut.Check(options)), cancellationToken);
 
     /// <summary>
     /// Writes a config entry if the stored one still has its <see cref="ConfigEntry.ModifyIndex"/>, and otherwise
@@ -64,7 +72,10 @@ public partial class ConfigEntryClient
         CancellationToken cancellationToken = default
     ) =>
         Transport
-            .QueryAsync<bool>(CreateWrite(entry, options).WithNumber("cas", entry.ModifyIndex), cancellationToken)
+            .QueryAsync<bool>(
+                CreateWrite(entry, OptionRules.ConfigEntriesTryPut.Check(options)).WithNumber("cas", entry.ModifyIndex),
+                cancellationToken
+            )
             .ValueAsync();
 
     /// <summary>
@@ -80,7 +91,7 @@ public partial class ConfigEntryClient
     ) =>
         Transport
             .QueryAsync<bool>(
-                new ApiRequest(HttpMethod.Delete, "config/", options)
+                new ApiRequest(HttpMethod.Delete, "config/", OptionRules.ConfigEntriesTryDelete.Check(options))
                     .For(kind)
                     .For(name)
                     .WithNumber("cas", modifyIndex),

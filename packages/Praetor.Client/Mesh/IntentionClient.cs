@@ -11,7 +11,7 @@ public partial class IntentionClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "connect/intentions/exact", options)
+            new ApiRequest(HttpMethod.Put, "connect/intentions/exact", OptionRules.IntentionsPut.Check(options))
                 .WithJson(intention)
                 .With("source", intention.SourceName)
                 .With("destination", intention.DestinationName),

@@ -112,6 +112,9 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
     public ApiRequest WithEach(string parameter, IEnumerable<string>? values) =>
         (values ?? []).Aggregate(this, (request, value) => request.With(parameter, value));
 
+    public ApiRequest WithPairs(string parameter, IReadOnlyDictionary<string, string>? pairs) =>
+        WithEach(parameter, pairs?.Select(it => $"{it.Key}:{it.Value}"));
+
     public ApiRequest WithBytes(ReadOnlyMemory<byte> body) => this with { Body = body };
 
     public ApiRequest WithField(string name, string? value) =>
@@ -119,6 +122,23 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
     public ApiRequest WithJson<T>(T body, [CallerArgumentExpression(nameof(body))] string? parameter = null)
         where T : class => WithBytes(ApiJson.Encode(Require(body, parameter)));
+
+    /// <summary>Names the datacenter in the JSON body, for an endpoint that ignores the parameter <c>dc</c>.</summary>
+    public ApiRequest WithDatacenterField(string? clientDatacenter)
+    {
+        var body = ApiJson.Decode<JsonObject>(Body.GetValueOrDefault().Span);
+        if ((string?)body["Datacenter"] is [_, ..] named)
+        {
+            return (Options?.Datacenter ?? named) == named
+                ? this
+                : throw new ArgumentException(
+                    $"The request is for the datacenter {named}, but its options name another."
+                );
+        }
+
+        body["Datacenter"] = Options?.Datacenter ?? clientDatacenter ?? "";
+        return WithJson(body);
+    }
 
     public static T Require<T>(T value, [CallerArgumentExpression(nameof(value))] string? parameter = null)
         where T : class => value ?? throw new ArgumentNullException(parameter);
@@ -142,16 +162,12 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
     {
         var query = Options as QueryOptions;
         var all = (Options?.AddTo(this) ?? this)
-            .With("dc", IsLocal ? null : Options?.Datacenter ?? datacenter)
-            .With("filter", query?.Filter)
+            .With("dc", Options?.Datacenter ?? (IsLocal ? null : datacenter))
             .With("stale", query?.Consistency == Consistency.Stale ? "" : null)
             .With("consistent", query?.Consistency == Consistency.Consistent ? "" : null)
             .WithFlag("leader", query?.Consistency == Consistency.Leader)
             .WithDuration("max_stale", query?.MaxStale)
-            .WithFlag("cached", query?.UseCache == true)
-            .With("near", query?.Near)
-            .WithEach("node-meta", query?.NodeMeta?.Select(it => $"{it.Key}:{it.Value}"))
-            .WithFlag("merge-central-config", query?.MergeCentralConfig == true);
+            .WithFlag("cached", query?.UseCache == true);
         if (query is { WaitIndex: > 0 })
         {
             all = IndexIsHash ? all.With("hash", $"{query.WaitIndex:x}") : all.With("index", $"{query.WaitIndex}");

@@ -57,7 +57,7 @@ internal sealed partial class ApiTransport
 
     private QueryKey KeyOf(Uri agent, ApiRequest request, string? token)
     {
-        using var message = request.ToMessage(agent, _datacenter, null);
+        using var message = request.ToMessage(agent, Datacenter, null);
         var url = $"{message.RequestUri?.AbsoluteUri} {message.Headers.CacheControl} {request.IsRaw}";
         return new(Identity, token, url, request.TimeoutWith(_timeout));
     }

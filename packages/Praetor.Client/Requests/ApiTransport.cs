@@ -17,7 +17,6 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     private readonly Uri[] _agents = options.ResolveAddresses();
     private readonly Uri[] _addresses = [.. options.GetAddresses()];
     private readonly TokenSource _token = options.ResolveToken();
-    private readonly string? _datacenter = options.Datacenter;
     private readonly TimeSpan _timeout =
         options.Timeout > TimeSpan.Zero
             ? options.Timeout
@@ -25,6 +24,8 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     private readonly string? _serverName = options.Tls.ResolveServerName();
     private int _current;
     private long _quietUntil;
+
+    public string? Datacenter { get; } = options.Datacenter;
 
     public ILogger Logger { get; } = options.CreateLogger();
 
@@ -252,7 +253,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         var timeout = request.TimeoutWith(_timeout);
         using var timer = new CancellationTokenSource(timeout, Time);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timer.Token);
-        using var message = request.ToMessage(agent, _datacenter, token);
+        using var message = request.ToMessage(agent, Datacenter, token);
         message.Options.Set(ConnectionPools.Key, pool);
         // The handler expects this name in the certificate.
         message.Headers.Host = agent.Scheme == "https" ? _serverName : null;

@@ -46,7 +46,7 @@ public partial class PraetorClient
         }
 
         // Only the first segment is logged, because the other segments can contain keys or secrets.
-        var call = new ApiRequest(request.Method, rest is [] ? area : $"{area}/", options)
+        var call = new ApiRequest(request.Method, rest is [] ? area : $"{area}/", OptionRules.Raw.Check(options))
         {
             Body = request.Body,
             IsRaw = true,

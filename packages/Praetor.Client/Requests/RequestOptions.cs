@@ -1,6 +1,10 @@
 namespace Praetor.Client;
 
 /// <summary>What one call does differently from its client.</summary>
+/// <remarks>
+/// A method throws an <see cref="ArgumentException"/> before any request if its endpoint lacks an option that is set,
+/// or if the options have the class of another operation.
+/// </remarks>
 public class RequestOptions
 {
     /// <summary>Creates the default options.</summary>
@@ -9,6 +13,14 @@ public class RequestOptions
     private protected RequestOptions(RequestOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
+        if (options.BelongsToOperation && options.GetType() != GetType())
+        {
+            throw new ArgumentException(
+                $"{options.GetType().Name} belongs to another operation. Pass {GetType().Name} instead.",
+                nameof(options)
+            );
+        }
+
         Token = options.Token;
         Datacenter = options.Datacenter;
         Timeout = options.Timeout;
@@ -34,6 +46,9 @@ public class RequestOptions
     /// <summary>Whether a lock depends on this request, so that it must not wait behind others.</summary>
     internal bool IsRenewal { get; set; }
 
+    /// <summary>Whether the class has properties that only its own methods use.</summary>
+    internal virtual bool BelongsToOperation => false;
+
     /// <summary>Adds the parameters that only one operation has.</summary>
     internal virtual ApiRequest AddTo(ApiRequest request) => request;
 }
@@ -41,6 +56,8 @@ public class RequestOptions
 /// <summary>The options of a read.</summary>
 public class QueryOptions : RequestOptions
 {
+    private TimeSpan? _waitTime;
+
     /// <summary>Creates the default options.</summary>
     public QueryOptions() { }
 
@@ -48,27 +65,17 @@ public class QueryOptions : RequestOptions
         : base(options)
     {
         Consistency = options.Consistency;
-        Filter = options.Filter;
         WaitIndex = options.WaitIndex;
-        WaitTime = options.WaitTime;
+        _waitTime = options._waitTime;
         MaxStale = options.MaxStale;
         UseCache = options.UseCache;
         CacheMaxAge = options.CacheMaxAge;
         CacheStaleIfError = options.CacheStaleIfError;
-        Near = options.Near;
-        NodeMeta = options.NodeMeta;
-        MergeCentralConfig = options.MergeCentralConfig;
         Reservation = options.Reservation;
     }
 
     /// <summary>Which server may respond.</summary>
     public Consistency Consistency { get; set; }
-
-    /// <summary>
-    /// An expression that selects among nodes, instances or checks (<c>?filter</c>), such as
-    /// <c>Service.Meta.zone == "a"</c>.
-    /// </summary>
-    public string? Filter { get; set; }
 
     /// <summary>
     /// Unless 0, the agent responds when the result's index is above this one, or after <see cref="WaitTime"/>
@@ -80,7 +87,11 @@ public class QueryOptions : RequestOptions
     /// The longest wait (<c>?wait</c>), up to 10 minutes. One minute by default; an agent that hangs is noticed only
     /// after it.
     /// </summary>
-    public TimeSpan WaitTime { get; set; } = TimeSpan.FromMinutes(1);
+    public TimeSpan WaitTime
+    {
+        get => _waitTime ?? TimeSpan.FromMinutes(1);
+        set => _waitTime = value;
+    }
 
     /// <summary>
     /// Allows a stale read, but repeats the read at the leader if the responding server has not heard from the leader
@@ -89,8 +100,7 @@ public class QueryOptions : RequestOptions
     public TimeSpan? MaxStale { get; set; }
 
     /// <summary>
-    /// Lets the agent respond from its cache, if the endpoint has a cache (<c>?cached</c>). See
-    /// <see cref="QueryResult{T}.CacheAge"/>.
+    /// Lets the agent respond from its cache (<c>?cached</c>). See <see cref="QueryResult{T}.CacheAge"/>.
     /// </summary>
     public bool UseCache { get; set; }
 
@@ -105,23 +115,10 @@ public class QueryOptions : RequestOptions
     /// </summary>
     public TimeSpan? CacheStaleIfError { get; set; }
 
-    /// <summary>
-    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node
-    /// (<c>?near</c>).
-    /// </summary>
-    public string? Near { get; set; }
-
-    /// <summary>Selects the nodes that have all of this metadata (<c>?node-meta</c>).</summary>
-    public IReadOnlyDictionary<string, string>? NodeMeta { get; set; }
-
-    /// <summary>
-    /// Merges <c>proxy-defaults</c> and <c>service-defaults</c> into the returned proxies and gateways
-    /// (<c>?merge-central-config</c>).
-    /// </summary>
-    public bool MergeCentralConfig { get; set; }
-
     /// <summary>The place that the watch or lock keeps between its queries.</summary>
     internal ConnectionReservation? Reservation { get; set; }
+
+    internal bool HasWaitTime => _waitTime is not null;
 
     internal bool IsWaiting => WaitIndex > 0 || Reservation is not null;
 

@@ -14,7 +14,12 @@ public partial class SessionClient
         try
         {
             await Transport
-                .SendAsync(new ApiRequest(HttpMethod.Put, "session/renew/", options).For(id), cancellationToken)
+                .SendAsync(
+                    new ApiRequest(HttpMethod.Put, "session/renew/", OptionRules.SessionsTryRenew.Check(options)).For(
+                        id
+                    ),
+                    cancellationToken
+                )
                 .ConfigureAwait(false);
             return true;
         }

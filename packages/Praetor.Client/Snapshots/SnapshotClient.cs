@@ -19,7 +19,10 @@ public partial class SnapshotClient
         CancellationToken cancellationToken = default
     ) =>
         Transport.DownloadAsync(
-            new ApiRequest(HttpMethod.Get, "snapshot", options) { DefaultTimeout = DefaultTimeout },
+            new ApiRequest(HttpMethod.Get, "snapshot", OptionRules.SnapshotsSave.Check(options))
+            {
+                DefaultTimeout = DefaultTimeout,
+            },
             ApiRequest.Require(destination),
             cancellationToken
         );
@@ -38,7 +41,7 @@ public partial class SnapshotClient
     {
         ArgumentNullException.ThrowIfNull(source);
         return Transport.WriteAsync(
-            new ApiRequest(HttpMethod.Put, "snapshot", options)
+            new ApiRequest(HttpMethod.Put, "snapshot", OptionRules.SnapshotsRestore.Check(options))
             {
                 DefaultTimeout = DefaultTimeout,
                 Upload = () => new BorrowedContent(source),

@@ -17,7 +17,9 @@ internal static class Transaction
                 it as ServiceOperation,
                 it as CheckOperation
             ));
-        var request = new ApiRequest(HttpMethod.Put, "txn", options).WithJson(steps.ToArray());
+        var request = new ApiRequest(HttpMethod.Put, "txn", OptionRules.Transact.Check(options)).WithJson(
+            steps.ToArray()
+        );
         var response = await transport
             .QueryAsync<TransactionResponse>(request, cancellationToken)
             .ValueAsync()

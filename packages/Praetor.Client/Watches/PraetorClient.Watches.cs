@@ -4,7 +4,7 @@ namespace Praetor.Client;
 
 public partial class PraetorClient
 {
-    // Bounds the load of data that changes all the time, and of an endpoint that does not block.
+    // Bounds the load of data that changes all the time, and of a read that does not block.
     private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Follows <see cref="KeyValueClient.GetAsync"/>.</summary>
@@ -34,7 +34,8 @@ public partial class PraetorClient
         );
 
     /// <summary>
-    /// Follows any read, which must pass on the options and the token that it is given. At most ten calls a second.
+    /// Follows a read whose endpoint supports blocking queries. The read must pass on the options and the token that it
+    /// is given. It is called at most ten times a second.
     /// </summary>
     /// <remarks>
     /// A watch yields the current result, and then a result after each change and after each outage. It may skip a

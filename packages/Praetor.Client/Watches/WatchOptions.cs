@@ -3,7 +3,10 @@ namespace Praetor.Client;
 /// <summary>How a watch reads, and which failures it outlasts.</summary>
 public sealed class WatchOptions
 {
-    /// <summary>The options of each read. With an index, the first result is the one after it.</summary>
+    /// <summary>
+    /// The options of each read, which can have the read's own class, such as <see cref="HealthInstancesOptions"/>. With
+    /// an index, the first result is the one after it.
+    /// </summary>
     public QueryOptions Query { get; set; } = new();
 
     /// <summary>

@@ -268,7 +268,12 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
     ) =>
         client.Health.ListInstancesAsync(
             service.Name,
-            new(QueryFor(service, index)) { Peer = service.Peer },
+            new(QueryFor(service))
+            {
+                Peer = service.Peer,
+                WaitIndex = index,
+                WaitTime = 2 * RequestMax,
+            },
             cancellationToken
         );
 
@@ -280,7 +285,7 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
     {
         try
         {
-            var execution = client.PreparedQueries.ExecuteAsync(query.Name, new(QueryFor(query, 0)), cancellationToken);
+            var execution = client.PreparedQueries.ExecuteAsync(query.Name, new(QueryFor(query)), cancellationToken);
             var result = await execution.ConfigureAwait(false);
             return new(result.Value.Nodes, index) { IsOutdated = result.IsOutdated };
         }
@@ -291,14 +296,12 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
     }
 
     // The read is stale, as in DNS, so that services are found without a leader.
-    private static QueryOptions QueryFor(ServiceName service, ulong index) =>
+    private static QueryOptions QueryFor(ServiceName service) =>
         new()
         {
             Datacenter = service.Datacenter,
             Consistency = Consistency.Stale,
             Timeout = RequestMax,
-            WaitTime = 2 * RequestMax,
-            WaitIndex = index,
         };
 
     private sealed record Budget(SemaphoreSlim Waits, SemaphoreSlim Reads, TimeSpan Pause);

@@ -179,7 +179,7 @@ internal sealed partial class Registration(
     {
         try
         {
-            var registered = await client.Agent.ListServicesAsync(CreateOptions(agent)).ConfigureAwait(false);
+            var registered = await client.Agent.ListServicesAsync(new(CreateOptions(agent))).ConfigureAwait(false);
             if (registered.Value.ContainsKey(instance.Id) && !instance.IsReplacedIn(registered.Value))
             {
                 await client.Agent.DeregisterServiceAsync(instance.Id, CreateOptions(agent)).ConfigureAwait(false);
@@ -240,7 +240,9 @@ internal sealed partial class Registration(
     {
         try
         {
-            return instance.IsReplacedIn((await client.Agent.ListServicesAsync(Brief).ConfigureAwait(false)).Value);
+            return instance.IsReplacedIn(
+                (await client.Agent.ListServicesAsync(new(Brief)).ConfigureAwait(false)).Value
+            );
         }
         catch (PraetorException)
         {

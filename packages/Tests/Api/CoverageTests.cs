@@ -13,13 +13,7 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
     [Fact]
     public void Every_operation_of_the_OpenAPI_file_has_a_method_or_is_listed_as_omitted()
     {
-        var methods = (
-            from section in Raw.ReadRepositoryFile("docs/reference/dotnet-client.md").Split("\n### ").Skip(1)
-            let area = typeof(PraetorClient).GetProperty(section.Split('\n')[0])?.PropertyType
-            from Match row in Regex.Matches(section, @"^\| `([A-Z]+ /v1/\S*)` \|.*\| (.+) \|$", RegexOptions.Multiline)
-            from name in row.Groups[2].Value.Split(", ")
-            select (Endpoint: row.Groups[1].Value, Area: area ?? typeof(PraetorClient), Name: name.Trim('`'))
-        ).ToList();
+        var methods = Raw.ListMethods();
         var endpoints =
             from path in JsonNode.Parse(Raw.ReadRepositoryFile("docs/reference/openapi.json"))!["paths"]!.AsObject()
             from operation in path.Value!.AsObject()

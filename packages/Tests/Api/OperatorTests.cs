@@ -11,14 +11,14 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     {
         var leader = (await _client.Status.GetLeaderAsync()).Value;
         var server = Assert.Single(
-            (await _client.Operator.GetRaftConfigurationAsync(new() { MaxStale = TimeSpan.FromSeconds(5) }))
-                .Value
-                .Servers
+            (await _client.Operator.GetRaftConfigurationAsync(new() { Consistency = Consistency.Stale })).Value.Servers
         );
 
         Assert.Equal([leader], (await _client.Status.ListPeersAsync()).Value);
         Assert.Equal((leader, true), (server.Address, server.Leader));
         Assert.Equal(server.Node, (await _client.Agent.GetSelfAsync()).Value.Config?.NodeName);
+        var nodes = await _client.Catalog.ListNodesAsync(new() { MaxStale = TimeSpan.FromSeconds(5) });
+        Assert.Contains(nodes.Value, it => it.Name == server.Node);
     }
 
     [Fact]
