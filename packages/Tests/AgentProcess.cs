@@ -66,6 +66,13 @@ public sealed class AgentProcess : IAsyncLifetime
         return process;
     }
 
+    public async Task TerminateAsync()
+    {
+        using var signal = Process.Start("sh", ["-c", $"kill {ProcessId}"]);
+        await Eventually.TrueAsync(() => _process is { HasExited: true });
+        await KillAsync();
+    }
+
     public async Task KillAsync()
     {
         using var process = Interlocked.Exchange(ref _process, null);

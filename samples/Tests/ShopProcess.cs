@@ -8,10 +8,13 @@ internal sealed class ShopProcess : IDisposable
     private readonly HttpClient _http = new() { BaseAddress = new($"http://127.0.0.1:{Ports.Free()}") };
     private readonly Process _process;
 
-    /// <param name="project">The name of a sample.</param>
-    /// <param name="agent">The address of the agent.</param>
-    /// <param name="published">A directory in <c>artifacts/samples/published</c>, or null.</param>
     public ShopProcess(string project, Uri agent, string? published = null)
+        : this(project, $"{agent}", published) { }
+
+    /// <param name="project">The name of a sample.</param>
+    /// <param name="agents">The addresses of the agents, separated by commas.</param>
+    /// <param name="published">A directory in <c>artifacts/samples/published</c>, or null.</param>
+    public ShopProcess(string project, string agents, string? published = null)
     {
         var directory = Path.Combine(
             AppContext.BaseDirectory,
@@ -20,7 +23,7 @@ internal sealed class ShopProcess : IDisposable
         string[] arguments =
         [
             $"--urls={_http.BaseAddress}",
-            $"--Praetor:Address={agent}",
+            $"--Praetor:Address={agents}",
             $"--Praetor:Token={AgentProcess.RootToken}",
             "--Logging:LogLevel:Default=None",
             "--hostBuilder:reloadConfigOnChange=false",
