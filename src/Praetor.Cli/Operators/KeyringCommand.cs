@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Keyrings;
@@ -11,7 +10,6 @@ namespace Praetor.Cli.Operators;
 internal sealed class KeyringCommand : ApiCommand
 {
     private const int RelayFactorMax = 5;
-    private const int KeyBytes = 32;
 
     private readonly GoFlag<bool> _list;
     private readonly GoFlag<bool> _listPrimary;
@@ -51,7 +49,8 @@ internal sealed class KeyringCommand : ApiCommand
         _rotate = Flags.AddBool(
             "rotate",
             false,
-            "Generates a key, installs it, makes it the primary key, and removes all other keys."
+            "Generates a key, installs it, makes it the primary key, and removes all other keys. Fails if another "
+                + "rotation is running."
         );
         _use = Flags.AddString(
             "use",
@@ -123,7 +122,8 @@ internal sealed class KeyringCommand : ApiCommand
         var relays = (int)_relayFactor.Value;
         if (_rotate.Value)
         {
-            await RotateAsync(context, client, relays, cancellationToken)
+            await new KeyRotation(context, keyring, relays)
+                .RunAsync(cancellationToken)
                 .OrFailAsync("The rotation is incomplete. Remove the cause, and run the command again");
         }
         else if (_install.Value.Length > 0)
@@ -150,34 +150,6 @@ internal sealed class KeyringCommand : ApiCommand
                 Write(context, pool);
             }
         }
-    }
-
-    /// <summary>
-    /// A step fails unless every live member confirms it, so the members can always decrypt each other's messages. A
-    /// second run also removes the key of an interrupted run.
-    /// </summary>
-    private static async Task RotateAsync(
-        CommandContext context,
-        ApiClient client,
-        int relays,
-        CancellationToken cancellationToken
-    )
-    {
-        var pools = await client.Keyring.ListAsync(isLocalOnly: false, relays, cancellationToken);
-        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(KeyBytes));
-        context.Output.WriteLine("==> Installing new gossip encryption key...");
-        await client.Keyring.InstallAsync(key, relays, cancellationToken);
-        context.Output.WriteLine("==> Changing primary gossip encryption key...");
-        await client.Keyring.UseAsync(key, relays, cancellationToken);
-        context.Output.WriteLine("==> Removing old gossip encryption keys...");
-        foreach (var old in pools.SelectMany(static it => it.Keys?.Keys ?? []).Distinct(StringComparer.Ordinal))
-        {
-            await client.Keyring.RemoveAsync(old, relays, cancellationToken);
-        }
-
-        context.Output.WriteLine(
-            "Rotated the gossip key. For agents that are down or unreachable now, see docs/howto/encrypt-gossip.md."
-        );
     }
 
     private void Write(CommandContext context, KeyringResponse pool)

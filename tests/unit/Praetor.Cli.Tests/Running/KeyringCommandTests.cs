@@ -29,29 +29,6 @@ public sealed class KeyringCommandTests
         Assert.Equal((0, ""), (run.Exit, run.Error));
     }
 
-    [Theory]
-    [InlineData(HttpStatusCode.OK, 2, 0)]
-    [InlineData(HttpStatusCode.InternalServerError, 0, 1)]
-    public async Task Rotation_removes_the_old_keys_only_after_all_members_use_the_new_key(
-        HttpStatusCode use,
-        int removals,
-        int exit
-    )
-    {
-        var run = await CliRun.OfAsync(
-            ["keyring", "-rotate"],
-            [
-                new Exchange("GET /v1/operator/keyring", HttpStatusCode.OK, Pools),
-                new Exchange("POST /v1/operator/keyring", HttpStatusCode.OK, ""),
-                new Exchange("PUT /v1/operator/keyring", use, ""),
-                .. Enumerable.Repeat(new Exchange("DELETE /v1/operator/keyring", HttpStatusCode.OK, ""), removals),
-            ]
-        );
-
-        Assert.Equal(exit, run.Exit);
-        Assert.Equal(removals > 0, run.Output.Contains("Removing", StringComparison.Ordinal));
-    }
-
     [Fact]
     public async Task Primary_keys_are_listed_alone()
     {

@@ -34,10 +34,4 @@ public sealed class WatchCommandTests
         Assert.Equal(exit, run.Exit);
         Assert.Contains(error, run.Error, StringComparison.Ordinal);
     }
-
-    private sealed class ClockWithoutDelays : TimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, TimeSpan.Zero, period);
-    }
 }
