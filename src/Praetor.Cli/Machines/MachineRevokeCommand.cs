@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
 using Praetor.RestClient;
@@ -6,8 +7,18 @@ using Praetor.RestClient;
 namespace Praetor.Cli.Machines;
 
 /// <summary>Deletes a join token, or the token and the records of a machine: <c>machine revoke</c>.</summary>
-internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
+internal sealed class MachineRevokeCommand : ApiCommand
 {
+    private readonly GoFlag<bool> _force;
+
+    public MachineRevokeCommand()
+        : base(HttpFlagKinds.Client) =>
+        _force = Flags.AddBool(
+            "force",
+            false,
+            "Revokes a machine even if its agent is running. Its services disappear from the catalog."
+        );
+
     protected override string Usage => "praetor machine revoke [options] NAME|TOKEN";
 
     protected override string Description =>
@@ -19,7 +30,8 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
 
             If you revoke a machine, the command deletes its agent's ACL token, and
             removes the machine from the member list and the catalog. This requires
-            acl:write, operator:write and node:write.
+            acl:write, operator:write and node:write. Stop the machine's agent first, or
+            pass -force.
 
                 $ praetor machine revoke web-3
             """;
@@ -61,8 +73,17 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
     /// <summary>
     /// Each step is skipped if it is done, so that the command can be repeated once the machine is stopped.
     /// </summary>
-    private static async Task<string> RevokeAsync(ApiClient client, string node, CancellationToken cancellationToken)
+    private async Task<string> RevokeAsync(ApiClient client, string node, CancellationToken cancellationToken)
     {
+        var members = await client.Agent.MembersAsync(segment: "", ofWan: false, filter: "", cancellationToken);
+        if (!_force.Value && members.Any(it => it.Status == RequestAdvice.Alive && NameCase.Same(it.Name, node)))
+        {
+            throw new CommandException(
+                $"The node {node} was not revoked, because it is running, and would lose its services. Stop its agent, "
+                    + "and wait until `praetor members` no longer shows it as alive. To revoke it anyway, pass -force."
+            );
+        }
+
         var accessor = MachineTokens.AccessorOfMachine(node);
         var hasToken = (await client.Acl.Tokens.ListAsync(new(), cancellationToken)).Any(it =>
             it.AccessorID == accessor
@@ -72,11 +93,7 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
             await client.Acl.Tokens.DeleteAsync(accessor, cancellationToken);
         }
 
-        if (
-            (await client.Agent.MembersAsync(segment: "", ofWan: false, filter: "", cancellationToken)).Any(it =>
-                it.Name == node
-            )
-        )
+        if (members.Any(it => it.Name == node))
         {
             await client.Agent.ForceLeaveAsync(node, forgets: true, ofWan: false, cancellationToken);
         }

@@ -10,7 +10,7 @@ namespace Praetor.Cli.Running;
 internal sealed class RequestAdvice
 {
     // Serf's number for a member that is alive.
-    private const int Alive = 1;
+    public const int Alive = 1;
 
     private readonly ApiClient _client;
     private ApiResponse? _last;

@@ -2,6 +2,7 @@ using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Files;
 using Praetor.Foundation.Backups;
+using Praetor.Foundation.Flags;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
@@ -10,9 +11,18 @@ namespace Praetor.Cli.Snapshots;
 internal sealed class SnapshotRestoreCommand : ApiCommand
 {
     private readonly S3Flags _s3;
+    private readonly GoFlag<bool> _force;
 
     public SnapshotRestoreCommand()
-        : base(HttpFlagKinds.Client | HttpFlagKinds.Server) => _s3 = new S3Flags(Flags);
+        : base(HttpFlagKinds.Client | HttpFlagKinds.Server)
+    {
+        _s3 = new S3Flags(Flags);
+        _force = Flags.AddBool(
+            "force",
+            false,
+            "Restores a snapshot with another trust domain, which a cluster from \"praetor init\" otherwise rejects."
+        );
+    }
 
     protected override string Usage => "praetor snapshot restore [options] FILE";
 
@@ -86,7 +96,7 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
             "Error restoring snapshot",
             async client =>
             {
-                var restoring = client.Snapshots.RestoreAsync(archive, cancellationToken);
+                var restoring = client.Snapshots.RestoreAsync(archive, _force.Value, cancellationToken);
                 await ProgressLine.ShowAsync(
                     context,
                     restoring,

@@ -22,6 +22,7 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
             Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             AllowStale = exchange.Query.Has("stale"),
+            PraetorForce = exchange.Query.Get("force") == "true",
         };
         return exchange.Method == "GET"
             ? SaveAsync(exchange, request with { Op = SnapshotOp.Save })

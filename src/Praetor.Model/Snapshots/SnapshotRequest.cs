@@ -19,6 +19,10 @@ public sealed partial record SnapshotRequest
 
     /// <summary>One of <see cref="SnapshotOp"/>.</summary>
     public int Op { get; init; }
+
+    /// <summary>Whether a restore may change the trust domain. Consul does not send this field, and ignores it.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool PraetorForce { get; init; }
 }
 
 /// <summary>What a <see cref="SnapshotRequest"/> asks for.</summary>

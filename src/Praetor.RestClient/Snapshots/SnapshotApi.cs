@@ -16,8 +16,10 @@ public sealed class SnapshotApi
         (await _transport.SendAsync(ApiRequest.Get(Path, options), destination, cancellationToken)).RequireOk();
 
     /// <summary>Replaces the state by that of an archive.</summary>
-    public async Task RestoreAsync(Stream archive, CancellationToken cancellationToken) =>
-        (
-            await _transport.SendAsync(new ApiRequest(HttpMethod.Put, Path) { BodyStream = archive }, cancellationToken)
-        ).RequireOk();
+    /// <param name="isForced">Whether a cluster from <c>init</c> accepts a snapshot of another cluster.</param>
+    public async Task RestoreAsync(Stream archive, bool isForced, CancellationToken cancellationToken)
+    {
+        var request = new ApiRequest(HttpMethod.Put, Path) { BodyStream = archive }.WithIf(isForced, "force", "true");
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
 }

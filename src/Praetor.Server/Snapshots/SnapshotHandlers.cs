@@ -4,6 +4,7 @@ using Praetor.Consensus.Driver;
 using Praetor.Consensus.Snapshots;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Storage;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Links.Archives;
 using Praetor.Links.Snapshots;
@@ -134,6 +135,11 @@ internal sealed class SnapshotHandlers(
                 );
             }
 
+            if (!request.PraetorForce && ValidateOrigin(snapshot) is { } foreign)
+            {
+                return foreign;
+            }
+
             // Once the restore has begun, it is finished whether the client waits or not.
             return await versions.RestoreAsync(
                 snapshot.FindVersions(),
@@ -157,6 +163,25 @@ internal sealed class SnapshotHandlers(
         {
             return new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {failure.Message}");
         }
+    }
+
+    /// <summary>
+    /// The snapshot of another cluster invalidates every token and certificate at once. Only a cluster from
+    /// <c>init</c> rejects it, because tools for Consul expect to restore a snapshot into any new cluster.
+    /// </summary>
+    private RpcError? ValidateOrigin(UploadedSnapshot snapshot)
+    {
+        var (own, other) = (store.View().CARoots(null).TrustDomain, snapshot.TrustDomain);
+        if (identity.CAFingerprint is null || own.Length == 0 || NameCase.Same(own, other))
+        {
+            return null;
+        }
+
+        return RpcError.Invalid(
+            $"The snapshot was not restored, because it is from another cluster. Its trust domain is \"{other}\", and "
+                + $"this cluster has \"{own}\". The restore would replace all ACL tokens and the service mesh CA. "
+                + "If you intend that, run `praetor snapshot restore -force` on a server"
+        );
     }
 
     private SnapshotRequest PrepareForwarding(SnapshotRequest request) =>

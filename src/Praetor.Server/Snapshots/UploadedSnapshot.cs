@@ -15,6 +15,9 @@ internal sealed class UploadedSnapshot(RaftNode raft, StateStore live) : IDispos
 
     public StateUpload Upload { get; private set; } = raft.BeginRestore();
 
+    /// <summary>The trust domain of the loaded state. It is empty if the snapshot has no CA.</summary>
+    public string TrustDomain => _trial.View().CARoots(null).TrustDomain;
+
     /// <summary>The cluster version that the snapshot stores, and the lowest version that has its features.</summary>
     public (int Stored, int Used) FindVersions() =>
         (_trial.View().ClusterVersion.Version, VersionObstacles.FindUsedVersion(_trial.View()));

@@ -52,7 +52,7 @@ internal static class ClusterRestore
         CancellationToken cancellationToken
     )
     {
-        await client.Snapshots.RestoreAsync(backup.Snapshot, cancellationToken);
+        await client.Snapshots.RestoreAsync(backup.Snapshot, isForced: true, cancellationToken);
 
         // The restore has deleted the client's token. The leader creates it again from acl.tokens.initial_management.
         await ChildProgram.RetryAsync(

@@ -49,8 +49,12 @@ add_client() {
 
 invite() { at "$1" export "JOIN_TOKEN=$(follow s1 'machine invite -count 1' | grep -o 'praetor1+.*')"; }
 
+# The command `machine revoke` rejects a node that is alive.
+await_departure() { eventually "$1 is no longer alive" count 0 "^$1 .* alive" at s1 praetor members; }
+
 remove_client() {
   follow "$1" 'disable --now'
+  await_departure "$(node_name "$1")"
   follow s1 'machine revoke c3' "s/c3/$(node_name "$1")/"
   wipe "$1"
 }
@@ -61,6 +65,7 @@ rename_client() {
   old=$(node_name "$1")
   invite "$1"
   follow "$1" '-node app-2' "s/app-2/$2/"
+  await_departure "$old"
   follow s1 'machine revoke c2' "s/c2/$old/"
   at "$1" rm -r /opt/consul.old
 }

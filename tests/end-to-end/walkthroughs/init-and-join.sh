@@ -83,6 +83,7 @@ at s2 openssl x509 -in /opt/consul/server.pem -noout -checkend $((80 * 86400))
 eventually "the server is back with a renewed certificate" admin s2 kv put a c
 
 at c2 bash -c 'kill -9 $(cat /run/consul.pid)'
+eventually "gossip has noticed the loss" count 0 '^c2 .* alive' admin s2 members
 follow s2 'revoke c2'
 eventually "the revoked machine is no member" count 0 '^c2 ' admin s2 members
 output 'certificate from any server.*ACL not found' fails at c2 timeout 20 praetor agent -config-dir /etc/consul.d

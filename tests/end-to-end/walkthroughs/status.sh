@@ -61,7 +61,7 @@ eventually "a missing token is named" output 'No token is set' terminal CONSUL_H
 eventually "a missing agent is named" output 'Start one with' terminal consul members -http-addr=127.0.0.1:1
 eventually "a lock is listed" output 'job/.lock .* c1' on c1 consul lock job consul locks
 
-on s1 consul machine revoke c3
+on s1 consul machine revoke -force c3
 eventually "a machine is revoked" output "CRITICAL .*this agent's ACL token" fails on c3 consul status
 stop c3 TERM
 stop c2 KILL

@@ -23,6 +23,10 @@ operations:
       are lost.
     permission: "`acl:write`."
     uses: [dc]
+    parameters:
+      force: >-
+        boolean; If `true`, a cluster from `praetor init` accepts a snapshot with another trust domain. Other clusters
+        always accept such a snapshot. Consul does not have this parameter.
     body: application/octet-stream
     exampleBody: "@backup.snap"
     responses:
