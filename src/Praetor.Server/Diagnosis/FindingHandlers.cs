@@ -5,8 +5,10 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Findings;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;
+using Praetor.Model.Machines;
 using Praetor.Model.Operations;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
@@ -74,6 +76,7 @@ internal sealed class FindingHandlers(
             [
                 .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
                 .. CatalogFindings.Of(catalog, service => starting.Value.Contains(service)),
+                .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),
                 .. Worst(MeshFindings.OfProxies(registered, now)),
                 .. Worst(MeshFindings.OfCalls(traffic).Concat(MeshFindings.FindMissingRoutes(traffic, now))),
                 .. MeshFindings.OfIdleMesh(registered, traffic, now),
@@ -103,6 +106,10 @@ internal sealed class FindingHandlers(
             _ => proxy.Service == registered.Service,
         };
 
+    private static IEnumerable<ConfigEntry> ListRoutes(StateView view) =>
+        view.ConfigEntries(null, ConfigEntryKinds.HttpRoute)
+            .Value.Concat(view.ConfigEntries(null, ConfigEntryKinds.TcpRoute).Value);
+
     private List<JournalEvent> CatalogEvents() =>
         [.. journal.View.Queues[(int)EventGroup.Catalog].Events.OfType<JournalEvent>()];
 
@@ -129,10 +136,16 @@ internal sealed class FindingHandlers(
 
     private IEnumerable<Finding> LossesFor(Authorizer permissions, StateView view, List<JournalEvent> events)
     {
+        var departures = LeftNodes.In(
+            events,
+            canRead: service => permissions.CanReadService(service),
+            time.GetUtcNow(),
+            isAdmitted: node => view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
+        );
         var losses = LostServices
             .In(events, service => view.CheckServiceNodes(null, service, peer: "").Value.Count > 0)
             .Where(it => permissions.CanReadService(it.Service))
-            .Concat(LeftNodes.In(events, service => permissions.CanReadService(service), time.GetUtcNow()))
+            .Concat(departures)
             .Where(it => permissions.CanReadNode(it.Node));
 
         // Lost servers need no node permission, because operator:read already reveals the names of all Raft peers.

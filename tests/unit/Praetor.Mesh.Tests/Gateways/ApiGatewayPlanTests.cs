@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Mesh.Findings;
 using Praetor.Mesh.Gateways;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
@@ -31,6 +32,26 @@ public sealed class ApiGatewayPlanTests
         Assert.Equal(
             reasons == "Accepted Bound",
             Find<BoundApiGateway>(settled, "bound-api-gateway").Services?.ContainsKey("web")
+        );
+    }
+
+    /// <summary>Bug: <c>status</c> did not say that a route was rejected, or why.</summary>
+    [Theory]
+    [InlineData("{'Services':[{'Name':'web'}]}", null)]
+    [InlineData("{'Services':[{'Name':'raw'}]}", "(to raw): route protocol does not match targeted service protocol")]
+    [InlineData(
+        "{'Services':[{'Name':'web','Filters':{'JWT':{'Providers':[{'Name':'p'}]}}}]}",
+        "(to web): JWT provider \"p\" not found"
+    )]
+    public void Finding_names_the_gateway_of_a_rejected_route_and_the_cause(string rule, string? cause)
+    {
+        var settled = Settle(AllHttp, Entry("service-defaults", "raw"), Gateway, Route(rule));
+
+        var findings = RouteFindings.List(settled.Where(static it => it.Kind == "http-route"));
+
+        Assert.Equal(
+            cause is null ? [] : [$"gw: http-route r {cause}"],
+            findings.Select(static it => $"{it.Service}: {it.Detail}")
         );
     }
 

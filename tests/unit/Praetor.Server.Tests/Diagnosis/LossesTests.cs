@@ -92,10 +92,39 @@ public sealed class LossesTests
         var found = LeftNodes.In(
             events,
             static it => it != "secret",
-            events[0].Time.ToDateTimeOffset().AddHours(hours)
+            events[0].Time.ToDateTimeOffset().AddHours(hours),
+            isAdmitted: static _ => false
         );
 
         Assert.Equal(nodes, string.Join(' ', found.Select(static it => it.Node)));
+    }
+
+    /// <summary>Bug: a client agent in a crash loop was only a note, or nothing if its host had no services.</summary>
+    [Theory]
+    [InlineData("leaves joined", "web", 61, "warning")]
+    [InlineData("leaves joined", "secret", 61, "warning")]
+    [InlineData("leaves joined", "web", 59, "note")]
+    [InlineData("leaves joined", "secret", 59, "")]
+    [InlineData("leaves joined", "consul", 61, "")]
+    [InlineData("leaves joined, retired joined", "web", 61, "")]
+    [InlineData("leaves revoked", "web", 61, "note")]
+    public void Client_that_stays_away_without_being_revoked_is_a_warning(
+        string history,
+        string service,
+        int seconds,
+        string severity
+    )
+    {
+        var events = EventsOf(history, service);
+
+        var found = LeftNodes.In(
+            events,
+            static it => it != "secret",
+            events[0].Time.ToDateTimeOffset().AddSeconds(seconds),
+            isAdmitted: static it => it == "joined"
+        );
+
+        Assert.Equal(severity, string.Join(' ', found.Select(static it => it.Severity)));
     }
 
     private static List<JournalEvent> EventsOf(string history, string service) =>
