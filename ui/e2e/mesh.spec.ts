@@ -176,6 +176,26 @@ test('in a mesh of 200 services, a selected service shows only its neighbours, w
   }
 });
 
+test('a chain of six services fits into a window of 1,400 pixels, and stays readable', async ({ page }) => {
+  const chain = ['edge', 'storefront', 'checkout', 'payment-service', 'fraud-detection', 'postgres'];
+  const Services = chain.map((Name, at) => ({ Name, Sidecars: 2, Healthy: 2, Kind: at ? undefined : 'api-gateway' }));
+  const Traffic = { Rate: 120, FailedRate: 120, DeniedRate: 0, MeanMilliseconds: 250, Subsets: [] };
+  const Edges = chain
+    .slice(1)
+    .map((Destination, at) => ({ Source: chain[at], Destination, Declared: true, Action: 'allow', Traffic }));
+  await page.route('**/v1/praetor/mesh/topology?*', (route) => route.fulfill({ json: { Services, Edges } }));
+  await page.setViewportSize({ width: 1400, height: 800 });
+  await page.goto('topology');
+  const boxes = page.locator('.mesh-graph a');
+  await expect(boxes.locator('strong')).toHaveText(chain);
+  for (const box of await boxes.all()) {
+    await expect(box).toBeInViewport({ ratio: 0.99 });
+    expect(await box.evaluate((it) => it.scrollHeight - it.clientHeight)).toBeLessThanOrEqual(1);
+    expect(await box.evaluate((it) => it.currentCSSZoom)).toBeGreaterThan(0.8);
+  }
+  expect(await page.locator('.mesh-graph').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});
+
 test('find a proxy of another agent that refuses its configuration', { tag: '@full' }, async ({ page }) => {
   const Arguments = { ProxyType: 'connect-proxy', Listener: 'inbound', Script: 'function envoy_on_request(r) end' };
   const entry = { Kind: 'service-defaults', Name: 'api', EnvoyExtensions: [{ Name: 'builtin/lua', Arguments }] };

@@ -70,3 +70,14 @@ test('invalidating a session says that its keys are deleted, and deletes them', 
   await expect(page.getByText('No sessions')).toBeVisible();
   await expect(estate.get('/v1/kv/jobs/nightly')).rejects.toThrow('404');
 });
+
+test('a node shows the version of Praetor, and not the version of Consul that it implements', async ({
+  page,
+  estate,
+}) => {
+  const { Revision } = (await estate.get<{ Config: { Revision: string } }>('/v1/agent/self')).Config;
+  await page.goto('dc1/nodes');
+  await expect(row(page, 'app-1')).toContainText(Revision);
+  await page.goto('dc1/nodes/app-1/health-checks');
+  await expect(page.getByText(`Version ${Revision}`)).toBeVisible();
+});

@@ -9,7 +9,13 @@ test.use({ baseURL: ({ estate }, use) => use(`${estate.mesh.url}/ui/dc1/`) });
 
 test.afterEach(async ({ estate: { mesh } }) => {
   await mesh.put('/v1/catalog/deregister', { Node: node.Node });
-  for (const entry of ['terminating-gateway/egress', 'ingress-gateway/edge'])
+  for (const entry of [
+    'terminating-gateway/egress',
+    'ingress-gateway/edge',
+    'http-route/shop',
+    'tcp-route/typo',
+    'api-gateway/public',
+  ])
     await mesh.send('DELETE', `/v1/config/${entry}`);
 });
 
@@ -64,4 +70,40 @@ test('the topology draws gateways, and leads calls through a terminating gateway
 
   await page.goto('services/db');
   await expect(card(page, 'Terminating gateways').filter({ has: link(page, 'egress') })).toBeVisible();
+});
+
+test('a gateway shows its listeners and routes, and why a route was rejected', async ({ page, estate: { mesh } }) => {
+  await mesh.put('/v1/catalog/register', { ...node, Service: { Service: 'public', Kind: 'api-gateway', Port: 8443 } });
+  const Listeners = [{ Name: 'front', Port: 8080, Protocol: 'http', Hostname: '*.example.com' }];
+  await mesh.put('/v1/config', { Kind: 'api-gateway', Name: 'public', Listeners });
+  const Parents = [{ Name: 'public' }];
+  const Rules = [{ Matches: [{ Path: { Match: 'prefix', Value: '/cart' } }], Services: [{ Name: 'web' }] }];
+  await mesh.put('/v1/config', { Kind: 'http-route', Name: 'shop', Parents, Hostnames: ['shop.example.com'], Rules });
+  await mesh.put('/v1/config', { Kind: 'tcp-route', Name: 'typo', Parents, Services: [{ Name: 'api' }] });
+  const reason = 'route protocol does not match targeted service protocol';
+
+  await page.goto('overview');
+  await expect(card(page, 'Needs attention')).toContainText(`tcp-route typo (to api): ${reason}`);
+  await link(page, 'public rejects a route').click();
+  await expect(card(page, 'Listeners').getByRole('listitem')).toHaveText(['fronthttp *.example.com:8080']);
+  await expect(card(page, 'Routes').getByRole('listitem')).toHaveText([
+    `Rejectedtypotcp-route→ api${reason}`,
+    'Acceptedshophttp-routeshop.example.com /cart→ web',
+  ]);
+  await expectAccessible(page);
+});
+
+test('a service whose calls fail is not green, although its checks pass', async ({ page, estate: { mesh } }) => {
+  await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
+  await withTraffic(mesh, '/broken', async () => {
+    await page.goto('overview');
+    await expect(page.locator('.tiles .critical.card')).toHaveText(['api2/2Calls fail']);
+    await expect(page.locator('.tiles .warning.card')).toHaveText(['web1/1Calls fail']);
+    await page.goto('services');
+    await expect(page.locator('tbody tr').first()).toContainText(/^apiCalls fail2\/2.*web → api: most calls fail/);
+    await page.goto('services/api');
+    await expect(page.locator('.badge.critical', { hasText: 'Calls fail' })).toBeVisible();
+    await expect(link(page, 'web → api: most calls fail')).toBeVisible();
+    await expectAccessible(page);
+  });
 });

@@ -317,16 +317,13 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         return GoDuration.FromSeconds(int.CreateSaturating(Math.Round(behind < 0 ? behind : Math.Max(ahead, 0))));
     }
 
-    private static AgentStatus StatusOf(SerfMember member)
-    {
-        var build = member.Tags.GetValueOrDefault("build", "").Split(':');
-        return new AgentStatus
+    private static AgentStatus StatusOf(SerfMember member) =>
+        new()
         {
             Node = member.Name,
             Address = new IPEndPoint(member.Address, member.Port).ToString(),
-            Version = MemberVersion.IsPraetor(member.Tags) ? build[^1] : $"consul-{build[0]}",
+            Version = MemberVersion.Describe(member.Tags),
         };
-    }
 
     private sealed record ServerResponse(
         ServerMember Server,

@@ -58,6 +58,10 @@ public static class MemberVersion
     public static string? AddRaftClusterId(string? build, RaftClusterId id) =>
         build?.Split(':') is [var consul, var cluster, var revision] ? $"{consul}:{cluster}:{id}:{revision}" : build;
 
+    /// <summary>Names a member's product and release, as in <c>praetor-1.0.0</c> or <c>consul-1.16.4</c>.</summary>
+    public static string Describe(IReadOnlyDictionary<string, string> tags) =>
+        IsPraetor(tags) ? tags["build"].Split(':')[^1] : $"consul-{TextOf(tags)}";
+
     public static bool IsPraetor(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Contains(Release.RevisionPrefix, StringComparison.Ordinal);
 }

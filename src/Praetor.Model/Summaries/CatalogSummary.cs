@@ -121,6 +121,12 @@ public sealed partial record NodeRow
     /// <summary>Whether an agent manages the node. An external node has no agent.</summary>
     public bool HasAgent { get; init; }
 
+    /// <summary>
+    /// The product and version of the node's agent, such as <c>praetor-1.0.0</c> or <c>consul-1.16.4</c>. It is empty
+    /// if the node is not in the gossip pool. A change of the version does not end a blocking query.
+    /// </summary>
+    public string Version { get; init; } = "";
+
     /// <summary>The RPC port if the node is a server, and otherwise 0.</summary>
     public int ServerPort { get; init; }
 

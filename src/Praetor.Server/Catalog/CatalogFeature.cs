@@ -16,7 +16,7 @@ internal static class CatalogFeature
         new CatalogWriteHandlers(core.Proposals, core.Store, core.RecordLocks).AddTo(core.Methods);
         new HealthHandlers(core.Queries, core.Settings).AddTo(core.Methods);
         new DumpHandlers(core.Queries).AddTo(core.Methods);
-        new SummaryHandler(core.Queries).AddTo(core.Methods);
+        new SummaryHandler(core.Queries, core.Seams.Lan).AddTo(core.Methods);
         new OverviewHandlers(core.Store, core.Time).AddTo(core.Methods);
         new UsageHandlers(core.Queries, core.Directory, core.Forwarding, core.Settings).AddTo(core.Methods);
         new MemberReconciler(

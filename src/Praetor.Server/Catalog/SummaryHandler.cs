@@ -1,5 +1,7 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Gossip.Pool;
 using Praetor.Model.Catalog;
+using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Summaries;
 using Praetor.Server.Queries;
@@ -12,7 +14,7 @@ namespace Praetor.Server.Catalog;
 /// <summary>
 /// Handles <c>Praetor.CatalogSummary</c>. The ACL filter runs before records are counted or searched.
 /// </summary>
-internal sealed class SummaryHandler(BlockingQuery queries)
+internal sealed class SummaryHandler(BlockingQuery queries, GossipPool lan)
 {
     public void AddTo(MethodTable table) => table.Add(CatalogMethods.Summary, ServedBy.UpToDateServer, SummarizeAsync);
 
@@ -30,7 +32,7 @@ internal sealed class SummaryHandler(BlockingQuery queries)
                 cancellationToken
             );
 
-    private static IndexedCatalogSummary Summarize(
+    private IndexedCatalogSummary Summarize(
         CatalogSummaryRequest request,
         StateView view,
         WatchSet? watch,
@@ -38,13 +40,18 @@ internal sealed class SummaryHandler(BlockingQuery queries)
     )
     {
         var (catalog, index, isFiltered) = Read(view, watch, permissions);
+        var summary = catalog.Summarize(request);
         return new IndexedCatalogSummary
         {
             Index = index,
-            Summary = catalog.Summarize(request),
+            Summary = summary with { Nodes = summary.Nodes?.Select(AddVersion).ToList() },
             ResultsFilteredByAcls = isFiltered,
         };
     }
+
+    /// <summary>The node metadata has only the version of Consul that an agent is compatible with.</summary>
+    private NodeRow AddVersion(NodeRow row) =>
+        lan.View.Find(row.Name) is { } member ? row with { Version = MemberVersion.Describe(member.Tags) } : row;
 
     public static (ReadableCatalog Catalog, ulong Index, bool IsFiltered) Read(
         StateView view,

@@ -23,6 +23,8 @@ export interface NodeRow {
   Address: string;
   Meta: Record<string, string> | null;
   HasAgent: boolean;
+  /** The product and version of the agent. A server of an earlier release omits it. */
+  Version?: string;
   ServerPort: number;
   Instances: StateCounts;
   Cause: Check | null;

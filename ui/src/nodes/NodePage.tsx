@@ -3,6 +3,7 @@ import { path, withQuery } from '../api/url';
 import { dnsName, dnsQuery } from '../catalog/dns';
 import { hasLiveAgent, instancesOf, nodeChecksOf } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
+import { rowsMax, type Summary, searchLengthMax, summaryPath } from '../catalog/summary';
 import type { NodeDump } from '../catalog/types';
 import { NodeRoundTrips } from '../coordinates/NodeRoundTrips';
 import { Card } from '../design/Card';
@@ -14,6 +15,7 @@ import { stateOf, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { Events } from '../journal/Events';
 import { Loaded } from '../live/Loaded';
+import { useLive } from '../live/useLive';
 import { Sessions } from '../locks/Sessions';
 import { Maintenance } from '../registration/Maintenance';
 import { RemoveNode } from '../registration/RemoveNode';
@@ -29,6 +31,8 @@ interface TabProps {
   node: NodeDump;
 }
 
+const versionPollSeconds = 60;
+
 const tabs = [
   { segment: 'health-checks', text: 'checks', api: '/v1/health/node/', Content: NodeChecks },
   { segment: 'service-instances', text: 'instances', api: '/v1/catalog/node-services/', Content: NodeInstances },
@@ -42,6 +46,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
   const t = useText();
   const live = useNode(dc, name);
   const node = live.data;
+  const version = useVersion(dc, name);
   const open = tabs.find((tab) => tab.segment === segment) ?? tabs[0];
   return (
     <Page
@@ -49,10 +54,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
       crumbs={[{ label: t.nodes, to: paths.section(dc, 'nodes') }]}
       badges={node && <Badges node={node} />}
       summary={
-        node &&
-        [t[roleOf(node)], node.Address, versionOf(node) && `${t.version} ${versionOf(node)}`]
-          .filter(Boolean)
-          .join(' · ')
+        node && [t[roleOf(node)], node.Address, version && `${t.version} ${version}`].filter(Boolean).join(' · ')
       }
       actions={node && <Actions dc={dc} node={node} />}
       question={{ http: withQuery(open.api + path`${name}`, { dc }), dns: dnsQuery(dc, 'node', name) }}
@@ -87,6 +89,14 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
       </Loaded>
     </Page>
   );
+}
+
+/** Only the summary has the version from gossip. Its search also finds the nodes with similar names. */
+function useVersion(dc: string, name: string) {
+  const query = { dc, nodes: rowsMax, search: name.slice(0, searchLengthMax) };
+  const rows = useLive<Summary>(summaryPath, query, versionPollSeconds).data?.Nodes;
+  const row = rows?.find(({ Name }) => Name === name);
+  return row && versionOf(row);
 }
 
 /** A running agent would register its node again at once, so only nodes without a live agent can be removed. */

@@ -151,7 +151,7 @@ function useColumns(dc: string): Column<Row>[] {
       id: 'version',
       title: t.version,
       only: 'desktop',
-      width: 104,
+      width: 160,
       compare: (a, b) => compareNames(a.version, b.version),
       cell: ({ version }) => <span className="muted">{version}</span>,
     },

@@ -1,4 +1,5 @@
 import { hasAgent, serversService } from '../catalog/instances';
+import type { NodeRow } from '../catalog/summary';
 import type { NodeDump } from '../catalog/types';
 
 export const roles = ['server', 'client', 'external'] as const;
@@ -12,5 +13,5 @@ export const roleOf = ({ Services, Checks }: NodeDump) =>
     hasAgent(Checks ?? []),
   );
 
-/** The version of Consul that the agent is, or is compatible with. Empty for a node without an agent. */
-export const versionOf = (node: Pick<NodeDump, 'Meta'>) => node.Meta?.['consul-version'] ?? '';
+/** Older servers know only the version of Consul that an agent is, or is compatible with. */
+export const versionOf = ({ Version, Meta }: NodeRow) => Version || (Meta?.['consul-version'] ?? '');

@@ -93,12 +93,13 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
 }
 
 /** A kind without a translation has the agent's English text. */
-function titleOf(finding: Finding, t: ReturnType<typeof useText>): string {
+export function titleOf(finding: Finding, t: ReturnType<typeof useText>): string {
   const { Kind, Problem, Service, Source, Node, Healthy = 0, Total } = finding;
   const name = Source ? `${Source} → ${Service}` : Service || Node || '';
   const share = Total ? t.share(Healthy, Total) : '';
   const titles: Record<string, string> = {
-    'proxy-rejects': t.proxyRejects(name),
+    // A rejected route concerns all instances of a gateway, so its finding has no node.
+    'proxy-rejects': Node ? t.proxyRejects(name) : t.routeRejected(name),
     'proxy-certificate': t.proxyCertificate(name),
     'service-lost': t.serviceLost(name),
     'service-down': t.serviceDown(name, share),

@@ -23,7 +23,7 @@ export function OverviewPage({ dc }: { dc: string }) {
           <>
             <Damage dc={dc} summary={summary} />
             <Totals dc={dc} summary={summary} />
-            <ServiceTiles dc={dc} services={summary.Services} />
+            <ServiceTiles dc={dc} summary={summary} />
             <RaftGroup dc={dc} />
             <Events dc={dc} of={{}} title={t.changes} limit={5} />
           </>

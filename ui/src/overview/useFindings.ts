@@ -1,22 +1,35 @@
+import { useMemo } from 'react';
 import { messageOf } from '../api/ApiError';
 import { settings } from '../api/settings';
 import { countsOf, type Summary } from '../catalog/summary';
 import { useReachability } from '../datacenters/Reachability';
 import { useDatacenters } from '../datacenters/useDatacenters';
 import { totalOf } from '../health/health';
+import { useLeader } from '../live/Connection';
 import { useLive } from '../live/useLive';
+import { findFailingCalls } from './failingCalls';
 import { type ClusterStatus, type Finding, merged } from './findings';
 import { useText } from './messages';
 
 /** Each status request makes the servers test each other's ports. */
 const statusPollSeconds = 15;
 
+/** Only the leader has the reports of agents and proxies. A large catalog, or one of unknown size, is polled rarely. */
+function useReportedFindings(dc: string, summary: Summary | undefined, isLeaderless: boolean) {
+  const seconds = summary && totalOf(countsOf(summary.InstanceCounts)) <= 1000 ? 2 : 10;
+  return useLive<Finding[]>('/v1/praetor/findings', { dc, stale: isLeaderless }, seconds);
+}
+
+/** The failing calls of each service, by its name. */
+export function useFailingCalls(dc: string, summary?: Summary) {
+  const findings = useReportedFindings(dc, summary, useLeader(dc).data === '').data;
+  return useMemo(() => findFailingCalls(findings ?? []), [findings]);
+}
+
 /** Undefined until the first response, so that the page is never green without evidence. */
 export function useFindings(dc: string, summary: Summary, isLeaderless: boolean): Finding[] | undefined {
   const t = useText();
-  const seconds = totalOf(countsOf(summary.InstanceCounts)) > 1000 ? 10 : 2;
-  // Only the leader has the reports of agents and proxies.
-  const live = useLive<Finding[]>('/v1/praetor/findings', { dc, stale: isLeaderless }, seconds);
+  const live = useReportedFindings(dc, summary, isLeaderless);
   // An agent examines only its own servers. A token without agent:read gets no status.
   const hasStatus = dc === settings.LocalDatacenter && !isLeaderless;
   const status = useLive<ClusterStatus>(hasStatus ? '/v1/praetor/status' : null, {}, statusPollSeconds).data;

@@ -10,6 +10,7 @@ import { callsOf } from '../mesh/topology/gateways';
 import { Connections } from '../mesh/topology/TopologyPage';
 import { useTopology } from '../mesh/useTopology';
 import { Link } from '../routing/Link';
+import { GatewayListeners, GatewayRoutes } from './GatewayRoutes';
 import { InstanceTable } from './InstanceList';
 import { useText } from './messages';
 import { Upstreams } from './Upstreams';
@@ -27,9 +28,12 @@ export function ServiceMesh({ dc, name, instances }: Props & { instances: Instan
   const endpoints = useLive<Instance[]>(path`/v1/health/connect/${name}`, { dc }, pollSeconds).data ?? [];
   const sidecars = endpoints.filter(({ Service }) => Service.Kind === 'connect-proxy');
   const gateways = endpoints.filter(isGateway);
-  if (endpoints.length === 0 && !instances.some(isGateway)) return null;
+  const kind = instances.find(isGateway)?.Service.Kind;
+  if (endpoints.length === 0 && !kind) return null;
   return (
     <>
+      {(kind === 'api-gateway' || kind === 'ingress-gateway') && <GatewayListeners dc={dc} name={name} kind={kind} />}
+      {kind === 'api-gateway' && <GatewayRoutes dc={dc} name={name} />}
       {gateways.length > 0 && (
         <Card title={t.gateways}>
           <InstanceTable dc={dc} label={t.gateways} instances={gateways} />

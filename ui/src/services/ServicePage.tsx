@@ -14,6 +14,9 @@ import { fitsInPath } from '../kv/store/names';
 import { Loaded, NothingVisible } from '../live/Loaded';
 import { DashboardLink } from '../metrics/DashboardLink';
 import { hasMetrics, Traffic } from '../metrics/Traffic';
+import { FailingCallsBadge, FailingCallsLink } from '../overview/FailingCallsText';
+import { combine } from '../overview/failingCalls';
+import { useFailingCalls } from '../overview/useFindings';
 import { Readers } from '../readers/Readers';
 import { paths } from '../routing/paths';
 import { HowToRegister } from './HowToRegister';
@@ -28,11 +31,12 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
   const live = useInstances(dc, name);
   const { counts, state, nodeCount, tags } = useMemo(() => summarize(live.data ?? []), [live.data]);
   const total = totalOf(counts);
+  const { calls } = combine(state, useFailingCalls(dc).get(name));
   return (
     <Page
       title={name}
       crumbs={[{ label: t.services, to: paths.section(dc, 'services') }]}
-      badges={total > 0 && <StateBadge state={state} isOfServices />}
+      badges={total > 0 && (calls ? <FailingCallsBadge calls={calls} /> : <StateBadge state={state} isOfServices />)}
       summary={total > 0 && t.instancesOn(total, nodeCount)}
       actions={
         <>
@@ -53,6 +57,11 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
               )
             ) : (
               <>
+                {calls && (
+                  <p className={`notice ${calls.state}`}>
+                    <FailingCallsLink dc={dc} calls={calls} />
+                  </p>
+                )}
                 <div className="columns">
                   <ServiceHealth dc={dc} instances={instances} counts={counts} />
                   <DnsNames dc={dc} name={name} tags={tags} />

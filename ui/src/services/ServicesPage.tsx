@@ -13,6 +13,9 @@ import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatNumber } from '../i18n/format';
 import { sum } from '../mesh/traffic';
+import { FailingCallsBadge, FailingCallsLink } from '../overview/FailingCallsText';
+import { combine, type FailingCalls } from '../overview/failingCalls';
+import { useFailingCalls } from '../overview/useFindings';
 import { Register } from '../registration/Register';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
@@ -21,12 +24,14 @@ import { HowToRegister } from './HowToRegister';
 import { useText } from './messages';
 
 type Row = ReturnType<typeof rowOf>;
+type Failing = Map<string, FailingCalls>;
 
 export function ServicesPage({ dc }: { dc: string }) {
   const t = useText();
   const [search] = useSearchParam('filter');
   const live = useSummary(dc, { services: rowsMax }, search);
   const count = live.data ? totalOf(countsOf(live.data.ServiceCounts)) : 0;
+  const failing = useFailingCalls(dc, live.data ?? undefined);
   return (
     <Page
       title={t.services}
@@ -37,7 +42,7 @@ export function ServicesPage({ dc }: { dc: string }) {
       <LoadedCatalog live={live}>
         {({ Services }) => (
           <>
-            {count > 0 && <ServiceList dc={dc} services={Services} />}
+            {count > 0 && <ServiceList dc={dc} services={Services} failing={failing} />}
             {!live.isFiltered && count === Services.length && Services.every(({ Name }) => Name === serversService) && (
               <HowToRegister title={t.noServices} name="web" />
             )}
@@ -48,7 +53,7 @@ export function ServicesPage({ dc }: { dc: string }) {
   );
 }
 
-function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
+function ServiceList({ dc, services, failing }: { dc: string; services: ServiceRow[]; failing: Failing }) {
   const t = useText();
   const [search, setSearch] = useSearchParam('filter');
   const [state, setState] = useSearchParam('status');
@@ -61,7 +66,7 @@ function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
     group,
     services.some(({ SidecarOf }) => SidecarOf),
   );
-  const rows = useMemo(() => rowsOf(services, group), [services, group]);
+  const rows = useMemo(() => rowsOf(services, group, failing), [services, group, failing]);
   const all = (field: 'Tags' | 'Sources' | 'Kinds') => distinct(rows.flatMap((row) => row[field]));
   const metaKeys = distinct(rows.flatMap(({ Meta }) => Meta.flatMap((pair) => pair.split('=', 1))));
   const shown = rows.filter(
@@ -99,17 +104,17 @@ function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
   );
 }
 
-function rowsOf(services: ServiceRow[], groupKey: string) {
+function rowsOf(services: ServiceRow[], groupKey: string, failing: Failing) {
   const sidecars = new Map<string, ServiceRow[]>();
   for (const row of services)
     if (row.SidecarOf) sidecars.set(row.SidecarOf, [...(sidecars.get(row.SidecarOf) ?? []), row]);
   return services
     .filter(({ SidecarOf }) => !SidecarOf)
-    .map((service) => rowOf(service, sidecars.get(service.Name) ?? [], groupKey));
+    .map((service) => rowOf(service, sidecars.get(service.Name) ?? [], groupKey, failing.get(service.Name)));
 }
 
 /** Sidecars have no rows, so their failures count for their service. */
-function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string) {
+function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string, calls?: FailingCalls) {
   const counts = countsOf(service.Instances);
   const group = service.Meta.find((pair) => pair.startsWith(`${groupKey}=`))?.slice(groupKey.length + 1) ?? '';
   const count = (state: keyof StateCounts) => sum(proxies.map(({ Instances }) => Instances[state]));
@@ -123,11 +128,12 @@ function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string) {
   // Maintenance makes a sidecar's alias check fail, but that is not an outage.
   const isWorse = sidecars.critical + sidecars.warning > counts.maintenance && compareStates(ofSidecars, own) < 0;
   const Cause = isWorse ? proxies[0]?.Cause : service.Cause;
-  return { ...service, counts, sidecars, group, Cause, state: isWorse ? ofSidecars : own };
+  return { ...service, counts, sidecars, group, Cause, ...combine(isWorse ? ofSidecars : own, calls) };
 }
 
 function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<Row>[] {
   const t = useText();
+  const state = useStateColumn({ isOfServices: true });
   const group: Column<Row> = {
     id: 'group',
     title: groupKey,
@@ -155,7 +161,7 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
       ),
     },
     ...(groupKey ? [group] : []),
-    useStateColumn({ isOfServices: true }),
+    { ...state, cell: (row) => (row.calls ? <FailingCallsBadge calls={row.calls} /> : state.cell(row)) },
     {
       id: 'instances',
       title: t.instances,
@@ -174,12 +180,11 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
       title: t.reasonOrTags,
       only: 'desktop',
       width: '36%',
-      cell: ({ Cause, Kinds, Sources, Tags: tags }) =>
-        Cause ? (
-          <span className="reason mono">{reasonOf(Cause)}</span>
-        ) : (
-          <Tags tags={[...Kinds, ...tags, ...Sources]} />
-        ),
+      cell: ({ calls, Cause, Kinds, Sources, Tags: tags }) => {
+        if (calls) return <FailingCallsLink dc={dc} calls={calls} />;
+        if (Cause) return <span className="reason mono">{reasonOf(Cause)}</span>;
+        return <Tags tags={[...Kinds, ...tags, ...Sources]} />;
+      },
     },
   ];
 }

@@ -45,7 +45,10 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
   ],
   'gateway-down': ['网关已停止，或无法连接其 Agent', '请启动网关或查看其日志；如已下线，请将其注销'],
   'gateway-no-listener': ['网关没有监听器，或无法打开端口', '请检查网关的监听器、路由、证书和 ACL 令牌'],
-  'gateway-certificate': ['网关的证书需要更换', '请将新证书写入 inline-certificate 配置条目'],
+  'gateway-certificate': [
+    '网关的证书需要更换',
+    '请在网关所在的主机上运行 `praetor gateway update`，或替换其文件或配置条目中的证书；网关无需重启',
+  ],
   'calls-unknown': ['最近未观测到调用', '请发送一些调用以确认其是否正常；只有内置网格代理会上报调用'],
   'calls-pass': ['观测到的调用成功'],
   'calls-fail': ['观测到的调用多数失败', connect],

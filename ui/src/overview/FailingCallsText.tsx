@@ -1,0 +1,16 @@
+import { StateBadge } from '../health/StateBadge';
+import { Link } from '../routing/Link';
+import { titleOf } from './Damage';
+import type { FailingCalls } from './failingCalls';
+import { pageOf } from './findings';
+import { useText } from './messages';
+
+/** The instances may all pass their checks, so the badge does not call the service down or degraded. */
+export function FailingCallsBadge({ calls }: { calls: FailingCalls }) {
+  return <StateBadge state={calls.state} label={useText().failingCalls} />;
+}
+
+/** Names the finding, and leads to its diagnosis. */
+export function FailingCallsLink({ dc, calls: { finding } }: { dc: string; calls: FailingCalls }) {
+  return <Link to={pageOf(dc, finding)}>{titleOf(finding, useText())}</Link>;
+}
