@@ -28,7 +28,8 @@ internal sealed class MachineRevokeCommand : ApiCommand
             If you revoke a join token, the machines that have already joined with it stay
             in the cluster. Pass - to read the join token from standard input.
 
-            If you revoke a machine, the command deletes its agent's ACL token, and
+            If you revoke a machine, the command deletes its agent's ACL token, and every
+            other token whose only permission is the machine's node identity. It also
             removes the machine from the member list and the catalog. This requires
             acl:write, operator:write and node:write. Stop the machine's agent first, or
             pass -force.
@@ -84,15 +85,8 @@ internal sealed class MachineRevokeCommand : ApiCommand
             );
         }
 
-        var accessor = MachineTokens.AccessorOfMachine(node);
-        var hasToken = (await client.Acl.Tokens.ListAsync(new(), cancellationToken)).Any(it =>
-            it.AccessorID == accessor
-        );
-        if (hasToken)
-        {
-            await client.Acl.Tokens.DeleteAsync(accessor, cancellationToken);
-        }
-
+        var datacenter = members is [var any, ..] ? any.Tags?.GetValueOrDefault("dc") : null;
+        var hasToken = await NodeTokens.DeleteAsync(client, node, datacenter ?? "", cancellationToken);
         if (members.Any(it => it.Name == node))
         {
             await client.Agent.ForceLeaveAsync(node, forgets: true, ofWan: false, cancellationToken);

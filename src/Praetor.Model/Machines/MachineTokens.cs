@@ -62,5 +62,21 @@ public static class MachineTokens
             NodeIdentities = [identity],
         };
 
+    /// <summary>
+    /// Whether a token's only permission is the identity of this node. An operator may have created such a token by
+    /// hand. It belongs to the node like the token from the join, and keeps the node's name reserved.
+    /// </summary>
+    public static bool HasOnlyIdentity(AclToken token, string node, string datacenter) =>
+        token
+            is {
+                Policies: null or [],
+                Roles: null or [],
+                ServiceIdentities: null or [],
+                TemplatedPolicies: null or [],
+                NodeIdentities: [var identity],
+            }
+        && NameCase.Same(identity.NodeName, node)
+        && identity.Datacenter == datacenter;
+
     private static int DefaultCount(bool isServer) => isServer ? ServersDefault : CountMax;
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Commands;
 using Praetor.Foundation.Network;
@@ -73,11 +74,7 @@ internal static class ClusterRestore
 
         foreach (var name in backup.Identity.Servers?.Keys ?? [])
         {
-            if (await client.Acl.FindTokenAsync(MachineTokens.AccessorOfMachine(name), cancellationToken) is { } token)
-            {
-                await client.Acl.Tokens.DeleteAsync(token.AccessorID, cancellationToken);
-            }
-
+            await NodeTokens.DeleteAsync(client, name, backup.Identity.Datacenter, cancellationToken);
             await client.Catalog.DeregisterAsync(new() { Node = name }, cancellationToken);
         }
 

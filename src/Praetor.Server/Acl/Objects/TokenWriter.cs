@@ -3,6 +3,7 @@ using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
+using Praetor.Model.Machines;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
@@ -86,7 +87,7 @@ internal sealed class TokenWriter(
             CreateTime = GoTime.From(time.GetUtcNow()),
         };
         var stored = store.View().AclTokenByAccessor(accessor);
-        if (stored is not null && HasOnlyIdentity(stored, node))
+        if (stored is { Local: true } && MachineTokens.HasOnlyIdentity(stored, node, settings.Datacenter))
         {
             return stored;
         }
@@ -148,18 +149,6 @@ internal sealed class TokenWriter(
     /// deleted meanwhile.
     /// </summary>
     public AclToken Stored(AclToken token) => store.View().AclTokenByAccessor(token.AccessorID) ?? token;
-
-    private static bool HasOnlyIdentity(AclToken token, string node) =>
-        token
-            is {
-                Local: true,
-                Policies: null or [],
-                Roles: null or [],
-                ServiceIdentities: null or [],
-                TemplatedPolicies: null or [],
-                NodeIdentities: [var identity],
-            }
-        && NameCase.Same(identity.NodeName, node);
 
     private async ValueTask<RpcResult<AclToken>> WriteAsync(
         AclToken requested,
