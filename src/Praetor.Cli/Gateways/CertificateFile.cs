@@ -23,11 +23,13 @@ internal sealed class CertificateFile(HostSystem host, string gateway)
 
     private string HostPath => $"{Parent}/{gateway}/tls.pem";
 
+    public bool Contains(GatewayCertificate certificate) => host.Read(HostPath) == Format(certificate);
+
     public void Write(GatewayCertificate certificate)
     {
         host.RequireRoot("install the certificate of a gateway");
         host.CreatePrivateDirectory(Parent);
-        host.Write(HostPath, $"{certificate.Chain}\n{certificate.Key}");
+        host.Write(HostPath, Format(certificate));
     }
 
     /// <returns>Whether the file existed.</returns>
@@ -48,4 +50,6 @@ internal sealed class CertificateFile(HostSystem host, string gateway)
             throw new CommandException($"Error deleting the gateway's private key: {failure.Message}");
         }
     }
+
+    private static string Format(GatewayCertificate certificate) => $"{certificate.Chain}\n{certificate.Key}";
 }

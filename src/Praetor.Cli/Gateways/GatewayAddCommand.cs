@@ -29,7 +29,8 @@ internal sealed class GatewayAddCommand : NewGatewayCommand
             health check, and starts it as a systemd service. Run the command as root. If a
             step fails, the command undoes the earlier steps. If the gateway already has
             config entries, the new instance uses them unchanged. The private key of an API
-            gateway stays on this host.
+            gateway stays on this host. If this host has the gateway with the same settings,
+            the command changes nothing.
 
             The command needs acl:write, mesh:write, agent:read, service:write for the
             gateway, and service:read for its services. It does not keep your token. On a
@@ -43,7 +44,7 @@ internal sealed class GatewayAddCommand : NewGatewayCommand
     protected override HostAndPort? WanAddress =>
         _wanAddress.IsSet ? HostAndPort.Require(_wanAddress.Value, "-wan-address") : null;
 
-    protected override async Task<string> FinishAsync(
+    protected override async Task<CommandOutcome> FinishAsync(
         CommandContext context,
         ApiClient client,
         NewGateway gateway,
@@ -61,9 +62,10 @@ internal sealed class GatewayAddCommand : NewGatewayCommand
             var certificate =
                 gateway.Certificate
                 ?? throw new CommandException("Each instance of an API gateway needs -cert and -key.");
+            var file = new CertificateFile(host, gateway.Name);
+            setup.CompareFiles = it => it.AddIf(!file.Contains(certificate), "it has another certificate");
             setup.BeforeStart = () =>
             {
-                var file = new CertificateFile(host, gateway.Name);
                 rollback.Add(() => Task.FromResult(file.Delete()));
                 file.Write(certificate);
             };

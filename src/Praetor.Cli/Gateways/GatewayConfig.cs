@@ -67,7 +67,11 @@ internal sealed class GatewayConfig(ApiClient client, string name)
     public async Task<bool> UsesCertificateFileAsync(CancellationToken cancellationToken) =>
         await FindKeyPathAsync(cancellationToken) == CertificateFile.MountedPath;
 
-    public async Task ReplaceInlineCertificateAsync(GatewayCertificate certificate, CancellationToken cancellationToken)
+    /// <returns>False if the config entry already has this certificate.</returns>
+    public async Task<bool> ReplaceInlineCertificateAsync(
+        GatewayCertificate certificate,
+        CancellationToken cancellationToken
+    )
     {
         // Another token may have created an inline certificate of this name, in order to receive the private key.
         if (
@@ -80,7 +84,9 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             );
         }
 
-        await client.ConfigEntries.WriteAsync(BytesOf(certificate.PutInto(entry)), index: null, cancellationToken);
+        var replaced = certificate.PutInto(entry.DeepClone());
+        return !JsonNode.DeepEquals(entry, replaced)
+            && await client.ConfigEntries.WriteAsync(BytesOf(replaced), index: null, cancellationToken);
     }
 
     /// <summary>Deletes the configuration, unless the gateway still has an instance.</summary>
@@ -180,6 +186,13 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             );
         }
 
+        if (isApi && await FindRoutedServiceAsync(cancellationToken) is { } routed && routed != gateway.Services[0])
+        {
+            throw new CommandException(
+                $"The route {name} already exists, with -service {routed}. Pass the same value, or change the route with `praetor config write`."
+            );
+        }
+
         if (gateway.Certificate is not { } given)
         {
             return;
@@ -203,6 +216,18 @@ internal sealed class GatewayConfig(ApiClient client, string name)
                 $"The gateway {name} already has another certificate. Leave out -cert and -key, or replace the certificate with `praetor gateway update {name}`."
             );
         }
+    }
+
+    /// <summary>Returns null if an operator has replaced the route, or has given it further services.</summary>
+    private async Task<string?> FindRoutedServiceAsync(CancellationToken cancellationToken)
+    {
+        var route =
+            await FindAsync(ConfigEntryKinds.HttpRoute, cancellationToken)
+            ?? await FindAsync(ConfigEntryKinds.TcpRoute, cancellationToken);
+        var target = route?["Rules"] is JsonArray and [var rule] ? rule : route;
+        return route?["Meta"]?[MetaKey] is not null && target?["Services"] is JsonArray and [var only]
+            ? $"{only?["Name"]}"
+            : null;
     }
 
     private async Task<string?> FindKeyPathAsync(CancellationToken cancellationToken) =>

@@ -22,6 +22,8 @@ internal sealed class GatewayRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                 $ praetor gateway remove edge
             """;
 
+    protected override bool LocksHost => true;
+
     protected override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -47,7 +49,7 @@ internal sealed class GatewayRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                     var hadConfig = await config.RemoveIfUnusedAsync(context.Output.WriteLine, cancellationToken);
                     return hadInstance || hadConfig
                         ? ExitCodes.Success
-                        : Fail(context, $"There is no gateway {name} on this node.");
+                        : CommandOutcome.Unchanged($"there is no gateway {name} on this node.").Print(context);
                 }
             );
 }

@@ -35,7 +35,7 @@ internal sealed class GatewayTokenCommand : NewGatewayCommand
             ? "Pass -node with the name of the node on which the gateway will run."
             : gateway.Fault();
 
-    protected override Task<string> FinishAsync(
+    protected override Task<CommandOutcome> FinishAsync(
         CommandContext context,
         ApiClient client,
         NewGateway gateway,

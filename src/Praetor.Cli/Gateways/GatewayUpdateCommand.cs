@@ -26,6 +26,8 @@ internal sealed class GatewayUpdateCommand : ApiCommand
                 $ praetor gateway update edge -cert fullchain.pem -key privkey.pem
             """;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -44,10 +46,16 @@ internal sealed class GatewayUpdateCommand : ApiCommand
 
         var certificate = _certificate.Read() ?? throw new CommandException("Pass -cert and -key.");
         certificate.RequireUsable(context.Clock.GetUtcNow());
+        var unchanged = CommandOutcome.Unchanged($"the gateway {name} already has this certificate.");
         if (new CertificateFile(HostSystem.From(context), name) is { Exists: true } file)
         {
             try
             {
+                if (file.Contains(certificate))
+                {
+                    return unchanged.Print(context);
+                }
+
                 file.Write(certificate);
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -64,9 +72,13 @@ internal sealed class GatewayUpdateCommand : ApiCommand
             "Error replacing the certificate",
             async client =>
             {
-                await new GatewayConfig(client, name).ReplaceInlineCertificateAsync(certificate, cancellationToken);
-                context.Output.WriteLine($"Replaced the certificate of the gateway {name}.");
-                return ExitCodes.Success;
+                var outcome = await new GatewayConfig(client, name).ReplaceInlineCertificateAsync(
+                    certificate,
+                    cancellationToken
+                )
+                    ? CommandOutcome.Changed($"Replaced the certificate of the gateway {name}.")
+                    : unchanged;
+                return outcome.Print(context);
             }
         );
     }

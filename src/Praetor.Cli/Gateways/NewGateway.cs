@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Praetor.Cli.Connect.Proxies;
+using Praetor.Cli.Running;
 using Praetor.Cli.Services;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
@@ -92,7 +93,7 @@ internal sealed record NewGateway : INewInstance
             ["Name"] = Name,
             ["Port"] = Port,
             ["Token"] = token,
-            ["Meta"] = new JsonObject { [NewService.MetaKey] = "true" },
+            ["Meta"] = new JsonObject { [NewService.MetaKey] = RegisteredInstance.DeriveFingerprint(token) },
             ["Check"] = new JsonObject
             {
                 ["Name"] = $"{Kind} listening",
@@ -111,6 +112,16 @@ internal sealed record NewGateway : INewInstance
         return Encoding.UTF8.GetBytes(definition.ToJsonString());
     }
 #pragma warning restore CA1507
+
+    /// <summary><see cref="GatewayConfig"/> compares the services.</summary>
+    public Differences CompareWith(RegisteredInstance existing)
+    {
+        var wan = existing.Service.TaggedAddresses?.GetValueOrDefault("wan");
+        return new Differences()
+            .Compare("the kind", existing.Service.Kind, Kind)
+            .Compare("-port", existing.Service.Port, Port)
+            .Compare("-wan-address", wan is null ? null : new HostAndPort(wan.Address, wan.Port), WanAddress);
+    }
 
     public IEnumerable<string> Describe(string unit)
     {

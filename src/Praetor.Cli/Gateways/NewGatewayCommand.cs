@@ -31,6 +31,8 @@ internal abstract class NewGatewayCommand : ApiCommand
 
     protected virtual bool InstallsCertificate => true;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -64,7 +66,7 @@ internal abstract class NewGatewayCommand : ApiCommand
         }
 
         gateway.Certificate?.RequireUsable(context.Clock.GetUtcNow());
-        using var signal = new EndSignal(context, cancellationToken);
+        using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
         return await RequestAsync(
             context,
             "Error setting up the gateway",
@@ -74,15 +76,21 @@ internal abstract class NewGatewayCommand : ApiCommand
         async Task<int> SetUpAsync(ApiClient client, Rollback rollback)
         {
             await new GatewayConfig(client, name).EnsureAsync(gateway, rollback, signal.Token);
-            context.Output.WriteLine(await FinishAsync(context, client, gateway, rollback, signal.Token));
-            return ExitCodes.Success;
+            var outcome = await FinishAsync(context, client, gateway, rollback, signal.Token);
+            if (!outcome.IsChange && rollback.HasSteps)
+            {
+                context.Error.WriteLine($"The gateway {name} had lost its configuration, which was written again.");
+                return CommandOutcome.Changed(outcome.Output).Print(context);
+            }
+
+            return outcome.Print(context);
         }
     }
 
     protected virtual string? Validate(NewGateway gateway) => gateway.Fault();
 
-    /// <summary>Runs when the configuration exists, and returns the command's output.</summary>
-    protected abstract Task<string> FinishAsync(
+    /// <summary>Runs when the configuration exists.</summary>
+    protected abstract Task<CommandOutcome> FinishAsync(
         CommandContext context,
         ApiClient client,
         NewGateway gateway,

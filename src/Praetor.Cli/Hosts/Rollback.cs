@@ -8,6 +8,9 @@ internal sealed class Rollback
 {
     private readonly Stack<Func<Task>> _undos = new();
 
+    /// <summary>Whether the command has changed anything so far.</summary>
+    public bool HasSteps => _undos.Count > 0;
+
     /// <param name="work">Calls <see cref="Add"/> before each step that changes something.</param>
     /// <param name="cleanup">The command that removes what a failed rollback leaves.</param>
     /// <exception cref="CommandException">The work has failed. The message says what was undone.</exception>

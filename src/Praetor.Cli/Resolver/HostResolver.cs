@@ -20,23 +20,33 @@ internal sealed class HostResolver(HostSystem host)
     // dnsmasq skips its own address in resolv.conf, and forwards other names to the remaining name servers.
     private const string OwnNameServer = Notice + "nameserver 127.0.0.1\n";
 
+    // If the files are right but a lookup fails, the resolver may not have read them yet, and needs a restart.
+    private bool _resolvedBefore;
+
     /// <summary>How long a lookup may fail. A new agent needs a moment to get its DNS token.</summary>
     public TimeSpan LookupTimeMax { get; init; } = TimeSpan.FromSeconds(20);
 
     /// <summary>Configures the resolver, and verifies the result with a lookup.</summary>
-    /// <returns>The report for the user.</returns>
     /// <exception cref="CommandException">
     /// A step has failed. The message says whether the changes were undone.
     /// </exception>
-    public Task<string> EnableAsync(string domain, IPEndPoint agent, CancellationToken cancellationToken) =>
+    public Task<CommandOutcome> EnableAsync(string domain, IPEndPoint agent, CancellationToken cancellationToken) =>
         Rollback.RunAsync(
             async rollback =>
             {
                 host.RequireRoot("change the resolver");
-                var report = await ConfigureAsync(domain, agent, rollback);
                 var name = $"consul.service.{domain}";
+                _resolvedBefore = await ResolvesAsync(name);
+                var report = await ConfigureAsync(domain, agent, rollback);
+                if (!rollback.HasSteps)
+                {
+                    return CommandOutcome.Unchanged($"this host already resolves {name}.");
+                }
+
                 return await host.WaitUntilAsync(() => ResolvesAsync(name), LookupTimeMax, cancellationToken)
-                    ? $"{report}\nThis host now resolves {name}. To undo the change, run `praetor resolver disable`."
+                    ? CommandOutcome.Changed(
+                        $"{report}\nThis host now resolves {name}. To undo the change, run `praetor resolver disable`."
+                    )
                     : throw new CommandException(
                         $"The host could not resolve {name} with the new configuration. Check the agent with `praetor status`, and with `dig @{agent.Address} -p {agent.Port} {name}`."
                     );
@@ -130,16 +140,20 @@ internal sealed class HostResolver(HostSystem host)
 
         // By default, dnsmasq would let the whole subnet read the catalog.
         await ReplaceAsync(Dnsmasq, DnsmasqFile, $"listen-address=127.0.0.1\nbind-interfaces\n{forwarding}", rollback);
-        rollback.Add(() =>
+        if (before != OwnNameServer + original)
         {
-            if (host.Read(ResolvConf) != before)
+            rollback.Add(() =>
             {
-                host.Write(ResolvConf, before);
-            }
+                if (host.Read(ResolvConf) != before)
+                {
+                    host.Write(ResolvConf, before);
+                }
 
-            return Task.CompletedTask;
-        });
-        host.Write(ResolvConf, OwnNameServer + original);
+                return Task.CompletedTask;
+            });
+            host.Write(ResolvConf, OwnNameServer + original);
+        }
+
         return $"{report} It listens on 127.0.0.1, which is now the first name server in {ResolvConf}.";
     }
 
@@ -153,6 +167,11 @@ internal sealed class HostResolver(HostSystem host)
     private async Task ReplaceAsync(string service, string file, string settings, Rollback rollback)
     {
         var before = host.Read(file);
+        if (_resolvedBefore && before == Notice + settings)
+        {
+            return;
+        }
+
         rollback.Add(() => ApplyAsync(before));
         await ApplyAsync(Notice + settings);
 

@@ -16,6 +16,8 @@ internal sealed class ResolverDisableCommand : Command
                 $ praetor resolver disable
             """;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -25,12 +27,10 @@ internal sealed class ResolverDisableCommand : Command
         RejectMoreThan(0, arguments);
         try
         {
-            context.Output.WriteLine(
-                await new HostResolver(HostSystem.From(context)).DisableAsync()
-                    ? "This host's resolver no longer forwards queries to the agent."
-                    : "Nothing was changed, because \"resolver enable\" has not configured this host."
-            );
-            return ExitCodes.Success;
+            var outcome = await new HostResolver(HostSystem.From(context)).DisableAsync()
+                ? CommandOutcome.Changed("This host's resolver no longer forwards queries to the agent.")
+                : CommandOutcome.Unchanged("\"resolver enable\" has not configured this host.");
+            return outcome.Print(context);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

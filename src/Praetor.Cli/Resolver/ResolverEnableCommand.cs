@@ -32,6 +32,8 @@ internal sealed class ResolverEnableCommand : Command
                 $ praetor resolver enable
             """;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -50,10 +52,9 @@ internal sealed class ResolverEnableCommand : Command
             throw new CommandException("-dns-addr must be an IP address with a port, such as 127.0.0.1:8600.");
         }
 
-        using var signal = new EndSignal(context, cancellationToken);
-        context.Output.WriteLine(
-            await new HostResolver(HostSystem.From(context)).EnableAsync(domain, agent, signal.Token)
+        using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
+        return (await new HostResolver(HostSystem.From(context)).EnableAsync(domain, agent, signal.Token)).Print(
+            context
         );
-        return ExitCodes.Success;
     }
 }

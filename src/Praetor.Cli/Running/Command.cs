@@ -24,6 +24,12 @@ public abstract class Command : ICommand
     /// </summary>
     protected virtual bool RepeatsFlagError => false;
 
+    /// <summary>
+    /// Whether the command waits for other such commands on this host. A command that compares what exists before it
+    /// changes something needs this, and reports a <see cref="CommandOutcome"/>.
+    /// </summary>
+    protected virtual bool LocksHost => false;
+
     /// <inheritdoc/>
     public string Help => CommandHelp.Of(Usage, Description, OwnFlags, Flags.Flags.Where(IsShared));
 
@@ -39,8 +45,13 @@ public abstract class Command : ICommand
     {
         try
         {
-            return ExitCodeOfFlags(context, arguments)
-                ?? await ExecuteAsync(context, Flags.Arguments, cancellationToken);
+            if (ExitCodeOfFlags(context, arguments) is { } exit)
+            {
+                return exit;
+            }
+
+            using var held = LocksHost ? await context.LockHostAsync(context, cancellationToken) : null;
+            return await ExecuteAsync(context, Flags.Arguments, cancellationToken);
         }
         catch (CommandException failure)
         {

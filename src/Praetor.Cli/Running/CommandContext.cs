@@ -55,6 +55,13 @@ public sealed class CommandContext
     /// <summary>Opens the backup store for a directory or a bucket.</summary>
     public required Func<BackupPlace, IBackupStore> BackupStoreOf { get; init; }
 
+    /// <summary>
+    /// Waits until no other repeatable command of this user runs on this host, and excludes those commands until the
+    /// result is disposed.
+    /// </summary>
+    public Func<CommandContext, CancellationToken, Task<IDisposable?>> LockHostAsync { get; init; } =
+        static (_, _) => Task.FromResult<IDisposable?>(null);
+
     /// <summary>Replaces the network in tests; otherwise null.</summary>
     public HttpMessageHandler? Network { get; init; }
 

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Praetor.Cli.Running;
 
 /// <summary>
@@ -7,20 +9,38 @@ public sealed class EndSignal : IDisposable
 {
     private readonly CancellationTokenSource _ended;
     private readonly IDisposable _registration;
+    private readonly PosixSignalRegistration? _hangUp;
 
     /// <param name="context">Delivers the signals.</param>
     /// <param name="cancellationToken">Cancels the token as well.</param>
     public EndSignal(CommandContext context, CancellationToken cancellationToken)
+        : this(context, includesHangUp: false, cancellationToken) { }
+
+    private EndSignal(CommandContext context, bool includesHangUp, CancellationToken cancellationToken)
     {
         _ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         _registration = context.OnEndSignal(_ended.Cancel);
+        _hangUp = includesHangUp ? PosixSignalRegistration.Create(PosixSignal.SIGHUP, Cancel) : null;
     }
 
     public CancellationToken Token => _ended.Token;
 
+    /// <summary>
+    /// Also handles SIGHUP, for a command that must undo its work when its terminal or SSH session is closed.
+    /// </summary>
+    public static EndSignal IncludingHangUp(CommandContext context, CancellationToken cancellationToken) =>
+        new(context, includesHangUp: true, cancellationToken);
+
     public void Dispose()
     {
+        _hangUp?.Dispose();
         _registration.Dispose();
         _ended.Dispose();
+    }
+
+    private void Cancel(PosixSignalContext signal)
+    {
+        signal.Cancel = true;
+        _ended.Cancel();
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Cli.Running;
 using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Services;
@@ -20,6 +21,9 @@ internal interface INewInstance
     /// <summary>The JSON of the registration.</summary>
     /// <param name="token">The secret with which the agent syncs the instance; empty without ACLs.</param>
     byte[] Definition(string token);
+
+    /// <summary>Compares an existing instance that has the same ID with this one.</summary>
+    Differences CompareWith(RegisteredInstance existing);
 
     /// <summary>The last lines of the report, which describe the proxy and the next steps.</summary>
     IEnumerable<string> Describe(string unit);

@@ -52,6 +52,12 @@ internal sealed record NewService : INewInstance
         Upstreams.Select(static it => new IPEndPoint(IPAddress.Loopback, it.Port));
 
     /// <summary>
+    /// An agent does not reveal the target of a check, so the check's notes repeat the URL without its credentials.
+    /// </summary>
+    private string CheckNote =>
+        CheckUrl()?.GetComponents(UriComponents.AbsoluteUri & ~UriComponents.UserInfo, UriFormat.UriEscaped) ?? "";
+
+    /// <summary>
     /// Reads a registered service back, without its check. The agent has merged config entries into the sidecar, so a
     /// copy of the whole sidecar would override their later changes. The upstreams that they add have no port.
     /// </summary>
@@ -119,6 +125,19 @@ internal sealed record NewService : INewInstance
             ServiceIdentities = [new() { ServiceName = Name }],
         };
 
+    public Differences CompareWith(RegisteredInstance existing)
+    {
+        var before = Of(existing.Service, existing.Sidecar);
+        var check = existing.Check is { Notes: "" } ? "unknown" : existing.Check?.Notes;
+        return new Differences()
+            .Compare("the name", before.Name, Name)
+            .Compare("-address", before.Address, Address)
+            .Compare("-port", before.Port, Port)
+            .Compare("-check", check, CheckNote)
+            .Compare("-mesh", before.IsInMesh, IsInMesh)
+            .Compare("-upstream", before.FormatUpstreams(), FormatUpstreams());
+    }
+
     public IEnumerable<string> Describe(string unit) =>
         IsInMesh ? [$"  Sidecar:   {unit} is listening", .. Upstreams.Select(DescribeUpstream)] : [];
 
@@ -138,12 +157,17 @@ internal sealed record NewService : INewInstance
             ["Port"] = Port,
             ["Weights"] = WeightsJson(),
             ["Token"] = token,
-            ["Meta"] = new JsonObject { [MetaKey] = "true" },
+            ["Meta"] = new JsonObject { [MetaKey] = RegisteredInstance.DeriveFingerprint(token) },
         };
         if (CheckUrl() is { } url)
         {
             var (kind, target) = url.Scheme == "tcp" ? ("TCP", url.Authority) : ("HTTP", Check);
-            definition["Check"] = new JsonObject { [kind] = target, ["Interval"] = "10s" };
+            definition["Check"] = new JsonObject
+            {
+                [kind] = target,
+                ["Interval"] = "10s",
+                ["Notes"] = CheckNote,
+            };
         }
 
         if (IsInMesh)
@@ -157,6 +181,9 @@ internal sealed record NewService : INewInstance
     }
 
 #pragma warning restore CA1507
+
+    private string FormatUpstreams() =>
+        string.Join(' ', Upstreams.Select(static it => $"{it.Service}:{it.Port}").Order(StringComparer.Ordinal));
 
     private JsonObject? WeightsJson() =>
         Weights is { } it ? new() { ["Passing"] = it.Passing, ["Warning"] = it.Warning } : null;

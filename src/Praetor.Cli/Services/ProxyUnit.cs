@@ -51,6 +51,10 @@ internal sealed class ProxyUnit(HostSystem host, SetupKind kind, string id)
         }
     }
 
+    /// <summary>False after a setup that was killed before it had started the proxy.</summary>
+    public async Task<bool> IsEnabledAsync() =>
+        Exists && (await host.RunAsync(["systemctl", "is-enabled", Name])).Fault is null;
+
     public Task StartAsync(string token)
     {
         host.WriteSecret(TokenFile, $"{token}\n");

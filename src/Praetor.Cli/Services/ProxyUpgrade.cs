@@ -13,9 +13,9 @@ internal sealed class ProxyUpgrade(HostSystem host, string executable)
     /// <summary>A new process gives up 30 seconds after it has found its agent.</summary>
     public TimeSpan HandoverTimeMax { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <param name="report">Gets a line for each proxy.</param>
+    /// <param name="report">Gets a line for each proxy that was upgraded.</param>
     /// <exception cref="CommandException">A handover has failed. The remaining proxies were not changed.</exception>
-    public async Task RunAsync(Action<string> report, CancellationToken cancellationToken)
+    public async Task<CommandOutcome> RunAsync(Action<string> report, CancellationToken cancellationToken)
     {
         host.RequireRoot("upgrade proxies");
         var table = await host.SystemctlAsync(
@@ -28,26 +28,27 @@ internal sealed class ProxyUpgrade(HostSystem host, string executable)
             "consul-gateway@*"
         );
         var rows = table.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        if (rows.Length == 0)
+        var outcome = CommandOutcome.Unchanged(
+            rows.Length == 0
+                ? "no sidecar or gateway is running under systemd on this host."
+                : "all sidecars and gateways already run the installed executable."
+        );
+        foreach (var unit in rows.Select(static it => it.Split(' ')[0]))
         {
-            report("No sidecar or gateway is running under systemd on this host.");
+            // Linux appends " (deleted)" to the link when the executable has been replaced.
+            var old = await MainProcessOfAsync(unit);
+            if (host.LinkTargetOf($"/proc/{old}/exe") != executable)
+            {
+                report(await UpgradeAsync(unit, old, cancellationToken));
+                outcome = CommandOutcome.Changed();
+            }
         }
 
-        foreach (var row in rows)
-        {
-            report(await UpgradeAsync(row.Split(' ')[0], cancellationToken));
-        }
+        return outcome;
     }
 
-    private async Task<string> UpgradeAsync(string unit, CancellationToken cancellationToken)
+    private async Task<string> UpgradeAsync(string unit, string old, CancellationToken cancellationToken)
     {
-        // Linux appends " (deleted)" to the link when the executable has been replaced.
-        var old = await MainProcessOfAsync(unit);
-        if (host.LinkTargetOf($"/proc/{old}/exe") == executable)
-        {
-            return $"{unit} already runs the installed executable.";
-        }
-
         await host.SystemctlAsync("reload", unit);
         return await host.WaitUntilAsync(IsReplacedAsync, HandoverTimeMax, cancellationToken)
             ? $"Upgraded {unit}."

@@ -26,11 +26,6 @@ internal sealed record ServiceChange
             );
         }
 
-        if (RemovedUpstreams.FirstOrDefault(name => service.Upstreams.All(it => it.Service != name)) is { } unknown)
-        {
-            throw new CommandException($"{service.Id} has no upstream {unknown}.");
-        }
-
         HashSet<string> dropped = [.. RemovedUpstreams, .. Upstreams.Select(static it => it.Service)];
         var changed = service with
         {

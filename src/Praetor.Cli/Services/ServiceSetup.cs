@@ -21,6 +21,9 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     /// <summary>How long a proxy may need to pass its health check, which runs every ten seconds.</summary>
     public TimeSpan StartTimeMax { get; init; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>Compares the files of <see cref="BeforeStart"/>. It runs only if the instance exists.</summary>
+    public Action<Differences>? CompareFiles { get; set; }
+
     /// <summary>Writes further files for a new proxy. It runs only if the instance did not exist before.</summary>
     public Action? BeforeStart { get; set; }
 
@@ -29,9 +32,10 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             ? $"To use the token of {id}, pass -token-file {_proxy.TokenFile}."
             : $"Run `{kind.Command} token` on a server, and put the token that it prints into CONSUL_HTTP_TOKEN on this host.";
 
-    /// <returns>The report for the user.</returns>
-    /// <exception cref="CommandException">A step has failed, and the earlier steps were undone.</exception>
-    public Task<string> AddAsync(INewInstance service, CancellationToken cancellationToken) =>
+    /// <exception cref="CommandException">
+    /// The instance exists with other settings, or a step has failed and the earlier steps were undone.
+    /// </exception>
+    public Task<CommandOutcome> AddAsync(INewInstance service, CancellationToken cancellationToken) =>
         Rollback.RunAsync(rollback => AddAsync(service, rollback, cancellationToken), $"{kind.Command} remove {id}");
 
     /// <summary>Deregisters first, so that clients stop using the instance before its proxy stops.</summary>
@@ -86,7 +90,11 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     }
 
     /// <summary>Adds the instance as one step of a larger change.</summary>
-    public async Task<string> AddAsync(INewInstance service, Rollback rollback, CancellationToken cancellationToken)
+    public async Task<CommandOutcome> AddAsync(
+        INewInstance service,
+        Rollback rollback,
+        CancellationToken cancellationToken
+    )
     {
         var found = await FindAsync(cancellationToken);
         if (found is { Registration: null, HasToken: true } && !_proxy.Exists)
@@ -97,11 +105,15 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             );
         }
 
-        if (found.Registration is not null || _proxy.Exists)
+        if (found.Registration is { } registration)
+        {
+            return await CompareAsync(service, found, registration, cancellationToken);
+        }
+
+        if (_proxy.Exists)
         {
             throw new CommandException(
-                $"{id} already has a registration or a proxy on {found.Node}. To replace them, first run `{kind.Command} remove {id}`."
-                    + (kind == SetupKind.Service ? " To add another instance, pass -id." : "")
+                $"{id} has a proxy on {found.Node}, but no registration. First run `{kind.Command} remove {id}`."
             );
         }
 
@@ -138,20 +150,27 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         }
 
         var check = (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault($"service:{id}");
-        return ReportOf(service, found, check);
+        return CommandOutcome.Changed(ReportOf(service, found, check));
     }
 
     /// <summary>Registers a service again. Its checks keep their results, and its sidecar keeps running.</summary>
-    /// <returns>The report for the user.</returns>
-    public async Task<string> UpdateAsync(ServiceChange change, CancellationToken cancellationToken)
+    public async Task<CommandOutcome> UpdateAsync(ServiceChange change, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
         RequireOwn(found);
         var registration =
             found.Registration ?? throw new CommandException($"There is no service {id} on {found.Node}.");
-        var sidecar = (await client.Agent.ServicesAsync(cancellationToken)).GetValueOrDefault($"{id}-sidecar-proxy");
-        var before = NewService.Of(registration, sidecar?.Proxy);
+        var existing = await ReadInstanceAsync(registration, cancellationToken);
+        var before = NewService.Of(registration, existing.Sidecar);
         var service = change.ApplyTo(before);
+
+        // Without -check, the check stays. Credentials in -check cannot be compared, and may be new.
+        var compared = change.Check.Length == 0 ? existing with { Check = null } : existing;
+        if (service.CompareWith(compared).IsEmpty && service.CheckUrl() is not { UserInfo.Length: > 0 })
+        {
+            return CommandOutcome.Unchanged($"the service {id} already has these settings.");
+        }
+
         if (_proxy.Exists)
         {
             _proxy.Verify(service.ProxyAddresses.Except(before.ProxyAddresses));
@@ -172,8 +191,41 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             lines.Add("  Check:     unchanged. If the check uses the old port, also pass -check.");
         }
 
-        return string.Join('\n', lines);
+        return CommandOutcome.Changed(string.Join('\n', lines));
     }
+
+    private async Task<CommandOutcome> CompareAsync(
+        INewInstance wanted,
+        Parts found,
+        AgentService registration,
+        CancellationToken cancellationToken
+    )
+    {
+        RequireOwn(found);
+        var existing = await ReadInstanceAsync(registration, cancellationToken);
+        var hasProxy = existing.Sidecar is not null || kind == SetupKind.Gateway;
+        var differences = wanted
+            .CompareWith(existing)
+            .AddIf(hasProxy && !await _proxy.IsEnabledAsync(), $"{_proxy.Name} is not enabled")
+            .AddIf(existing.HasOtherToken(ExistingSecretOf(wanted, found)), "it uses another ACL token");
+        CompareFiles?.Invoke(differences);
+        differences.RequireNone(
+            $"{id} already exists on {found.Node}",
+            $"Change it with `{kind.Command} update`, or first run `{kind.Command} remove {id}`."
+                + (kind == SetupKind.Service ? " To add another instance, pass -id." : "")
+        );
+        return CommandOutcome.Unchanged($"the {kind.Noun} {id} already exists on {found.Node}.");
+    }
+
+    private async Task<RegisteredInstance> ReadInstanceAsync(
+        AgentService service,
+        CancellationToken cancellationToken
+    ) =>
+        new(
+            service,
+            (await client.Agent.ServicesAsync(cancellationToken)).GetValueOrDefault($"{id}-sidecar-proxy")?.Proxy,
+            (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault($"service:{id}")
+        );
 
     /// <summary>A service can change its own registration, but not the token that shows who has set it up.</summary>
     private void RequireOwn(Parts found)

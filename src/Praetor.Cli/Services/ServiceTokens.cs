@@ -22,8 +22,11 @@ internal static class ServiceTokens
             SecretID = Guid.NewGuid().ToString(),
         };
 
-    /// <summary>Creates the token of an instance that will be added on another host, and returns its secret.</summary>
-    public static async Task<string> CreateForNodeAsync(
+    /// <summary>
+    /// Creates the token of an instance that will be added on another host. The output is the secret, also if the token
+    /// exists already, because a repeated script passes that secret to <c>add</c>.
+    /// </summary>
+    public static async Task<CommandOutcome> CreateForNodeAsync(
         ApiClient client,
         SetupKind kind,
         string id,
@@ -34,20 +37,20 @@ internal static class ServiceTokens
     {
         var datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
         var accessor = DeriveAccessorId(kind, datacenter, node, id);
-
-        // The old secret is not printed again, because the operator may want to replace a stolen token.
-        if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null)
+        var token = New(accessor, instance, node);
+        if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is { } existing)
         {
-            throw new CommandException(
-                $"{id} on {node} already has an ACL token.\n"
-                    + $"To see its secret, run `praetor acl token read -accessor-id {accessor}`.\n"
-                    + $"To replace it, first run `praetor acl token delete -accessor-id {accessor}`."
-            );
+            var advice = $"To replace the token, first run `praetor acl token delete -accessor-id {accessor}`.";
+            new Differences()
+                .Compare("its permission", DescribePermissions(existing), DescribePermissions(token))
+                .RequireNone($"{id} on {node} already has an ACL token", advice);
+            return Guid.TryParse(existing.SecretID, out _)
+                ? CommandOutcome.Unchanged($"{id} on {node} already has this ACL token. {advice}", existing.SecretID)
+                : throw new CommandException($"Reading the ACL token of {id} on {node} requires acl:write.");
         }
 
-        var token = New(accessor, instance, node);
         await client.Acl.Tokens.CreateAsync(token, cancellationToken);
-        return token.SecretID;
+        return CommandOutcome.Changed(token.SecretID);
     }
 
     /// <summary>The client's own token, if it belongs to a service or a gateway. ACLs must be enabled.</summary>
@@ -76,6 +79,19 @@ internal static class ServiceTokens
 
     public static string DescribeGateway(string name, string node) =>
         $"Gateway {name} on {node}, for `praetor gateway add`";
+
+    private static string DescribePermissions(AclToken token)
+    {
+        IEnumerable<string> grants =
+        [
+            .. (token.ServiceIdentities ?? []).Select(static it => $"the service identity {it.ServiceName}"),
+            .. (token.NodeIdentities ?? []).Select(static it => $"the node identity {it.NodeName}"),
+            .. (token.Policies ?? []).Select(static it => $"the policy {it.Name}"),
+            .. (token.Roles ?? []).Select(static it => $"the role {it.Name}"),
+            .. (token.TemplatedPolicies ?? []).Select(static it => $"the templated policy {it.TemplateName}"),
+        ];
+        return string.Join(" and ", grants.Distinct().Order(StringComparer.Ordinal));
+    }
 
     /// <summary>A gateway's permissions vary, so the description decides. Setting it needs <c>acl:write</c>.</summary>
     private static string? FindGateway(AclToken token) =>

@@ -43,6 +43,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             Sets up a service that runs on this host. The command registers the service
             with the agent. With -mesh, it also starts a sidecar proxy. Both survive a
             restart of the host. If a step fails, the command undoes the earlier steps.
+            If the service exists with the same settings, the command changes nothing.
 
             With ACLs, run the command with the token that "services token" has created on
             another host. The agent and the sidecar keep that token.
@@ -54,6 +55,8 @@ internal sealed class ServicesAddCommand : ApiCommand
                 $ praetor services add db -port 5432 -check tcp://localhost:5432 -mesh
                 $ praetor services add web -port 8080 -mesh -upstream db:5432
             """;
+
+    protected override bool LocksHost => true;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
@@ -77,15 +80,14 @@ internal sealed class ServicesAddCommand : ApiCommand
             return Fail(context, fault);
         }
 
-        using var signal = new EndSignal(context, cancellationToken);
+        using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
         return await RequestAsync(
             context,
             "Error adding the service",
             async client =>
             {
                 var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, service.Id);
-                context.Output.WriteLine(await setup.AddAsync(service, signal.Token));
-                return ExitCodes.Success;
+                return (await setup.AddAsync(service, signal.Token)).Print(context);
             }
         );
     }

@@ -44,11 +44,14 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
         """
             Registers a service that has no agent, such as a managed database. The leader
             runs its health check, so first allow the service's network with "settings
-            external-checks". To change the service, run the command again. The command
-            requires node:write for the external node, and service:write.
+            external-checks". If the service exists with the same settings, the command
+            changes nothing. It requires node:write for the external node, and
+            service:write.
 
                 $ praetor services add-external db -address 10.20.0.5 -port 5432
             """;
+
+    protected override bool LocksHost => true;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
@@ -123,7 +126,18 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
             return Fail(context, $"The node {node} exists, and is not an external node. Pass another -node.");
         }
 
-        var checks = await client.Health.NodeAsync(node, new(), cancellationToken);
+        var check = CreateCheck(service);
+        if (stored?.Services?.GetValueOrDefault(service.Id) is { } existing)
+        {
+            var checks = (await client.Health.NodeAsync(node, new(), cancellationToken)).Value;
+            Compare(existing, checks.FirstOrDefault(it => it.CheckID == check.CheckID)?.Definition, check.Definition)
+                .RequireNone(
+                    $"{service.Name} already exists on {node}",
+                    "To replace it, first run `praetor services remove-external`. To add another instance, pass another -node."
+                );
+            return CommandOutcome.Unchanged($"the service {service.Name} already exists on {node}.").Print(context);
+        }
+
         var registration = new RegisterRequest
         {
             Node = node,
@@ -140,11 +154,10 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
                 Address = _address.Value,
                 Port = (int)_port.Value,
             },
-            Check = CreateCheck(service, checks.Value),
+            Check = check,
         };
         await client.Catalog.RegisterAsync(registration, cancellationToken);
-        var verb = stored?.Services?.ContainsKey(service.Id) == true ? "Replaced" : "Registered";
-        context.Output.WriteLine($"{verb} the service {service.Name} on the external node {node}.");
+        context.Output.WriteLine($"Registered the service {service.Name} on the external node {node}.");
         context.Output.WriteLine(
             $"If its network is allowed, the leader checks {service.Check} every {_interval.Value}. To see the result, run `praetor health {service.Name}`."
         );
@@ -164,15 +177,18 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
         }
     }
 
-    /// <summary>An unchanged target keeps its result, so that a repeated command leaves the service in DNS.</summary>
-    private HealthCheck CreateCheck(NewService service, IReadOnlyList<HealthCheck> stored)
+    /// <summary>The error omits the URLs of the checks, because they may contain credentials.</summary>
+    private Differences Compare(NodeService existing, HealthCheckDefinition? stored, HealthCheckDefinition wanted) =>
+        new Differences()
+            .Compare("-address", existing.Address, _address.Value)
+            .Compare("-port", existing.Port, _port.Value)
+            .AddIf((stored?.Tcp, stored?.Http) != (wanted.Tcp, wanted.Http), "-check has another target")
+            .Compare("-interval", stored?.Interval, wanted.Interval);
+
+    private HealthCheck CreateCheck(NewService service)
     {
-        var id = $"service:{service.Id}";
         var tcp = service.CheckUrl() is { Scheme: "tcp" } url ? url.Authority : "";
         var http = tcp.Length == 0 ? service.Check : "";
-        var before = stored.FirstOrDefault(it =>
-            (it.CheckID, it.Definition.Tcp, it.Definition.Http) == (id, tcp, http)
-        );
 
         // With the default timeout of 10 s, a service that drops packets could stay in DNS for many short intervals.
         var definition = new HealthCheckDefinition
@@ -184,11 +200,11 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
         };
         return new()
         {
-            CheckID = id,
+            CheckID = $"service:{service.Id}",
             Name = $"Service '{service.Name}' check",
             ServiceID = service.Id,
-            Status = before?.Status ?? HealthStatus.Critical,
-            Output = before?.Output ?? $"The check has not run yet. It runs only after {EnableCommand}.",
+            Status = HealthStatus.Critical,
+            Output = $"The check has not run yet. It runs only after {EnableCommand}.",
             Definition = definition,
         };
     }

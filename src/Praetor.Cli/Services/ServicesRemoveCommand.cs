@@ -20,6 +20,8 @@ internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                 $ praetor services remove web
             """;
 
+    protected override bool LocksHost => true;
+
     protected override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -35,10 +37,11 @@ internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                     var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, id);
                     return await setup.RemoveAsync(context.Output.WriteLine, cancellationToken)
                         ? ExitCodes.Success
-                        : Fail(
-                            context,
-                            $"There is no service {id} on this node. To undo `services add-external`, run `praetor services remove-external {id}`."
-                        );
+                        : CommandOutcome
+                            .Unchanged(
+                                $"there is no service {id} on this node. To undo `services add-external`, run `praetor services remove-external {id}`."
+                            )
+                            .Print(context);
                 }
             );
 }

@@ -25,6 +25,8 @@ internal sealed class ServicesRemoveExternalCommand : ApiCommand
                 $ praetor services remove-external db
             """;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -48,16 +50,17 @@ internal sealed class ServicesRemoveExternalCommand : ApiCommand
     {
         var node = ServicesAddExternalCommand.GetNodeName(name, _node.Value);
         var stored = await client.Catalog.NodeAsync(node, new(), cancellationToken);
-        if (
-            stored.Value?.Services is not { } services
-            || !services.ContainsKey(name)
-            || !ExternalNodes.IsExternal(stored.Value.Node)
-        )
+        if (stored.Value is not null && !ExternalNodes.IsExternal(stored.Value.Node))
         {
-            return Fail(
-                context,
-                $"There is no service {name} on an external node {node}. Check -node and the ACL token."
-            );
+            return Fail(context, $"The node {node} is not an external node. Check -node.");
+        }
+
+        if (stored.Value?.Services is not { } services || !services.ContainsKey(name))
+        {
+            // The response to a request without a token does not say that it was filtered.
+            return stored.IsFiltered || await client.Acl.LacksTokenAsync(cancellationToken)
+                ? Fail(context, $"The ACL token cannot read the service {name} on {node}. Use another token.")
+                : CommandOutcome.Unchanged($"there is no service {name} on an external node {node}.").Print(context);
         }
 
         var removesNode = !_node.IsSet && services.Count == 1 && !stored.IsFiltered;

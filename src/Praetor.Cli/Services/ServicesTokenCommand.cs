@@ -26,10 +26,13 @@ internal sealed class ServicesTokenCommand : ApiCommand
             agent in the service's datacenter. It requires acl:write and agent:read.
 
             The node and the ID label the token, so that you can find and delete it later.
-            They do not limit where the token works.
+            They do not limit where the token works. If the token exists already, the
+            command prints the same secret again.
 
                 $ praetor services token web -node app-1
             """;
+
+    protected override bool LocksHost => true;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
@@ -60,17 +63,15 @@ internal sealed class ServicesTokenCommand : ApiCommand
                 "Error creating the ACL token",
                 async client =>
                 {
-                    context.Output.WriteLine(
-                        await ServiceTokens.CreateForNodeAsync(
-                            client,
-                            SetupKind.Service,
-                            service.Id,
-                            service,
-                            _node.Value,
-                            cancellationToken
-                        )
+                    var outcome = await ServiceTokens.CreateForNodeAsync(
+                        client,
+                        SetupKind.Service,
+                        service.Id,
+                        service,
+                        _node.Value,
+                        cancellationToken
                     );
-                    return ExitCodes.Success;
+                    return outcome.Print(context);
                 }
             );
     }

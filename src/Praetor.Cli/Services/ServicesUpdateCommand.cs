@@ -41,6 +41,8 @@ internal sealed class ServicesUpdateCommand : ApiCommand
                 $ praetor services update web -port 8081 -check tcp://localhost:8081
             """;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -75,8 +77,7 @@ internal sealed class ServicesUpdateCommand : ApiCommand
             async client =>
             {
                 var setup = new ServiceSetup(client, HostSystem.From(context), SetupKind.Service, id);
-                context.Output.WriteLine(await setup.UpdateAsync(change, cancellationToken));
-                return ExitCodes.Success;
+                return (await setup.UpdateAsync(change, cancellationToken)).Print(context);
             }
         );
     }

@@ -21,6 +21,8 @@ internal sealed class ServicesUpgradeProxiesCommand : Command
                 $ praetor services upgrade-proxies
             """;
 
+    protected override bool LocksHost => true;
+
     protected override async Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -29,7 +31,6 @@ internal sealed class ServicesUpgradeProxiesCommand : Command
     {
         RejectMoreThan(0, arguments);
         var upgrade = new ProxyUpgrade(HostSystem.From(context), Environment.ProcessPath ?? "");
-        await upgrade.RunAsync(context.Output.WriteLine, cancellationToken);
-        return ExitCodes.Success;
+        return (await upgrade.RunAsync(context.Output.WriteLine, cancellationToken)).Print(context);
     }
 }

@@ -46,14 +46,16 @@ internal sealed class SettingsBackupsCommand : ApiCommand
         """
             Replaces the plan for automatic backups, which the leader follows. A directory
             is a path on the servers. The cluster does not store credentials, so each
-            server needs its own credentials for S3. This command requires acl:write,
-            because a backup contains all ACL tokens.
+            server needs its own credentials for S3. This command requires
+            operator:read, and acl:write because a backup contains all ACL tokens.
 
                 $ praetor settings backups /var/backups/consul
                 $ praetor settings backups -interval 6h -aws-s3-region eu-west-1 s3://backups/dc1
                 $ praetor settings backups off
                 $ praetor settings backups -resume
             """;
+
+    protected override bool LocksHost => true;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -97,6 +99,11 @@ internal sealed class SettingsBackupsCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
+        if (!(await client.Settings.BackupsAsync(cancellationToken)).Paused)
+        {
+            return CommandOutcome.Unchanged("the backups are not paused.").Print(context);
+        }
+
         await client.Settings.SetBackupsPausedAsync(false, cancellationToken);
         context.Output.WriteLine("Resumed the backups. To see when the last backup succeeded, run `praetor status`.");
         return ExitCodes.Success;
@@ -109,14 +116,16 @@ internal sealed class SettingsBackupsCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
+        var before = await client.Settings.BackupsAsync(cancellationToken);
+        if (before.Plan == plan)
+        {
+            return CommandOutcome
+                .Unchanged("the cluster already has this plan.", SettingsText.Format(before))
+                .Print(context);
+        }
+
         await client.Settings.SetBackupsAsync(plan, cancellationToken);
-        context.Output.WriteLine(
-            SettingsText.Format(
-                await client
-                    .Settings.BackupsAsync(cancellationToken)
-                    .OrFailAsync("The plan is stored, but could not be read back")
-            )
-        );
+        context.Output.WriteLine(SettingsText.Format(before with { Plan = plan }));
         context.Output.WriteLine(
             plan.Location.Length > 0
                 ? "To see when the last backup succeeded, run `praetor status`."

@@ -31,6 +31,8 @@ internal sealed class SettingsExternalChecksCommand : ApiCommand
                 $ praetor settings external-checks off
             """;
 
+    protected override bool LocksHost => true;
+
     protected override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -51,12 +53,18 @@ internal sealed class SettingsExternalChecksCommand : ApiCommand
             {
                 // Read first, so that a failed read leaves the setting unchanged.
                 var warnings = isOff ? [] : await ExternalCheckWarnings.ReadAsync(client, cancellationToken);
-                if (isChange)
+                var report = await client.Settings.GetExternalChecksAsync(cancellationToken);
+                if (isChange && _allow.Value.ToHashSet(StringComparer.Ordinal).SetEquals(report.Networks ?? []))
+                {
+                    CommandOutcome.Unchanged("the cluster already has this setting.").Print(context);
+                }
+                else if (isChange)
                 {
                     await client.Settings.SetExternalChecksAsync(new() { Networks = _allow.Value }, cancellationToken);
+                    report = report with { Networks = _allow.Value };
                 }
 
-                Print(context, await client.Settings.GetExternalChecksAsync(cancellationToken));
+                Print(context, report);
                 foreach (var line in warnings)
                 {
                     context.Error.WriteLine(line);

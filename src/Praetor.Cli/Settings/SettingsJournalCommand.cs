@@ -35,6 +35,8 @@ internal sealed class SettingsJournalCommand : ApiCommand
                 $ praetor settings journal off
             """;
 
+    protected override bool LocksHost => true;
+
     protected override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -53,9 +55,15 @@ internal sealed class SettingsJournalCommand : ApiCommand
             "Error changing the journal's prefixes",
             async client =>
             {
+                // Only the leader knows the default of -except. It writes nothing if the stored prefixes are the same.
+                var before = SettingsText.Format(await client.Settings.JournalAsync(cancellationToken));
                 await client.Settings.SetJournalAsync(prefixes, cancellationToken);
-                context.Output.WriteLine(SettingsText.Format(await client.Settings.JournalAsync(cancellationToken)));
-                return ExitCodes.Success;
+                var after = SettingsText.Format(await client.Settings.JournalAsync(cancellationToken));
+                var outcome =
+                    before == after
+                        ? CommandOutcome.Unchanged("the journal already has these prefixes.", after)
+                        : CommandOutcome.Changed(after);
+                return outcome.Print(context);
             }
         );
     }

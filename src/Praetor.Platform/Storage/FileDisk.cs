@@ -44,6 +44,9 @@ public sealed class FileDisk : IDisk
 
     public IDisposable Lock(string path) => Do("locking", path, OpenLocked);
 
+    /// <summary>Like <see cref="Lock"/>, but returns null if another process holds the lock.</summary>
+    public IDisposable? TryLock(string path) => Do("locking", path, TryOpenLocked);
+
     private string FullPath(string path) => Path.Join(_root, path);
 
     private void Do(string what, string path, Action<string> work) =>
@@ -70,7 +73,14 @@ public sealed class FileDisk : IDisk
         }
     }
 
-    private FileStream OpenLocked(string full)
+    private FileStream OpenLocked(string full) =>
+        TryOpenLocked(full)
+        ?? throw new StorageException(
+            $"locking {full}: another process is using the data directory {_root}. Stop that process, "
+                + "or give this agent its own data directory"
+        );
+
+    private static FileStream? TryOpenLocked(string full)
     {
         try
         {
@@ -78,11 +88,7 @@ public sealed class FileDisk : IDisk
         }
         catch (IOException failure) when (DiskFailure.IsHeldByAnother(failure))
         {
-            throw new StorageException(
-                $"locking {full}: another process is using the data directory {_root}. Stop that process, "
-                    + "or give this agent its own data directory",
-                failure
-            );
+            return null;
         }
     }
 

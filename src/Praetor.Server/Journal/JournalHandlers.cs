@@ -5,6 +5,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
+using Praetor.State;
 
 namespace Praetor.Server.Journal;
 
@@ -14,6 +15,7 @@ namespace Praetor.Server.Journal;
 /// </summary>
 internal sealed class JournalHandlers(
     JournalRecorder journal,
+    StateStore store,
     Proposals proposals,
     BlockingQuery queries,
     ServerDirectory servers,
@@ -125,7 +127,14 @@ internal sealed class JournalHandlers(
             );
         }
 
-        var command = new SystemMetadataRequest { Op = "upsert", Entry = new KeptKeys(prefixes).ToMetadata() };
+        // A client cannot skip this request itself, because it reads the prefixes that apply, and not the stored ones.
+        var entry = new KeptKeys(prefixes).ToMetadata();
+        if (store.View().SystemMetadata(null, entry.Key).Value?.Value == entry.Value)
+        {
+            return EmptyReply.Empty;
+        }
+
+        var command = new SystemMetadataRequest { Op = "upsert", Entry = entry };
         return servers.RejectionOfSettings()
             ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
     }

@@ -88,6 +88,7 @@ internal static class CommandLine
             Name = OwnProcess.ReadName() == "consul" ? "consul" : "praetor",
             Clock = TimeProvider.System,
             OnEndSignal = static ended => new EndSignals(ended),
+            LockHostAsync = CommandLocks.LockHostAsync,
             CreateAwsBearerToken = AwsBearerToken.CreateAsync,
             BackupStoreOf = BackupStores.Of,
             SyncFile = DurableWrites.SyncFile,

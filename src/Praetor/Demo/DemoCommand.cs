@@ -1,5 +1,4 @@
 using Praetor.Cli.Running;
-using Praetor.Commands;
 
 namespace Praetor.Demo;
 
@@ -33,15 +32,13 @@ internal sealed class DemoCommand : Command
             throw new CommandException("Should have no non-flag arguments.");
         }
 
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var signals = context.OnEndSignal(stopping.Cancel);
-        using var hangUp = ChildProgram.CancelAtHangUp(stopping);
+        using var stopping = EndSignal.IncludingHangUp(context, cancellationToken);
         try
         {
             await RunAsync(context, stopping.Token);
         }
         catch (Exception ended)
-            when (ended is OperationCanceledException or CommandException && stopping.IsCancellationRequested)
+            when (ended is OperationCanceledException or CommandException && stopping.Token.IsCancellationRequested)
         {
             // Ctrl-C also reaches the child processes, so a child that has exited first is not an error.
         }

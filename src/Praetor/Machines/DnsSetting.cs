@@ -25,14 +25,29 @@ internal sealed class DnsSetting(ApiClient client)
     /// </summary>
     /// <param name="policy">The name of the token's policy; empty for one that reads all nodes and services.</param>
     /// <param name="cancellationToken">Cancels the requests.</param>
-    /// <returns>The name of the policy.</returns>
     /// <exception cref="CommandException">The policy is missing, or allows more than DNS needs.</exception>
-    public async Task<string> TurnOnAsync(string policy, CancellationToken cancellationToken)
+    public async Task<CommandOutcome> TurnOnAsync(string policy, CancellationToken cancellationToken)
     {
         var found = await PolicyAsync(policy, cancellationToken);
         if (DnsPolicy.Validate(found.Name, found.Rules) is { } fault)
         {
             throw new CommandException($"Nothing was changed, because every node gets the DNS token, and {fault}.");
+        }
+
+        var existing = await client.Acl.FindTokenAsync(DnsAccess.Accessor, cancellationToken);
+        if (
+            existing
+                is {
+                    Policies: [var only],
+                    Roles: null or [],
+                    ServiceIdentities: null or [],
+                    NodeIdentities: null or [],
+                    TemplatedPolicies: null or []
+                }
+            && only.ID == found.ID
+        )
+        {
+            return CommandOutcome.Unchanged($"the cluster's DNS token already has the policy {found.Name}.");
         }
 
         // A global token, so that DNS also finds the services of other datacenters.
@@ -43,19 +58,26 @@ internal sealed class DnsSetting(ApiClient client)
             Policies = [new() { ID = found.ID }],
         };
         await (
-            await client.Acl.FindTokenAsync(DnsAccess.Accessor, cancellationToken) is null
+            existing is null
                 ? client.Acl.Tokens.CreateAsync(token, cancellationToken)
                 : client.Acl.Tokens.UpdateAsync(DnsAccess.Accessor, token, cancellationToken)
         );
-        return found.Name;
+        return CommandOutcome.Changed(
+            $"The cluster's DNS token has the policy {found.Name}. Agents with machines.use_cluster_dns_token use it."
+        );
     }
 
-    public async Task TurnOffAsync(CancellationToken cancellationToken)
+    public async Task<CommandOutcome> TurnOffAsync(CancellationToken cancellationToken)
     {
-        if (await client.Acl.FindTokenAsync(DnsAccess.Accessor, cancellationToken) is not null)
+        // Validate the user's token first. With a mistyped token, the DNS token would seem to be deleted already.
+        await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
+        if (await client.Acl.FindTokenAsync(DnsAccess.Accessor, cancellationToken) is null)
         {
-            await client.Acl.Tokens.DeleteAsync(DnsAccess.Accessor, cancellationToken);
+            return CommandOutcome.Unchanged("the cluster has no DNS token.");
         }
+
+        await client.Acl.Tokens.DeleteAsync(DnsAccess.Accessor, cancellationToken);
+        return CommandOutcome.Changed("The cluster has no DNS token.");
     }
 
     private async Task<AclPolicy> PolicyAsync(string name, CancellationToken cancellationToken)

@@ -1,6 +1,5 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
-using Praetor.RestClient;
 
 namespace Praetor.Machines;
 
@@ -34,6 +33,8 @@ internal sealed class SettingsDnsCommand : ApiCommand
                 $ praetor settings dns -policy public-services on
             """;
 
+    protected override bool LocksHost => true;
+
     protected override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -50,24 +51,13 @@ internal sealed class SettingsDnsCommand : ApiCommand
             "Error changing the DNS token",
             async client =>
             {
-                context.Output.WriteLine(await ChangeAsync(client, arguments[0] == "on", cancellationToken));
-                return ExitCodes.Success;
+                var setting = new DnsSetting(client);
+                var outcome =
+                    arguments[0] == "on"
+                        ? await setting.TurnOnAsync(_policy.Value, cancellationToken)
+                        : await setting.TurnOffAsync(cancellationToken);
+                return outcome.Print(context);
             }
         );
-    }
-
-    private async Task<string> ChangeAsync(ApiClient client, bool isOn, CancellationToken cancellationToken)
-    {
-        var setting = new DnsSetting(client);
-        if (isOn)
-        {
-            var policy = await setting.TurnOnAsync(_policy.Value, cancellationToken);
-            return $"The cluster's DNS token has the policy {policy}. Agents with machines.use_cluster_dns_token use it.";
-        }
-
-        // Validate the user's token first. With a mistyped token, the DNS token would seem to be deleted already.
-        await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
-        await setting.TurnOffAsync(cancellationToken);
-        return "The cluster has no DNS token.";
     }
 }

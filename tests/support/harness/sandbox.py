@@ -8,12 +8,13 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from harness.hosts import run_ip
+from harness.hosts import replace_system_file, run_ip
 from harness.waiting import wait_until
 
 # The flags of unshare(2). Python has os.unshare only since version 3.12.
 CLONE_NEWNS, CLONE_NEWUSER, CLONE_NEWNET = 0x20000, 0x10000000, 0x40000000
 LOG_LINES_SHOWN = 40
+COMMAND_LOCK = Path("/run/.praetor.lock")
 
 
 @contextlib.contextmanager
@@ -29,6 +30,7 @@ def enter_sandbox():
     with tempfile.TemporaryDirectory(prefix="praetor-", ignore_cleanup_errors=True) as directory:
         os.chmod(directory, 0o755)  # Some programs run as another user.
         tempfile.tempdir = directory
+        _separate_command_lock()
         try:
             yield Path(directory)
         except Exception as error:
@@ -58,6 +60,13 @@ def _enter_namespaces():
     subprocess.run(["mount", "--make-rprivate", "/"], check=True)
     # The table of the local addresses moves behind the rules that `faults` adds.
     run_ip("link set lo up", "rule add pref 100 lookup local", "rule del pref 0")
+
+
+def _separate_command_lock():
+    """Otherwise a command such as `services add` would wait for the command of another test, and print that it waits."""
+    with contextlib.suppress(OSError):  # Praetor then cannot open the file either, and takes no lock.
+        COMMAND_LOCK.touch(mode=0o600)
+        replace_system_file(COMMAND_LOCK, "")
 
 
 def _clean_environment():

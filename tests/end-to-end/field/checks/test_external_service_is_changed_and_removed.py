@@ -13,7 +13,12 @@ def test_external_service_is_changed_and_removed(agent):
 
     add(agent.address, "1s")
     wait_until(lambda: agent.get("/v1/health/service/db?passing").json, "the check passes")
-    assert "Replaced" in add("192.0.2.1", "24h").out, "the command says that it replaces the instance"
+    assert add(agent.address, "1s").err.startswith("Nothing to do"), "the command can be repeated"
+    got = add("192.0.2.1", "24h")
+    assert got.returncode == 1 and "-interval is 1s, not 24h" in got.err, f"the command names the difference: {got}"
+    assert agent.get("/v1/health/service/db?passing").json, "neither command has changed the instance"
+    agent.run_cli("services", "remove-external", "db")
+    add("192.0.2.1", "24h")
     [instance] = agent.get("/v1/health/service/db").json
     assert instance["Node"]["Address"] == "192.0.2.1", f"the node has the new address: {instance}"
     assert instance["Checks"][0]["Status"] == "critical", f"the new target does not inherit the status: {instance}"

@@ -139,6 +139,6 @@ def test_init_restore_rebuilds_a_cluster():
     wait_until(lambda: not os.path.exists(before), "a rotation of the CA triggers a backup")
 
     before = max(glob.glob(f"{backups}/*.snap"))
-    replaced = re.search(r"praetor-recovery1\S+", run(client, "settings", "recovery-key"))[0]
+    replaced = re.search(r"praetor-recovery1\S+", run(client, "settings", "recovery-key", "-replace"))[0]
     wait_until(lambda: not os.path.exists(before), "a new recovery key triggers a backup")
     assert_restore_fails(max(glob.glob(f"{backups}/*.snap")), replaced, "still responds: s1")

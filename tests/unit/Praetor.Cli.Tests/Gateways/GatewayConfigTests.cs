@@ -178,6 +178,7 @@ public sealed class GatewayConfigTests : IDisposable
         await EnsureAsync(Edge with { Certificate = null });
         await EnsureAsync(egress);
         await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge with { Port = 443 }));
+        await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge with { Services = ["db"] }));
         await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(egress with { Services = ["db"] }));
 
         Assert.Equal(before, [.. _agent.Entries]);

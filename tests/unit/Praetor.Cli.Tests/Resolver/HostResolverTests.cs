@@ -24,9 +24,10 @@ public sealed class HostResolverTests : IDisposable
         _host.Failing.AddRange(hasResolved ? [] : [NoResolved]);
         var before = _host.Files();
 
-        await EnableAsync();
-        await EnableAsync();
+        Assert.True((await EnableAsync()).IsChange);
+        Assert.False((await EnableAsync()).IsChange);
 
+        Assert.Single(_host.Commands, static it => it.StartsWith("systemctl restart", StringComparison.Ordinal));
         Assert.EndsWith(settings, _host.System.Read(file), StringComparison.Ordinal);
         Assert.Equal(!hasResolved, _host.System.Read(ResolvConf)?.Contains("127.0.0.1", StringComparison.Ordinal));
         Assert.True(await new HostResolver(_host.System).DisableAsync());
@@ -73,7 +74,7 @@ public sealed class HostResolverTests : IDisposable
 
     public void Dispose() => _host.Dispose();
 
-    private Task<string> EnableAsync() =>
+    private Task<CommandOutcome> EnableAsync() =>
         new HostResolver(_host.System) { LookupTimeMax = TimeSpan.Zero }.EnableAsync(
             "consul",
             new IPEndPoint(IPAddress.Loopback, 8600),

@@ -55,6 +55,57 @@ public sealed class ServiceSetupTests : IDisposable
     }
 
     [Fact]
+    public async Task Repeated_add_and_update_change_nothing()
+    {
+        var service = Web with { Check = "http://localhost:8080/health" };
+        Assert.True((await AddAsync(service)).IsChange);
+        var registration = _agent.Registration;
+
+        Assert.False((await AddAsync(service)).IsChange);
+        Assert.False((await UpdateAsync(new() { Port = 8080, RemovedUpstreams = ["gone"] })).IsChange);
+        Assert.False((await UpdateAsync(new() { Check = service.Check })).IsChange);
+
+        Assert.Same(registration, _agent.Registration);
+        Assert.True((await UpdateAsync(new() { Check = "http://user:new@localhost:8080/health" })).IsChange);
+        Assert.Equal(service.Check, $"{_agent.Registration?["Check"]?["Notes"]}");
+    }
+
+    [Fact]
+    public async Task Add_names_each_difference_and_keeps_the_existing_service()
+    {
+        await AddAsync();
+        var registration = _agent.Registration;
+        var other = Web with { Port = 8081, Check = "tcp://localhost:8081", Upstreams = [new("db", 5432)] };
+        _host.Failing.Add("systemctl is-enabled");
+
+        var failure = await Assert.ThrowsAsync<CommandException>(() => AddAsync(other));
+
+        Assert.Equal(
+            [
+                "  -port is 8080, not 8081",
+                "  -check is not set, not tcp://localhost:8081/",
+                "  -upstream is not set, not db:5432",
+                "  consul-sidecar@web is not enabled",
+            ],
+            failure.Message.Split('\n')[1..^2]
+        );
+        Assert.Same(registration, _agent.Registration);
+        Assert.True(_host.System.Exists(TokenFile));
+    }
+
+    /// <summary>An operator who sees "Nothing to do" would delete the token that the service still uses.</summary>
+    [Fact]
+    public async Task Add_with_another_token_is_a_difference()
+    {
+        await AddAsync();
+        _agent.ClientTokenFields = WebIdentity;
+
+        var failure = await Assert.ThrowsAsync<CommandException>(AddAsync);
+
+        Assert.Contains("another ACL token", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Rebuilt_host_is_advised_to_delete_only_the_old_token()
     {
         await AddAsync();
@@ -141,8 +192,13 @@ public sealed class ServiceSetupTests : IDisposable
 
         Assert.Equal($"{_agent.Token?["SecretID"]}\n", first.Output);
         Assert.Equal("web", $"{_agent.Token?["ServiceIdentities"]?[0]?["ServiceName"]}");
-        Assert.Equal((1, ""), (second.Exit, second.Output));
-        Assert.Contains($"-accessor-id {_agent.Token?["AccessorID"]}", second.Error, StringComparison.Ordinal);
+        Assert.Equal((0, first.Output), (second.Exit, second.Output));
+        Assert.Matches($"^Nothing to do: .*-accessor-id {_agent.Token?["AccessorID"]}", second.Error);
+        Assert.Empty(first.Error);
+
+        var other = await CliRun.OfAsync(["services", "token", "db", .. line[3..]], network: _agent);
+        Assert.Equal((1, ""), (other.Exit, other.Output));
+        Assert.Contains("identity web, not the service identity db", other.Error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -261,7 +317,12 @@ public sealed class ServiceSetupTests : IDisposable
 
         Assert.Equal([new("kept", 2001), new("moved", 2004), new("added", 2003)], change.ApplyTo(service).Upstreams);
         Assert.Throws<CommandException>(() => (change with { RemovedUpstreams = [] }).ApplyTo(service));
-        Assert.Throws<CommandException>(() => new ServiceChange { RemovedUpstreams = ["unknown"] }.ApplyTo(service));
+        Assert.Equal(
+            service.Upstreams,
+            new ServiceChange { RemovedUpstreams = ["gone"] }
+                .ApplyTo(service)
+                .Upstreams
+        );
     }
 
     [Theory]
@@ -302,9 +363,12 @@ public sealed class ServiceSetupTests : IDisposable
         _host.Dispose();
     }
 
-    private Task<string> AddAsync() => Setup.AddAsync(Web, TestContext.Current.CancellationToken);
+    private async Task<string> AddAsync() => (await AddAsync(Web)).Output;
 
-    private Task<string> UpdateAsync(ServiceChange change) =>
+    private Task<CommandOutcome> AddAsync(NewService service) =>
+        Setup.AddAsync(service, TestContext.Current.CancellationToken);
+
+    private Task<CommandOutcome> UpdateAsync(ServiceChange change) =>
         Setup.UpdateAsync(change, TestContext.Current.CancellationToken);
 
     private Task<bool> RemoveAsync() => Setup.RemoveAsync(static _ => { }, TestContext.Current.CancellationToken);
@@ -353,8 +417,19 @@ public sealed class ServiceSetupTests : IDisposable
             }
 
             service["Service"] = "web";
-            Array.ForEach(["Name", "Token", "Connect"], key => service.Remove(key));
+            Array.ForEach(["Name", "Token", "Connect", "Check"], key => service.Remove(key));
             return services.ToJsonString();
+        }
+
+        private string ListChecks()
+        {
+            var checks = new JsonObject { ["service:web-sidecar-proxy:1"] = new JsonObject { ["Status"] = "passing" } };
+            if (Registration?["Check"] is { } check)
+            {
+                checks["service:web"] = new JsonObject { ["Notes"] = $"{check["Notes"]}" };
+            }
+
+            return checks.ToJsonString();
         }
 
         private string? Apply(string call, string sent)
@@ -368,7 +443,7 @@ public sealed class ServiceSetupTests : IDisposable
                 case [.., "services"]:
                     return Registration is null ? "{}" : ListServices(Registration);
                 case [.., "checks"]:
-                    return Failing == "sidecar" ? "{}" : """{"service:web-sidecar-proxy:1": {"Status": "passing"}}""";
+                    return Failing == "sidecar" ? "{}" : ListChecks();
                 case [.., "register"]:
                     Registration = JsonNode.Parse(sent);
                     return "";
