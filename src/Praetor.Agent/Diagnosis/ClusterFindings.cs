@@ -225,8 +225,8 @@ internal static class ClusterFindings
         Critical(
             FindingKinds.AgentToken,
             "The servers do not recognize this agent's ACL token",
-            "If the node was revoked with `machine revoke`, empty its directories and join again. Otherwise run: "
-                + "praetor acl set-agent-token agent TOKEN"
+            "In a cluster from `praetor init`, run `praetor join -repair -` on this node with a new join token. "
+                + "In other clusters, run: praetor acl set-agent-token agent TOKEN"
         );
 
     /// <summary>Without a leader, a server may not know a token that exists.</summary>
@@ -240,7 +240,9 @@ internal static class ClusterFindings
             ? Warning(
                 FindingKinds.AgentToken,
                 $"Servers have no working agent token, and cannot update their own nodes in the catalog: {names}",
-                "Create an ACL token with the node identity of each server, and run on that server: praetor acl "
+                "In a cluster from `praetor init`, run `praetor join -repair -` on one server at a time, with a join "
+                    + "token from `praetor machine invite -server`. In other clusters, create an ACL token with the "
+                    + "node identity of each server, and run on that server: praetor acl "
                     + "set-agent-token agent TOKEN. With Consul's Helm chart, run `helm upgrade` again instead"
             )
             : null;
@@ -424,7 +426,7 @@ internal static class ClusterFindings
             ? Warning(
                 FindingKinds.RecoveryKey,
                 "The recovery key was created for another server CA, so new backups cannot rebuild the cluster",
-                "Create a new recovery key with `praetor settings recovery-key`"
+                "Create a new recovery key with `praetor settings recovery-key -replace`"
             )
             : null;
 

@@ -79,7 +79,8 @@ internal static partial class KeyringFile
         await ReplacedFile.WriteAsync(disk, path, Encoding.UTF8.GetBytes(text.ToString()));
     }
 
-    private static byte[][] Read(IDisk disk, string path)
+    /// <exception cref="StorageException">The file cannot be read, or is not a keyring.</exception>
+    public static byte[][] Read(IDisk disk, string path)
     {
         using var file = disk.OpenRead(path);
         var bytes = new byte[Math.Min(file.Length, BytesMax)];

@@ -44,6 +44,10 @@ public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<
         };
     }
 
+    /// <summary>Replaces the saved servers of an agent that is not running.</summary>
+    internal static ValueTask SaveAsync(IDisk disk, IEnumerable<string> addresses) =>
+        ReplacedFile.WriteAsync(disk, FileName, Encoding.UTF8.GetBytes(string.Join('\n', addresses.Take(CountMax))));
+
     /// <summary>Rewrites the file whenever the servers change, until the agent stops.</summary>
     public async Task RunAsync(GossipPool lan, CancellationToken stopping)
     {

@@ -65,8 +65,7 @@ public sealed partial class LostKeyring(AgentConfig config, IDisk disk, ILogger<
         EventId = 11668,
         Level = LogLevel.Warning,
         Message = "Failed to fetch the gossip keys from the servers, so the agent uses its configured key. If that key "
-            + "has been rotated, stop the agent, delete serf/local.keyring in its data directory, and start it again: "
-            + "error={Error}"
+            + "has been rotated, run `praetor join -repair` with a join token on this host: error={Error}"
     )]
     private static partial void LogNotFetched(ILogger logger, string error);
 }

@@ -58,6 +58,10 @@ public sealed partial class ClusterChoice(
         }
     }
 
+    /// <summary>Reads the ID that a client agent has saved; null if there is none.</summary>
+    internal static RaftClusterId? ReadSavedId(IDisk disk) =>
+        UsedCluster.Parse(ReplacedFile.ReadText(disk, FileName, FileBytesMax) ?? "")?.Id;
+
     /// <summary>Whether the agent may send requests to a server. Thread-safe.</summary>
     public bool Uses(ServerMember server) => _used.Contains(server);
 

@@ -22,6 +22,15 @@ public static class MachineMethods
         MethodTraits.Write
     );
 
+    /// <summary>
+    /// Gives a node that has joined before its current gossip keys, and a new agent token if it needs one. This is not
+    /// an option of <see cref="Join"/>, because an older leader would ignore the option and its restrictions.
+    /// </summary>
+    public static readonly RpcMethod<MachineRequest, Admission> Repair = Family.Add<MachineRequest, Admission>(
+        "Machine.Repair",
+        MethodTraits.Write
+    );
+
     /// <summary>Gives the current gossip keys to a machine that has joined. The token is its agent token.</summary>
     public static readonly RpcMethod<MachineRequest, MachineGossipKeys> GossipKeys = Family.Add<
         MachineRequest,
@@ -54,6 +63,33 @@ public sealed partial record MachineRequest : WriteRequest
     /// For the log. Each server that receives the request appends the sender's IP address after a comma.
     /// </summary>
     public string Source { get; init; } = "";
+
+    /// <summary>Only <c>Machine.Repair</c> reads this field.</summary>
+    [WireField(OmitEmpty = true)]
+    public RepairedNode? Repair { get; init; }
+}
+
+/// <summary>What a node that runs <c>join -repair</c> has kept from its earlier join.</summary>
+[WireRecord]
+public sealed partial record RepairedNode
+{
+    /// <summary>The secret from the earlier join. It may be revoked, unknown, or valid for another node name.</summary>
+    public string AgentToken { get; init; } = "";
+
+    /// <summary>Empty if the agent has never started.</summary>
+    public string NodeId { get; init; } = "";
+
+    /// <summary>Empty if the agent has not seen a Raft cluster ID yet.</summary>
+    public string RaftClusterId { get; init; } = "";
+
+    /// <summary>The IP address that the agent advertises.</summary>
+    public string Address { get; init; } = "";
+
+    /// <summary>
+    /// Whether the agent is still running. The leader then only checks the request, and returns an empty agent token
+    /// instead of a new token.
+    /// </summary>
+    public bool IsDryRun { get; init; }
 }
 
 /// <summary>The reply of the RPC method <c>Machine.Authorities</c>.</summary>
@@ -80,6 +116,10 @@ public sealed partial record Admission
     public string Domain { get; init; } = "";
 
     public string GossipKey { get; init; } = "";
+
+    /// <summary>All gossip keys, with the primary key first. Only <c>Machine.Repair</c> returns them.</summary>
+    [WireField(OmitEmpty = true)]
+    public IReadOnlyList<string>? GossipKeys { get; init; }
 
     /// <summary>The gossip addresses of the servers.</summary>
     public IReadOnlyList<string>? Servers { get; init; }

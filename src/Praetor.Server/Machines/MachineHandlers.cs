@@ -3,6 +3,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
+using Praetor.Gossip.Serf;
 using Praetor.Model.Acl;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Machines;
@@ -22,6 +23,7 @@ namespace Praetor.Server.Machines;
 internal sealed partial class MachineHandlers(
     TokenWriter tokens,
     StateStore store,
+    ServerDirectory servers,
     ServerSettings settings,
     ServerSeams seams
 )
@@ -50,7 +52,13 @@ internal sealed partial class MachineHandlers(
         table.Add(
             MachineMethods.Join,
             seams.CAKey is null ? ServedBy.AnyServer : ServedBy.Leader,
-            (request, _, _) => JoinAsync(request),
+            (request, _, _) => JoinAsync(request with { Repair = null }),
+            resolvesToken: false
+        );
+        table.Add(
+            MachineMethods.Repair,
+            seams.CAKey is null ? ServedBy.AnyServer : ServedBy.Leader,
+            (request, _, _) => RepairAsync(request, request.Repair ?? RepairedNode.Empty),
             resolvesToken: false
         );
 
@@ -77,17 +85,18 @@ internal sealed partial class MachineHandlers(
             return TurnedOff;
         }
 
-        if (
-            store.View().AclTokenBySecret(request.Token) is not { } token
-            || token.IsExpired(seams.Time.GetUtcNow())
-            || token.AccessorID != MachineTokens.AccessorOfMachine(request.Node)
-        )
+        if (!IsAgentToken(request.Token, request.Node))
         {
             return RpcError.Denied("the node was revoked, or its agent token is not the token from its join");
         }
 
         return new MachineGossipKeys { Keys = keys };
     }
+
+    private bool IsAgentToken(string secret, string node) =>
+        store.View().AclTokenBySecret(secret) is { } token
+        && !token.IsExpired(seams.Time.GetUtcNow())
+        && token.AccessorID == MachineTokens.AccessorOfMachine(node);
 
     private async ValueTask<RpcResult<Admission>> JoinAsync(MachineRequest request)
     {
@@ -140,12 +149,12 @@ internal sealed partial class MachineHandlers(
             return earlier;
         }
 
-        if (ValidateName(request.Node, view) is { } fault)
+        var join = view.AclTokenBySecret(request.Token)!; // Authorize has found it.
+        if ((ValidateRevocation(request, join, view) ?? ValidateName(request, view)) is { } fault)
         {
             return fault;
         }
 
-        var join = view.AclTokenBySecret(request.Token)!; // Authorize has found it.
         var description = $"Machine that joined with the token {join.AccessorID}";
 
         // Revoked nodes count too. Otherwise a stolen server could join again with its used-up join token.
@@ -163,6 +172,11 @@ internal sealed partial class MachineHandlers(
         if (Revocations.IsRevoked(wanted, view))
         {
             return RpcError.Invalid("the node that this request has admitted was revoked. Run `praetor join` again");
+        }
+
+        if (request.Repair is { IsDryRun: true })
+        {
+            return wanted with { SecretID = "" };
         }
 
         // A client that disconnects must not let the next admission begin before this token is stored.
@@ -197,8 +211,9 @@ internal sealed partial class MachineHandlers(
     /// Checks that no other node uses the name, however it has joined, because the new token can write the node with
     /// this name.
     /// </summary>
-    private RpcError? ValidateName(string node, StateView view)
+    private RpcError? ValidateName(MachineRequest request, StateView view)
     {
+        var node = request.Node;
         if (node.Length > NameLengthMax || !ObjectNames.IsIdentity(node))
         {
             return RpcError.Invalid(
@@ -206,14 +221,18 @@ internal sealed partial class MachineHandlers(
             );
         }
 
+        var members = ListMembers(node);
+        var registered = view.FindNodeByName(node, peer: "");
         if (
             view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
-            || view.FindNodeByName(node, peer: "") is not null
-            || seams.Lan.View.Members.Any(it => NameCase.Same(it.Name, node))
+            || ((registered is not null || members.Count > 0) && !IsOwnNode(request, members, registered))
         )
         {
+            // Revoking a running node would remove its services from the catalog.
             return RpcError.Invalid(
-                $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {ShellWord.OfArguments(node)}`"
+                members.Find(static it => it.Status == MemberStatus.Alive) is { } running
+                    ? $"the name {node} is in use by a running node at {running.Address}. Choose another name with -node. If that node has just stopped, try again in ten seconds"
+                    : $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {ShellWord.OfArguments(node)}`"
             );
         }
 
@@ -226,6 +245,9 @@ internal sealed partial class MachineHandlers(
 
         return null;
     }
+
+    private List<SerfMember> ListMembers(string node) =>
+        [.. seams.Lan.View.Members.Where(it => NameCase.Same(it.Name, node))];
 
     /// <summary>
     /// Whether any ACL object refers to the node. A holder of the gossip key can remove an agent from the members and

@@ -7,7 +7,7 @@ internal static class MachinesFeature
 {
     public static void AddTo(ServerCore core, TokenWriter tokens)
     {
-        new MachineHandlers(tokens, core.Store, core.Settings, core.Seams).AddTo(core.Methods);
+        new MachineHandlers(tokens, core.Store, core.Directory, core.Settings, core.Seams).AddTo(core.Methods);
         new DnsTokenHandler(core.Queries).AddTo(core.Methods);
     }
 }

@@ -28,7 +28,14 @@ internal sealed partial class Revocations(
     public const string KeyPrefix = "praetor-revoked/";
 
     public static bool IsRevoked(AclToken token, StateView state) =>
-        state.SystemMetadata(null, DeriveKey(token)).Value is not null;
+        state.SystemMetadata(null, DeriveKey(token.SecretID)).Value is not null;
+
+    /// <summary>
+    /// Whether a secret was revoked after the creation of a join token. A restore gives a record that the snapshot
+    /// lacks the snapshot's last index, so the join tokens of that snapshot still count as older.
+    /// </summary>
+    public static bool IsRevokedAfter(string secret, AclToken join, StateView state) =>
+        state.SystemMetadata(null, DeriveKey(secret)).Value?.CreateIndex >= join.CreateIndex;
 
     /// <summary>Counts the revoked tokens with a description, which names the join token of a node.</summary>
     public static int Count(string description, StateView state) =>
@@ -53,7 +60,7 @@ internal sealed partial class Revocations(
         var command = new SystemMetadataRequest
         {
             Op = "upsert",
-            Entry = new() { Key = DeriveKey(token), Value = token.Description },
+            Entry = new() { Key = DeriveKey(token.SecretID), Value = token.Description },
         };
         return await proposals.WriteBetweenRestoresAsync(command, CommandAuthor.None, cancellationToken);
     }
@@ -66,7 +73,7 @@ internal sealed partial class Revocations(
         !gossipHasOldServer || state.ListSystemMetadata().Any();
 
     // The accessor ID cannot serve as the key, because the next node with the same name gets the same accessor ID.
-    private static string DeriveKey(AclToken token) => KeyPrefix + UuidText.Derive($"revoked/{token.SecretID}");
+    private static string DeriveKey(string secret) => KeyPrefix + UuidText.Derive($"revoked/{secret}");
 
     private static bool ObtainsGossipKey(AclToken token) =>
         token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: false)

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Runtime.InteropServices;
 using Praetor.Cli.Running;
 using Praetor.Processes.Children;
 using Praetor.Processes.Self;
@@ -71,20 +70,6 @@ internal sealed class ChildProgram : IDisposable
             OwnProcess.Kill();
         }
     }
-
-    /// <summary>
-    /// Cancels the source on SIGHUP until the result is disposed, so that a parent can clean up when its terminal is
-    /// closed.
-    /// </summary>
-    public static IDisposable CancelAtHangUp(CancellationTokenSource stopping) =>
-        PosixSignalRegistration.Create(
-            PosixSignal.SIGHUP,
-            signal =>
-            {
-                signal.Cancel = true;
-                stopping.Cancel();
-            }
-        );
 
     /// <summary>Retries a request to starting agents until it succeeds.</summary>
     /// <exception cref="CommandException">An agent has exited, or the timeout has expired.</exception>

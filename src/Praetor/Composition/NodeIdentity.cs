@@ -49,7 +49,17 @@ internal static class NodeIdentity
         }
     }
 
-    private static string? Read(IDisk disk)
+    /// <summary>Deletes the stored ID, so that the agent generates another ID at its next start.</summary>
+    /// <exception cref="StorageException">The data directory cannot be written.</exception>
+    public static void Forget(IDisk disk)
+    {
+        disk.Delete(FileName);
+        disk.SyncDirectory("");
+    }
+
+    /// <summary>Returns null if no ID is stored.</summary>
+    /// <exception cref="StorageException">The file cannot be read, or is damaged.</exception>
+    public static string? Read(IDisk disk)
     {
         if (!disk.FileExists(FileName))
         {

@@ -59,7 +59,8 @@ internal sealed class InitCommand : SetUpCommand
             TLS, gossip encryption, and ACLs that deny by default. DNS gets a read-only
             token, and the servers serve the web UI over HTTPS on port 8501. The command
             prints the management token, the recovery key, and the commands that add other
-            machines.
+            machines. If this machine is such a server already, the command only starts the
+            agent if necessary, and prints no secrets.
 
                 $ praetor init -bind 10.0.0.11
 
@@ -69,6 +70,8 @@ internal sealed class InitCommand : SetUpCommand
                 $ praetor init -restore /var/backups/consul/consul-1766750400000000000.snap < recovery.key
             """;
 
+    private string BackupName => Path.GetFileName(_restore.Value);
+
     protected override async Task WriteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -77,11 +80,7 @@ internal sealed class InitCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
-        if (arguments.Count > 0)
-        {
-            throw new CommandException("Should have no non-flag arguments.");
-        }
-
+        RejectArguments(arguments);
         if (!_restore.IsSet)
         {
             await CreateAsync(context, files, present, backup: null, cancellationToken);
@@ -99,6 +98,39 @@ internal sealed class InitCommand : SetUpCommand
         await CreateAsync(context, files, present, backup, cancellationToken);
     }
 
+    protected override Task<SetUpResult> RepeatAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        MachineFiles files,
+        AgentConfig existing,
+        CancellationToken cancellationToken
+    )
+    {
+        RejectArguments(arguments);
+        var differences = files.CompareNode(
+            existing,
+            Compare(files, existing, isServer: true, ChooseDatacenter(existing))
+        );
+        if (_restore.IsSet)
+        {
+            differences.Compare("-restore", files.ReadRestoredBackup(), BackupName);
+        }
+
+        differences.RequireNone(SetUpAlready, $"Nothing was changed. {StartOverAdvice}");
+        return Task.FromResult(SetUpResult.Unchanged);
+    }
+
+    private static void RejectArguments(IReadOnlyList<string> arguments)
+    {
+        if (arguments.Count > 0)
+        {
+            throw new CommandException("Should have no non-flag arguments.");
+        }
+    }
+
+    private string ChooseDatacenter(AgentConfig present) =>
+        _datacenter.Value.Length > 0 ? NameCase.Lower(_datacenter.Value) : present.Node.Datacenter;
+
     /// <summary>
     /// Creates the cluster. A restore also starts with a new CA and gossip key, so that old agents cannot connect while
     /// the state is empty. The empty server would reject their tokens and report that no services exist.
@@ -111,19 +143,16 @@ internal sealed class InitCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
-        using var signal = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var signals = context.OnEndSignal(signal.Cancel);
-        using var hangUp = ChildProgram.CancelAtHangUp(signal);
+        using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
         using var ca = AgentCA.Create(
             new() { Days = CADays },
             context.Clock.GetUtcNow() - ServerCertificate.ClockMargin
         );
         using var key = ca.Certificate.GetECDsaPrivateKey();
         var caCertificates = ca.Certificate.ExportCertificatePem() + "\n";
-        var datacenter = _datacenter.Value.Length > 0 ? NameCase.Lower(_datacenter.Value) : present.Node.Datacenter;
         var admission = new Admission
         {
-            Datacenter = backup?.Identity.Datacenter ?? datacenter,
+            Datacenter = backup?.Identity.Datacenter ?? ChooseDatacenter(present),
             Domain = backup?.Identity.Domain ?? present.Node.Domain,
             GossipKey = Convert.ToBase64String(RandomNumberGenerator.GetBytes(GossipKeyBytes)),
             AgentToken = _ids.NewUuid(),
@@ -135,7 +164,7 @@ internal sealed class InitCommand : SetUpCommand
             var report = await BootstrapAsync(files, admission, caCertificates, backup, signal.Token);
             if (backup is not null)
             {
-                await files.ReplaceIdentityAsync(admission, backup.Identity);
+                await files.ReplaceIdentityAsync(admission, backup.Identity, BackupName);
             }
 
             context.Output.WriteLine(report);

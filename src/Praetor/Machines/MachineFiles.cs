@@ -3,6 +3,7 @@ using System.Text;
 using Praetor.Agent.Membership;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
+using Praetor.Commands;
 using Praetor.Composition;
 using Praetor.Configuration;
 using Praetor.Configuration.Sources;
@@ -22,7 +23,7 @@ namespace Praetor.Machines;
 /// <summary>
 /// The configuration that <c>init</c> and <c>join TOKEN</c> write. Only their owner can read the files.
 /// </summary>
-internal sealed record MachineFiles
+internal sealed partial record MachineFiles
 {
     private const string Settings = "praetor.hcl";
     private const string Role = "praetor-role.hcl";
@@ -30,7 +31,13 @@ internal sealed record MachineFiles
     private const string CAKey = "tls/servers-ca-key.pem";
     private const string Certificate = "server.pem";
 
-    private static readonly string[] Names = [Settings, Role, Secrets, CAKey, Invitations.CAFile];
+    // Has the name of the backup from which `init -restore` has rebuilt the cluster.
+    private const string RestoredFrom = "tls/restored-from";
+
+    // Exists during a setup, so that a repeated command does not take the files of a killed setup for complete.
+    private const string Unfinished = "tls/set-up.unfinished";
+
+    private static readonly string[] Names = [Settings, Role, Secrets, CAKey, Invitations.CAFile, RestoredFrom];
 
     public required string ConfigDir { get; init; }
 
@@ -47,16 +54,22 @@ internal sealed record MachineFiles
             bind_addr  = {QuoteWhole(Bind)}
             """;
 
-    /// <summary>Runs the setup under a file lock, and removes the written files if the setup fails.</summary>
-    /// <param name="write">Gets the result of <see cref="PrepareAsync"/>.</param>
-    /// <exception cref="StorageException">Another attempt is running, or the disk fails.</exception>
-    public async Task SetUpAsync(Func<AgentConfig, Task> write)
+    /// <summary>Waits until no other <c>init</c> or <c>join</c> uses the configuration directory.</summary>
+    public Task<IDisposable> LockAsync(CommandContext context, CancellationToken cancellationToken)
     {
         // The lock is in a subdirectory, because an agent warns about unknown files in its configuration directory.
         var disk = new FileDisk(ConfigDir);
         disk.CreateDirectory("tls");
-        using var held = disk.Lock("tls/set-up.lock");
+        return CommandLocks.WaitAsync(context, disk, "tls/set-up.lock", cancellationToken);
+    }
+
+    /// <summary>Runs the setup, and removes the written files if the setup fails. The caller holds the lock.</summary>
+    /// <param name="write">Gets the result of <see cref="PrepareAsync"/>.</param>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public async Task SetUpAsync(Func<AgentConfig, Task> write)
+    {
         var present = await PrepareAsync();
+        await WriteAsync(Unfinished, "");
         try
         {
             await write(present);
@@ -64,8 +77,12 @@ internal sealed record MachineFiles
         catch
         {
             Delete();
+            File.Delete(GetPath(Unfinished));
             throw;
         }
+
+        File.Delete(GetPath(Unfinished));
+        new FileDisk(ConfigDir).SyncDirectory("tls");
     }
 
     /// <summary>
@@ -103,13 +120,18 @@ internal sealed record MachineFiles
             );
         }
 
+        await RequireWritableAsync();
+        return Load(OwnSettings);
+    }
+
+    /// <exception cref="StorageException">A directory is full or read-only.</exception>
+    public async Task RequireWritableAsync()
+    {
         foreach (var disk in new FileDisk[] { new(ConfigDir), new(DataDir) })
         {
             disk.CreateDirectory("");
             disk.Delete(await ReplacedFile.PrepareAsync(disk, Settings, "\n"u8.ToArray()));
         }
-
-        return Load(OwnSettings);
     }
 
     /// <exception cref="CommandException">Other files in the directory conflict with these settings.</exception>
@@ -121,23 +143,7 @@ internal sealed record MachineFiles
             await WriteAsync(CAKey, admission.AuthorityKey);
         }
 
-        await WriteAsync(
-            Secrets,
-            $$"""
-            machines {
-              # A rotation does not update this key. The current keys are in the data directory.
-              initial_gossip_key = {{QuoteWhole(admission.GossipKey)}}
-            }
-            acl {
-              tokens {
-                agent = {{QuoteWhole(admission.AgentToken)}}
-                # For this agent alone, while no server can check a token: praetor status, reload, leave.
-                agent_recovery = {{QuoteWhole(new RandomIdSource().NewUuid())}}
-              }
-            }
-
-            """
-        );
+        await WriteSecretsAsync(admission);
         await WriteAsync(Settings, SettingsOf(admission));
         await WriteAsync(
             Role,
@@ -158,10 +164,31 @@ internal sealed record MachineFiles
         }
     }
 
+    public ValueTask WriteSecretsAsync(Admission admission) =>
+        WriteAsync(
+            Secrets,
+            $$"""
+            machines {
+              # A rotation does not update this key. The current keys are in the data directory.
+              initial_gossip_key = {{QuoteWhole(admission.GossipKey)}}
+            }
+            acl {
+              tokens {
+                agent = {{QuoteWhole(admission.AgentToken)}}
+                # For this agent alone, while no server can check a token: praetor status, reload, leave.
+                agent_recovery = {{QuoteWhole(new RandomIdSource().NewUuid())}}
+              }
+            }
+
+            """
+        );
+
     /// <summary>Installs a backup's CA and gossip keys. The server must be stopped.</summary>
     /// <param name="admission">The admission with which the files were written before.</param>
-    public async Task ReplaceIdentityAsync(Admission admission, ClusterIdentity identity)
+    /// <param name="backup">The file name of the backup.</param>
+    public async Task ReplaceIdentityAsync(Admission admission, ClusterIdentity identity, string backup)
     {
+        await WriteAsync(RestoredFrom, backup);
         var keys = identity.GossipKeys ?? [];
         await WriteAsync(
             admission with
@@ -256,7 +283,8 @@ internal sealed record MachineFiles
             .MakeAbsoluteAsText(GetPath(CAKey))
             .StartsWith(entry.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
-    private AgentConfig Load(params string[] fragments)
+    /// <exception cref="CommandException">The configuration is invalid.</exception>
+    public AgentConfig Load(params string[] fragments)
     {
         var outcome = AgentConfigLoader.Load(
             new ConfigInput { Paths = [ConfigDir], Fragments = fragments },

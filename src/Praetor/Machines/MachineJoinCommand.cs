@@ -2,6 +2,7 @@ using System.Net;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
+using Praetor.Foundation.Flags;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Model.Machines;
@@ -19,6 +20,18 @@ internal sealed class MachineJoinCommand : SetUpCommand
     private static readonly TimeSpan RetryTimeMax = TimeSpan.FromMinutes(1);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
+    private readonly GoFlag<bool> _repairs;
+
+    public MachineJoinCommand() =>
+        _repairs = Flags.AddBool(
+            "repair",
+            false,
+            "Repairs a node that was revoked or cloned, or that has missed a rotation of the gossip key. With -node, "
+                + "renames a client agent. The node keeps its services."
+        );
+
+    protected override bool Repairs => _repairs.Value;
+
     protected override string Usage => "praetor machine join [options] TOKEN [ADDRESS...]";
 
     protected override string Description =>
@@ -31,7 +44,12 @@ internal sealed class MachineJoinCommand : SetUpCommand
             If you pass IP addresses, the command contacts them instead of the servers
             that the token lists.
 
+            If this machine has joined already, the command only starts the agent if
+            necessary. With -repair, it also asks the servers whether the node needs a new
+            agent token or the current gossip keys. The systemd service is then restarted.
+
                 $ praetor machine join - < join.token
+                $ praetor machine join -repair -node app-2 - < join.token
             """;
 
     protected override async Task WriteAsync(
@@ -42,30 +60,58 @@ internal sealed class MachineJoinCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
-        var token =
-            await JoinTokenArgument.ReadAsync(context, arguments is [var first, ..] ? first : "", cancellationToken)
-            ?? throw new CommandException("The first argument must be a complete join token, or - for standard input.");
-        var servers = (arguments.Count > 1 ? arguments.Skip(1) : token.Servers)
-            .Select(it => AddressOf(it, present.Ports.Server))
-            .ToList();
+        var token = await ReadTokenAsync(context, arguments, cancellationToken);
+        var servers = ListServers(arguments, token, present);
         await files.RehearseAsync(token, present.Node.Domain);
-
-        // A GUID is a safe nonce, because .NET takes its 122 random bits from the system's cryptographic generator.
-        var nonce = Guid.NewGuid().ToString();
-        var (admission, caCertificates) = await QueryServersAsync(
+        var (admission, caCertificates) = await RequestAsync(
+            context,
+            token,
             servers,
-            address => new PinnedServer(token, address) { Nonce = nonce }.JoinAsync(files.Node, cancellationToken),
-            line =>
-            {
-                context.Error.WriteLine(line);
-                context.Error.Flush();
-            },
-            context.Clock,
+            files.Node,
+            repair: null,
             cancellationToken
         );
         await files.WriteAsync(admission, caCertificates);
         context.Output.WriteLine(
             $"{files.Node} is a {MachineTokens.GetRole(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigDir}."
+        );
+    }
+
+    /// <summary>Without <c>-repair</c>, no server is asked, so that the join token may have expired.</summary>
+    protected override async Task<SetUpResult> RepeatAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        MachineFiles files,
+        AgentConfig existing,
+        CancellationToken cancellationToken
+    )
+    {
+        var token = await ReadTokenAsync(context, arguments, cancellationToken);
+        var differences = Compare(files, existing, token.IsForServers, token.Datacenter)
+            .AddIf(!files.TrustsServersOf(token), "it belongs to another cluster than the join token");
+
+        // A server with another name may be a clone, and two servers with the same Raft data would both vote.
+        if (existing.Node.Server)
+        {
+            files.CompareNode(existing, differences);
+        }
+
+        differences.RequireNone(SetUpAlready, $"Nothing was changed. {StartOverAdvice}");
+        if (!Repairs)
+        {
+            files
+                .CompareNode(existing, differences)
+                .RequireNone(
+                    SetUpAlready,
+                    "Nothing was changed. To change the node, pass -repair with -node or -bind."
+                );
+            return SetUpResult.Unchanged;
+        }
+
+        var servers = ListServers(arguments, token, existing);
+        return await new NodeRepair(files, existing).RunAsync(
+            async node => (await RequestAsync(context, token, servers, files.Node, node, cancellationToken)).Admission,
+            context.Output.WriteLine
         );
     }
 
@@ -121,6 +167,42 @@ internal sealed class MachineJoinCommand : SetUpCommand
                 report(line);
             }
         }
+    }
+
+    private static async Task<JoinToken> ReadTokenAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        await JoinTokenArgument.ReadAsync(context, arguments is [var first, ..] ? first : "", cancellationToken)
+        ?? throw new CommandException("The first argument must be a complete join token, or - for standard input.");
+
+    private static List<IPEndPoint> ListServers(IReadOnlyList<string> arguments, JoinToken token, AgentConfig config) =>
+        [.. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it => AddressOf(it, config.Ports.Server))];
+
+    private static Task<(Admission Admission, string CACertificates)> RequestAsync(
+        CommandContext context,
+        JoinToken token,
+        List<IPEndPoint> servers,
+        string node,
+        RepairedNode? repair,
+        CancellationToken cancellationToken
+    )
+    {
+        // A GUID is a safe nonce, because .NET takes its 122 random bits from the system's cryptographic generator.
+        var nonce = Guid.NewGuid().ToString();
+        return QueryServersAsync(
+            servers,
+            address =>
+                new PinnedServer(token, address) { Nonce = nonce, Repair = repair }.JoinAsync(node, cancellationToken),
+            line =>
+            {
+                context.Error.WriteLine(line);
+                context.Error.Flush();
+            },
+            context.Clock,
+            cancellationToken
+        );
     }
 
     private static IPEndPoint AddressOf(string text, int port) =>

@@ -21,6 +21,9 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
     /// <inheritdoc cref="MachineRequest.Nonce"/>
     public string Nonce { get; init; } = "";
 
+    /// <summary>Null for a node that joins for the first time.</summary>
+    public RepairedNode? Repair { get; init; }
+
     public async Task<RpcResult<(Admission Admission, string CACertificates)>> JoinAsync(
         string node,
         CancellationToken cancellationToken
@@ -43,13 +46,15 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             Node = node,
             Nonce = Nonce,
             IsServer = token.IsForServers,
+            Repair = Repair,
         };
 
         // Records a TLS handshake failure. The link reports that failure as an unreachable server, which the caller
         // would otherwise retry.
         RpcError? rejection = null;
         var link = LinkTo(token.Datacenter, address, trust, reason => rejection = reason);
-        var response = await link.CallAsync(MachineMethods.Join, request, cancellationToken);
+        var method = Repair is null ? MachineMethods.Join : MachineMethods.Repair;
+        var response = await link.CallAsync(method, request, cancellationToken);
         return response.TryGet(out var admission, out error)
             ? RpcResult.Success((admission, offered.Pem))
             : rejection ?? error;

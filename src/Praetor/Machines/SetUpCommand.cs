@@ -1,3 +1,4 @@
+using System.Text;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
@@ -5,6 +6,7 @@ using Praetor.Files;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
+using Praetor.Model.Machines;
 using Praetor.Processes.Children;
 using Praetor.Processes.Self;
 
@@ -12,6 +14,7 @@ namespace Praetor.Machines;
 
 /// <summary>
 /// The base class of <c>init</c> and <c>join TOKEN</c>. It writes the node's configuration, and then starts the agent.
+/// On a host that is set up already, it compares the configuration with the flags instead.
 /// </summary>
 internal abstract class SetUpCommand : Command
 {
@@ -21,6 +24,11 @@ internal abstract class SetUpCommand : Command
     // Set for the child process that writes the files as the service's user. The value is the parent's working
     // directory.
     private const string ChildVariable = "PRAETOR_WRITES_FOR_SERVICE";
+
+    protected const string SetUpAlready = "This machine is set up already";
+
+    protected const string StartOverAdvice =
+        "To start over, see \"Set up a node again\" in docs/howto/start-a-secure-cluster.md.";
 
     private static readonly string[] UnitRoots = ["/etc", "/lib", "/usr/lib"];
 
@@ -56,6 +64,12 @@ internal abstract class SetUpCommand : Command
         );
     }
 
+    /// <summary>The lock of the configuration directory does not cover the calls of systemctl.</summary>
+    protected sealed override bool LocksHost => IsForService;
+
+    /// <summary>Whether the command may change an existing setup. Flags that are not set then keep their values.</summary>
+    protected virtual bool Repairs => false;
+
     private bool IsForService =>
         Environment.IsPrivilegedProcess
         && Path.TrimEndingDirectorySeparator(_configDirectory.Value) == Invitations.ConfigDir
@@ -71,7 +85,7 @@ internal abstract class SetUpCommand : Command
         try
         {
             return IsForService
-                ? await SetUpServiceAsync(cancellationToken)
+                ? await SetUpServiceAsync(context, arguments, cancellationToken)
                 : await SetUpHereAsync(context, arguments, cancellationToken);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageException)
@@ -94,6 +108,24 @@ internal abstract class SetUpCommand : Command
         CancellationToken cancellationToken
     );
 
+    /// <summary>Runs instead of <see cref="WriteAsync"/> on a host that is set up already.</summary>
+    /// <param name="existing">The host's configuration.</param>
+    /// <exception cref="CommandException">The host is set up in another way.</exception>
+    protected abstract Task<SetUpResult> RepeatAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        MachineFiles files,
+        AgentConfig existing,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Compares the settings that no command can change.</summary>
+    protected static Differences Compare(MachineFiles files, AgentConfig existing, bool isServer, string datacenter) =>
+        new Differences()
+            .Compare("the role", MachineTokens.GetRole(existing.Node.Server), MachineTokens.GetRole(isServer))
+            .Compare("the datacenter", existing.Node.Datacenter, datacenter)
+            .Compare("-data-dir", existing.Node.DataDirectory, files.DataDir);
+
     /// <summary>Resolves a path against the directory in which the operator has started the command.</summary>
     protected static string ResolvePath(CommandContext context, string path) =>
         HostPath.MakeAbsolute(Path.Combine(context.Environment(ChildVariable) ?? ".", path));
@@ -102,28 +134,70 @@ internal abstract class SetUpCommand : Command
     /// Runs the setup as the service's user. That user must own the files, and root must not follow links in that
     /// user's directories.
     /// </summary>
-    private async Task<int> SetUpServiceAsync(CancellationToken cancellationToken)
+    private async Task<int> SetUpServiceAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
     {
-        var line = OwnProcess.BuildCommandLine(Environment.GetCommandLineArgs()[1..]);
-        var code = await RunChildAsync(
-            new(line)
+        // A repair may run the child twice, and standard input can be read only once.
+        var token =
+            Repairs && arguments is ["-", ..]
+                ? await JoinTokenArgument.ReadAsync(context, "-", cancellationToken)
+                : null;
+        var code = await WriteAsUserAsync();
+        if (code == (int)SetUpResult.MustStopAgent)
+        {
+            code = await SystemctlAsync("stop");
+            code = code == ExitCodes.Success ? await WriteAsUserAsync() : code;
+            if (code == (int)SetUpResult.MustStopAgent)
             {
-                User = Service,
-                EditEnvironment = static it => it[ChildVariable] = Environment.CurrentDirectory,
-            },
-            cancellationToken
-        );
-        return code == ExitCodes.Success && _starts.Value
-            ? await RunChildAsync(new(["systemctl", "enable", "--now", Service]), cancellationToken)
-            : code;
+                throw CreateStopError();
+            }
+
+            if (code is not (ExitCodes.Success or (int)SetUpResult.Unchanged))
+            {
+                // Do not wait, because the agent of a revoked node never becomes ready.
+                await SystemctlAsync("start", "--no-block");
+            }
+        }
+
+        if (code == ExitCodes.Success && _starts.Value)
+        {
+            return await SystemctlAsync("enable", "--now");
+        }
+
+        return code == (int)SetUpResult.Unchanged ? ExitCodes.Success : code;
+
+        Task<int> WriteAsUserAsync() =>
+            RunChildAsync(
+                new(OwnProcess.BuildCommandLine(Environment.GetCommandLineArgs()[1..]))
+                {
+                    User = Service,
+                    SharesInput = token is null,
+                    EditEnvironment = static it => it[ChildVariable] = Environment.CurrentDirectory,
+                },
+                token?.Text ?? "",
+                cancellationToken
+            );
+
+        Task<int> SystemctlAsync(params string[] words) =>
+            RunChildAsync(new(["systemctl", .. words, Service]) { SharesInput = true }, "", cancellationToken);
     }
 
-    private static async Task<int> RunChildAsync(ChildCommand command, CancellationToken cancellationToken)
+    private static async Task<int> RunChildAsync(
+        ChildCommand command,
+        string input,
+        CancellationToken cancellationToken
+    )
     {
-        using var child = ChildProcess.Start(command with { SharesInput = true });
-        await child.RunAsync(input: default, cancellationToken);
+        using var child = ChildProcess.Start(command);
+        await child.RunAsync(Encoding.UTF8.GetBytes(input), cancellationToken);
         return child.ExitCode;
     }
+
+    private static CommandException CreateStopError() =>
+        new("This node needs a repair, but its agent is running. Stop the agent, and run this command again.");
 
     private async Task<int> SetUpHereAsync(
         CommandContext context,
@@ -138,24 +212,82 @@ internal abstract class SetUpCommand : Command
             Node = _node.Value.Length > 0 ? _node.Value : NameCase.Lower(Environment.MachineName),
             Bind = _bind.Value,
         };
-        await files.SetUpAsync(present => WriteAsync(context, arguments, files, present, cancellationToken));
+        var result = await WriteOrRepeatAsync(context, arguments, files, cancellationToken);
         context.Output.Flush();
         if (context.Environment(ChildVariable) is not null)
         {
             // The unit starts only if this file is not empty.
-            await File.AppendAllTextAsync(
-                Path.Combine(files.ConfigDir, "consul.hcl"),
-                "\n# praetor.hcl has the settings of the cluster.\n",
-                cancellationToken
-            );
-            return ExitCodes.Success;
+            if (
+                new FileInfo(Path.Combine(files.ConfigDir, "consul.hcl"))
+                is not { Exists: true, Length: > 0 }
+                    and var main
+            )
+            {
+                await File.WriteAllTextAsync(
+                    main.FullName,
+                    "# praetor.hcl has the settings of the cluster.\n",
+                    cancellationToken
+                );
+            }
+
+            return (int)result;
         }
 
-        // The agent replaces this process, so that the list of processes no longer shows a join token.
-        return _starts.Value
-            ? context.HandOver(_ => OwnProcess.BuildCommandLine("agent", "-config-dir", files.ConfigDir), [])
-            : ExitCodes.Success;
+        return result switch
+        {
+            SetUpResult.MustStopAgent => throw CreateStopError(),
+            // The agent replaces this process, so that the list of processes no longer shows a join token.
+            SetUpResult.Ready when _starts.Value => context.HandOver(
+                _ => OwnProcess.BuildCommandLine("agent", "-config-dir", files.ConfigDir),
+                []
+            ),
+            _ => ExitCodes.Success,
+        };
     }
+
+    private async Task<SetUpResult> WriteOrRepeatAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        MachineFiles files,
+        CancellationToken cancellationToken
+    )
+    {
+        using var held = await files.LockAsync(context, cancellationToken);
+        if (!files.IsSetUp)
+        {
+            await files.SetUpAsync(present => WriteAsync(context, arguments, files, present, cancellationToken));
+            return SetUpResult.Ready;
+        }
+
+        var existing = files.Load();
+        var wanted = Repairs ? KeepUnsetFlags(files, existing) : files;
+        var result = await RepeatAsync(context, arguments, wanted, existing, cancellationToken);
+        if (result != SetUpResult.Unchanged)
+        {
+            return result;
+        }
+
+        var state =
+            $"{wanted.Node} is already a {MachineTokens.GetRole(existing.Node.Server)} of {existing.Node.Datacenter}";
+        using var stopped = _starts.Value ? wanted.TryLockData() : null;
+        if (stopped is not null)
+        {
+            context.Output.WriteLine($"{state}. Starting its agent.");
+            return SetUpResult.Ready;
+        }
+
+        CommandOutcome.Unchanged(Repairs ? $"{state}, and needs no repair." : $"{state}.").Print(context);
+        return result;
+    }
+
+    /// <summary>The default of <c>-node</c> would rename a node that has another name than its host.</summary>
+    private MachineFiles KeepUnsetFlags(MachineFiles files, AgentConfig existing) =>
+        files with
+        {
+            Node = _node.IsSet ? files.Node : existing.Node.Name,
+            DataDir = _dataDirectory.IsSet ? files.DataDir : existing.Node.DataDirectory,
+            Bind = _bind.IsSet ? files.Bind : "",
+        };
 
     private static string FullPathOf(GoFlag<string> directory) =>
         directory.Value.Length > 0

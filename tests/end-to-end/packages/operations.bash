@@ -43,7 +43,7 @@ join_server() {
 add_client() {
   install_package "$1"
   invite "$1"
-  follow "$1" 'sh echo "$JOIN_TOKEN"'
+  follow "$1" 'JOIN_TOKEN" | praetor join -'$'\r'
   eventually "$1 is in the catalog" output "^$1 " admin praetor catalog nodes
 }
 
@@ -67,7 +67,14 @@ rename_client() {
   follow "$1" '-node app-2' "s/app-2/$2/"
   await_departure "$old"
   follow s1 'machine revoke c2' "s/c2/$old/"
-  at "$1" rm -r /opt/consul.old
+}
+
+# Lets a client agent miss a rotation of the gossip key.
+repair_client() {
+  at "$1" systemctl stop consul
+  rotate_gossip_key
+  invite "$1"
+  follow "$1" 'join -repair -'$'\r'
 }
 
 replace_server() {

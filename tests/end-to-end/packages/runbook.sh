@@ -12,6 +12,8 @@ calls_gateway() { output hello on c1 curl -fsS --noproxy '*' --cacert "$work/fil
 calls_database() { on c1 curl -fsS localhost:5432; }
 instances() { on c1 dig +short @127.0.0.1 -p 8600 api.service.consul; }
 sidecar_pids() { at c1 systemctl show -p MainPID consul-sidecar@web && at c2 systemctl show -p MainPID consul-sidecar@api; }
+# The minimal hosts have no curl, so the block runs outside of the container, in the network of s1.
+follow_with_curl() { on s1 env "CONSUL_HTTP_TOKEN=$management_token" bash -ec "$(block "$1" | cut -d ' ' -f 2- | tr '\r' '\n')"; }
 
 # without_failed_calls COMMAND...: runs the command beside 20 HTTP calls a second, half of them on a connection that stays open.
 without_failed_calls() {
@@ -34,9 +36,9 @@ add_client c3
 replace_server s3
 verify "a new host and a new server"
 
-follow c2 'maint -enable'
+follow_with_curl start-maintenance
 eventually "a drained node is not in DNS" count 0 . instances
-follow c2 'maint -disable'
+follow_with_curl end-maintenance
 rename_client c2 app-2
 eventually "the service is on the renamed node" output '^api$' admin praetor catalog services -node app-2
 verify "maintenance and a new name"
@@ -69,6 +71,8 @@ rotate_api_token
 verify "new tokens"
 
 without_failed_calls rotate_gossip_key
+repair_client c2
+verify "a missed rotation"
 without_failed_calls rotate_ca
 eventually "the leader has seen those calls" output 'calls succeed' admin praetor troubleshoot call web api
 follow s1 'praetor health'

@@ -10,7 +10,7 @@ guide deploy/README.md
 follow "s1 s2 s3 c1 c2" useradd '/server.hcl/d; s|^systemctl.*|mkdir -p /run/systemd/system|'
 
 guide docs/howto/start-a-secure-cluster.md
-join() { follow "$1" 'praetor join' "s/\$TOKEN/$2/"; }
+join() { follow "$1" 'sh echo "$TOKEN" | praetor join -'$'\r' "s/\$TOKEN/$2/"; }
 # refused REASON ARGUMENTS...: c2 tries to join, and gets no file but the lock of the attempt.
 refused() {
   output "$1" fails at c2 praetor join "${@:2}"
@@ -23,7 +23,7 @@ for_servers=$(grep -o 'praetor1+server.*' "$work/init")
 for_clients=$(grep -o 'praetor1+client.*' "$work/init")
 admin() { at "$1" env "$management" praetor "${@:2}"; }
 fails at s1 grep -r "${management#*=}" /etc/consul.d
-output 'set up already' fails at s1 praetor init
+output '^Nothing to do' at s1 praetor init
 
 # These two are told of no server but the first.
 join c1 "$for_clients"
@@ -87,7 +87,7 @@ eventually "gossip has noticed the loss" count 0 '^c2 .* alive' admin s2 members
 follow s2 'revoke c2'
 eventually "the revoked machine is no member" count 0 '^c2 ' admin s2 members
 output 'certificate from any server.*ACL not found' fails at c2 timeout 20 praetor agent -config-dir /etc/consul.d
-at c2 bash -c 'rm -r /etc/consul.d/* /opt/consul/*'
-join c2 "$late"
+output 'revoked after the join token' fails at c2 praetor join -repair "$late"
+follow c2 'join -repair -' "s/\$TOKEN/$(admin s2 machine invite)/"
 eventually "its name is given again" output '^c2 ' admin c2 catalog nodes
 followed

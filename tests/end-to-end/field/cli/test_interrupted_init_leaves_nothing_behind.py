@@ -47,7 +47,7 @@ def interrupt_init(how):
 
 @pytest.mark.full(reason="it starts a server for each attempt")
 def test_interrupted_init_leaves_nothing_behind():
-    interrupt_init(signal.SIGKILL)
+    assert init(interrupt_init(signal.SIGKILL)).wait() == 1, "the files of a killed init do not count as a cluster"
     directory = interrupt_init(signal.SIGHUP)
     assert init(directory, env={**os.environ, "TMPDIR": "/missing"}).wait() == 1, (
         "init fails without a temporary directory"
@@ -55,9 +55,7 @@ def test_interrupted_init_leaves_nothing_behind():
     assert init(directory, stdout=open("/dev/full", "w")).wait() != 0, (
         "init fails if it cannot show the management token"
     )
-    assert sorted(it.wait() for it in [init(directory), init(directory)]) == [0, 1], (
-        "one of two concurrent runs succeeds"
-    )
+    assert [it.wait() for it in [init(directory), init(directory)]] == [0, 0], "two concurrent runs succeed"
     assert os.path.exists(f"{directory}/c/praetor.hcl") and os.path.exists(f"{directory}/d/raft"), (
         "the successful run keeps its files"
     )

@@ -13,7 +13,7 @@ using Xunit;
 namespace Praetor.Server.Tests.Machines;
 
 /// <summary>Who is admitted with a join token, and what a machine gets.</summary>
-public sealed class MachineTests : IAsyncLifetime
+public sealed partial class MachineTests : IAsyncLifetime
 {
     private const string Management = "11111111-2222-4333-8444-555555555555";
     private const string ForClients = "22222222-2222-4333-8444-555555555555";

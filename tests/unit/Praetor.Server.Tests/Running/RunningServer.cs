@@ -323,4 +323,14 @@ internal sealed class RunningServer : IAsyncDisposable
                 : throw new InvalidOperationException(error.Text);
         }
     }
+
+    /// <summary>Waits until the leader has given its Raft cluster an ID.</summary>
+    public async Task AwaitRaftClusterIdAsync()
+    {
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (_server.RaftClusterId is null)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, timeout.Token);
+        }
+    }
 }

@@ -1,0 +1,111 @@
+using Praetor.Foundation.Ids;
+using Praetor.Gossip.Serf;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.Machines;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+using Praetor.Server.AutoConfig;
+using Praetor.State;
+
+namespace Praetor.Server.Machines;
+
+// The rules that Machine.Repair adds to those of a join.
+internal sealed partial class MachineHandlers
+{
+    /// <summary>
+    /// A node whose agent token is valid for the requested name keeps that token, and needs no join token. Every other
+    /// node joins again. The reply never has the CA's private key, because an agent token does not prove a role.
+    /// </summary>
+    private async ValueTask<RpcResult<Admission>> RepairAsync(MachineRequest request, RepairedNode node)
+    {
+        if (seams.CAKey is null || seams.Lan.Keys is not { Count: > 0 } keys)
+        {
+            return TurnedOff;
+        }
+
+        var keepsToken = IsAgentToken(node.AgentToken, request.Node);
+        var fault = keepsToken ? ValidateAddress(request.Node, node) : Authorize(request, store.View());
+        if ((fault ?? ValidateCluster(request.IsServer, node)) is { } rejection)
+        {
+            return rejection;
+        }
+
+        var reply = new Admission
+        {
+            GossipKey = keys[0],
+            GossipKeys = keys,
+            Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
+            AgentToken = node.AgentToken,
+        };
+        if (keepsToken)
+        {
+            return reply;
+        }
+
+        return (await JoinAsync(request)).TryGet(out var joined, out var error)
+            ? reply with
+            {
+                AgentToken = joined.AgentToken,
+            }
+            : error;
+    }
+
+    /// <summary>A clone has the valid token of its original, and would otherwise seem to need no repair.</summary>
+    private RpcError? ValidateAddress(string name, RepairedNode node) =>
+        ListMembers(name).Find(it => it.Status == MemberStatus.Alive && it.Address.ToString() != node.Address)
+            is { } running
+            ? RpcError.Invalid(
+                $"the node {name} is running at {running.Address}. If this host is a clone of that node, pass a new name with -node"
+            )
+            : null;
+
+    /// <summary>
+    /// A cluster from <c>init -restore</c> has the CA of the old cluster, so the join token's pin fits both. A server
+    /// never changes its Raft cluster, and a client agent moves only to a newer cluster (decision 0022).
+    /// </summary>
+    private RpcError? ValidateCluster(bool isServer, RepairedNode node)
+    {
+        if (servers.ClusterId() is not { } own || RaftClusterId.Parse(node.RaftClusterId) is not { } used)
+        {
+            return null;
+        }
+
+        return (isServer ? own != used : own.IsOlderThan(used))
+            ? RpcError.Invalid(
+                $"this node belongs to the Raft cluster {used}, but the servers belong to {own}. See \"Two clusters run in one datacenter\" in docs/howto/recover-a-cluster.md"
+            )
+            : null;
+    }
+
+    /// <summary>A script that repairs all nodes with a long-lived join token must not undo a revocation.</summary>
+    private static RpcError? ValidateRevocation(MachineRequest request, AclToken join, StateView view) =>
+        request.Repair is { } node && Revocations.IsRevokedAfter(node.AgentToken, join, view)
+            ? RpcError.Denied(
+                "this node was revoked after the join token was created. To admit the node again, create a new join token with `praetor machine invite`"
+            )
+            : null;
+
+    /// <summary>
+    /// Whether the member and the catalog node with the requested name are the node that is being repaired.
+    /// </summary>
+    /// <remarks>
+    /// A node ID is no secret. A join token for clients therefore gets only the name of a client agent that has stopped,
+    /// which a holder of the gossip key could free anyway. A join token for servers gives access to everything.
+    /// </remarks>
+    internal static bool IsOwnNode(MachineRequest request, List<SerfMember> members, Node? registered)
+    {
+        if (
+            request.Repair is not { NodeId.Length: > 0 } node
+            || members is not [var member]
+            || member.Tags.GetValueOrDefault("id") != node.NodeId
+            || (registered is not null && registered.ID != node.NodeId)
+        )
+        {
+            return false;
+        }
+
+        var isClient = member.Tags.GetValueOrDefault("role") != MemberRoles.Server;
+        return request.IsServer || (isClient && (member.Status != MemberStatus.Alive || node.IsDryRun));
+    }
+}
