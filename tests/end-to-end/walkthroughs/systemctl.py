@@ -98,7 +98,7 @@ def stop(pid_file):
     pid_file.unlink(missing_ok=True)
 
 
-def main(verb, name=None):
+def main(verb, name=None, *_patterns):
     pid_file = pathlib.Path(f"/run/{name}.pid")
     if verb == "is-active":
         sys.exit(0 if pid_file.exists() else 3)
