@@ -49,6 +49,8 @@ def run_job(n):
 
 def measure_live_mib():
     """An idle agent collects its garbage within seconds, so the smallest sample of a pause is the live heap."""
+    # The agent may have closed this thread's idle connection, and the first request then only notices that.
+    call(agent, "GET", "/v1/status/leader")
     samples = []
     for _ in range(3):
         time.sleep(3)
