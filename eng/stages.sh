@@ -10,15 +10,19 @@ network=()
 stage_quick() {
   once build
   echo "Running the unit tests. The longest projects take about a minute, and each project prints its result when it has finished."
-  local project running=()
+  local project
   # Three projects run at a time, because many tests wait or use only one core. The longest projects begin.
   for project in $(printf '%s\n' tests/unit/Praetor.{TestKit,Consensus,Server,Xds}.Tests tests/unit/* | awk '!seen[$0]++'); do
     while [ "$(jobs -rp | wc -l)" -ge 3 ]; do sleep 0.2; done
-    xunit "${project##*/}" -trait- Needs=Go &
-    running+=($!)
+    {
+      xunit "${project##*/}" -trait- Needs=Go
+      touch "$run/${project##*/}.counted"
+    } &
   done
+  wait
   # Each call counts its own failures. A call that was killed has counted nothing, and fails the stage here.
-  for pid in "${running[@]}"; do wait "$pid"; done
+  # `wait PID` cannot tell that, because bash forgets an exit status when the kernel reuses the PID.
+  for project in tests/unit/*; do ls "$run/${project##*/}.counted" >/dev/null; done
   xunit Praetor.EndToEnd -trait Needs=Nothing
 }
 
