@@ -193,9 +193,11 @@ public static class CallSteps
         var counted = Invariant($"{100 * failed:0}% {calls} fail");
         if (failed < DegradedShare)
         {
+            // A connection without a response is no failure, because protocols such as syslog never respond.
+            var limit = edge.MeanMilliseconds > 0 ? "" : ". For TCP, this shows only that the service accepts connections";
             return edge.IsUnconfirmed
                 ? StepKinds.CallsUnconfirmed.About(edge.Destination)
-                : StepKinds.CallsPass.About(edge.Destination, counted);
+                : StepKinds.CallsPass.About(edge.Destination, counted + limit);
         }
 
         var kind = failed > BrokenShare ? StepKinds.CallsFail : StepKinds.CallsDegraded;

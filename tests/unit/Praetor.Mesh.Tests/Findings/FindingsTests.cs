@@ -79,6 +79,16 @@ public sealed class FindingsTests
     public void Calls_pass_only_if_some_were_observed(double rate, string status) =>
         Assert.Equal(status, Assert.Single(CallSteps.OfTraffic("api", [new() { Rate = rate }])).Status);
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(5, false)]
+    public void Verdict_for_tcp_says_that_only_the_connection_was_verified(double milliseconds, bool isLimited)
+    {
+        var step = Assert.Single(CallSteps.OfTraffic("db", [new() { Rate = 1, MeanMilliseconds = milliseconds }]));
+
+        Assert.Equal(isLimited, step.Detail.Contains("accepts connections", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Unconfirmed_connections_have_an_unknown_verdict_and_no_finding()
     {
