@@ -165,7 +165,8 @@ public sealed partial class Enrollment
     [LoggerMessage(
         EventId = 11553,
         Level = LogLevel.Error,
-        Message = "Failed to get this agent's certificate from any server, will retry: error={Error}"
+        Message = "Failed to get this agent's certificate from any server, will retry. If this node was revoked, run "
+            + "`praetor join -repair` with a new join token: error={Error}"
     )]
     private static partial void LogNotEnrolled(ILogger logger, string error);
 

@@ -14,6 +14,9 @@ namespace Praetor.Server.Diagnosis;
 /// </summary>
 internal static class LeftNodes
 {
+    /// <summary>The journal shows a revoked node as a node that has left, even if its agent is running.</summary>
+    public const string RevocationAdvice = "If the node was revoked by mistake, run `praetor join -repair` on it.";
+
     private const int NamesMax = 8;
 
     // Long enough that the note is still visible after a weekend.
@@ -67,7 +70,8 @@ internal static class LeftNodes
             Detail =
                 services.Count > 0 ? $"It had instances of {string.Join(", ", services.Take(NamesMax))}{more}" : "",
             Remedy =
-                "Start the node's agent, or read its log. If you have retired the node, run: "
+                (isOverdue ? "" : $"{RevocationAdvice} ")
+                + "Start the node's agent, or read its log. If you have retired the node, run: "
                 + $"praetor {retirement} {ShellWord.Quote(departure.Node)}",
             Node = departure.Node,
             Since = Losses.FormatTime(departure),

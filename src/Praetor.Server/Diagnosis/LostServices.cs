@@ -42,7 +42,8 @@ internal static class LostServices
         if (member.Any(it => it.Index == removal.Index && it.Action == "left"))
         {
             var why = hasFailed ? "failed and was removed" : "left the cluster";
-            return Lost(removal, HealthStatus.Critical, $"Its node {removal.Node} {why}");
+            var lost = Lost(removal, HealthStatus.Critical, $"Its node {removal.Node} {why}");
+            return lost with { Remedy = $"{LeftNodes.RevocationAdvice} {lost.Remedy}" };
         }
 
         // Look for a check that was critical at the removal. The cause may be deregister_critical_service_after, or an

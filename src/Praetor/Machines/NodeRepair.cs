@@ -68,7 +68,8 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
         );
         if (files.Node != existing.Node.Name)
         {
-            report($"Unless this host is a clone, revoke its old name {existing.Node.Name} on a server.");
+            report($"If this host is a clone, its original keeps the name {existing.Node.Name}.");
+            report("Otherwise, revoke the old name on a server.");
         }
 
         return SetUpResult.Ready;

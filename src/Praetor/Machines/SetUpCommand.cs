@@ -148,6 +148,8 @@ internal abstract class SetUpCommand : Command
         var code = await WriteAsUserAsync();
         if (code == (int)SetUpResult.MustStopAgent)
         {
+            context.Output.WriteLine("The node needs a repair. Stopping its agent.");
+            context.Output.Flush();
             code = await SystemctlAsync("stop");
             code = code == ExitCodes.Success ? await WriteAsUserAsync() : code;
             if (code == (int)SetUpResult.MustStopAgent)
@@ -276,7 +278,10 @@ internal abstract class SetUpCommand : Command
             return SetUpResult.Ready;
         }
 
-        CommandOutcome.Unchanged(Repairs ? $"{state}, and needs no repair." : $"{state}.").Print(context);
+        var reason = Repairs
+            ? $"{state}, and needs no repair."
+            : $"{state}, according to its files. If its agent does not work, use `praetor join -repair`.";
+        CommandOutcome.Unchanged(reason).Print(context);
         return result;
     }
 

@@ -28,6 +28,22 @@ public sealed class LossesTests
         Assert.Equal(found, string.Join(", ", findings.Select(static it => $"{it.Severity} {it.Detail}")));
     }
 
+    /// <summary>Bug: after `machine revoke -force`, the status only advised to start what was already running.</summary>
+    [Fact]
+    public void Findings_about_a_node_that_left_name_the_repair_of_a_revoked_node()
+    {
+        var events = EventsOf("leaves c1", "web");
+        var now = events[^1].Time.ToDateTimeOffset();
+
+        Finding[] findings =
+        [
+            Assert.Single(LostServices.In(events, static _ => false)),
+            Assert.Single(LeftNodes.In(events, static _ => true, now, static _ => false)),
+        ];
+
+        Assert.All(findings, static it => Assert.Contains("join -repair", it.Remedy, StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("web", true)]
     [InlineData("web-sidecar-proxy", false)]
