@@ -194,7 +194,8 @@ public static class CallSteps
         if (failed < DegradedShare)
         {
             // A connection without a response is no failure, because protocols such as syslog never respond.
-            var limit = edge.MeanMilliseconds > 0 ? "" : ". For TCP, this shows only that the service accepts connections";
+            var limit =
+                edge.MeanMilliseconds > 0 ? "" : ". For TCP, this shows only that the service accepts connections";
             return edge.IsUnconfirmed
                 ? StepKinds.CallsUnconfirmed.About(edge.Destination)
                 : StepKinds.CallsPass.About(edge.Destination, counted + limit);
