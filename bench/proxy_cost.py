@@ -3,7 +3,7 @@
 
 Own network namespace. Client (this process) -> outbound proxy -> mTLS -> inbound proxy -> backend (haproxy, 1 KiB answers). AGENT is the binary that configures the sidecars.
 One thread a proxy, the same P-256 leaves. Figures of CPU and memory are for ONE proxy (half the pair); latency is what the PAIR adds.
---envoy adds a pair of that Envoy, --ours a pair of `BINARY connect proxy`. --quick only shows that the script works.
+--envoy adds a pair of that Envoy, --ours a pair of `BINARY connect proxy`. Repeat --ours to compare builds. --quick only shows that the script works.
 --profile adds, for one more round at 1,000 requests a second, where the time goes; it needs perf.
 The script needs haproxy and python3-h2.
 """
@@ -30,7 +30,7 @@ from traffic.wire import Target
 p = argparse.ArgumentParser()
 p.add_argument("--quick", action="store_true")
 p.add_argument("--profile", action="store_true")
-p.add_argument("--ours")
+p.add_argument("--ours", action="append", default=[])
 p.add_argument("--envoy")
 p.add_argument("agent")
 a = p.parse_args()
@@ -203,7 +203,8 @@ with enter_sandbox() as folder, contextlib.chdir(folder), Mesh(CONSUL, wait_seco
                 ),
             ],
         )
-        for kind, binary, envoy in [("envoy", CONSUL, ENVOY)] * bool(ENVOY) + [("ours", a.ours, None)] * bool(a.ours):
+        ours = [(f"ours{n or ''}", binary, None) for n, binary in enumerate(a.ours)]
+        for kind, binary, envoy in [("envoy", CONSUL, ENVOY)] * bool(ENVOY) + ours:
             mesh.binary, mesh.envoy, name = binary, envoy, f"api-{kind}-{mode}"
             agent.write_config("service-defaults", name, Protocol=mode)
             agent.set_intentions(name, {"*": "deny", f"web-{kind}-{mode}": "allow"})
