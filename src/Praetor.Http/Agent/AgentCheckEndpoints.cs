@@ -104,12 +104,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask DeregisterAsync(ApiExchange exchange)
     {
-        if (
-            !await _permissions.MayChangeAsync(
-                exchange,
-                permissions => permissions.ChangeCheck(exchange.PathRestText())
-            )
-        )
+        if (!await MayChangeCheckAsync(exchange))
         {
             return;
         }
@@ -122,12 +117,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask ReportAsync(ApiExchange exchange, string status)
     {
-        if (
-            !await _permissions.MayChangeAsync(
-                exchange,
-                permissions => permissions.ChangeCheck(exchange.PathRestText())
-            )
-        )
+        if (!await MayChangeCheckAsync(exchange))
         {
             return;
         }
@@ -145,17 +135,12 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask UpdateAsync(ApiExchange exchange)
     {
+        // While the body arrives, the token can be deleted, and the check's ID can pass to another service.
         if (
-            !await _permissions.MayChangeAsync(
-                exchange,
-                permissions => permissions.ChangeCheck(exchange.PathRestText())
-            )
+            !await MayChangeCheckAsync(exchange)
+            || await AgentRequests.DecodeBodyAsync<CheckUpdate>(exchange, settings) is not { } update
+            || !await MayChangeCheckAsync(exchange)
         )
-        {
-            return;
-        }
-
-        if (await AgentRequests.DecodeBodyAsync<CheckUpdate>(exchange, settings) is not { } update)
         {
             return;
         }
@@ -176,4 +161,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
             )
         );
     }
+
+    private ValueTask<bool> MayChangeCheckAsync(ApiExchange exchange) =>
+        _permissions.MayChangeAsync(exchange, permissions => permissions.ChangeCheck(exchange.PathRestText()));
 }

@@ -32,9 +32,11 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        // The token can be deleted while the body arrives, so it is checked again.
         if (
             !await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Write)
             || await AgentRequests.DecodeBodyAsync<AgentToken>(exchange, _limits) is not { } body
+            || !await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Write)
         )
         {
             return;
