@@ -71,7 +71,8 @@ internal sealed class AclState(
 
         public bool IsOutdated(AclToken token) => unapplied.Affect(token, view);
 
-        public AclToken? Token(string secret) => view.AclTokenBySecret(secret);
+        // After token replication is turned off, nothing updates or deletes the copies that are left in the state.
+        public AclToken? Token(string secret) => settings.HasLocalTokens ? view.AclTokenBySecret(secret) : null;
 
         public AclRole? Role(string id) => view.AclRoleById(id);
 
