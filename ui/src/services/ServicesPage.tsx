@@ -128,7 +128,9 @@ function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string, cal
   // Maintenance makes a sidecar's alias check fail, but that is not an outage.
   const isWorse = sidecars.critical + sidecars.warning > counts.maintenance && compareStates(ofSidecars, own) < 0;
   const Cause = isWorse ? proxies[0]?.Cause : service.Cause;
-  return { ...service, counts, sidecars, group, Cause, ...combine(isWorse ? ofSidecars : own, calls) };
+  // The row counts all sidecars itself and names their failing check, so the finding about them adds nothing.
+  const other = calls?.finding.Kind === 'sidecars-down' ? undefined : calls;
+  return { ...service, counts, sidecars, group, Cause, ...combine(isWorse ? ofSidecars : own, other) };
 }
 
 function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<Row>[] {
