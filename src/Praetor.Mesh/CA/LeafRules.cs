@@ -113,7 +113,7 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
     /// <c>NODE.server.DC.DOMAIN</c> or <c>server.DC.peering.TRUST-DOMAIN</c>. Ingress gateways need
     /// <c>*.ingress.DOMAIN</c> and the wildcards of their own hosts.
     /// </summary>
-    private bool IsReserved(string name) =>
+    public bool IsReserved(string name) =>
         NameCase.Lower(name).TrimEnd('.').Split('.') switch
         {
             ["server", _, ..] => true,

@@ -49,7 +49,8 @@ internal sealed class DeltaSession
     /// <summary>Sets the resources that the proxy should have.</summary>
     /// <param name="resources">The proxy's complete configuration.</param>
     /// <param name="isPartial">
-    /// Whether an error has left some resources out. If true, the proxy keeps its existing resources.
+    /// Whether an error has left some resources out. If true, the proxy keeps its clusters and the
+    /// <see cref="ResourceSet.KeptListeners"/>.
     /// </param>
     public void Offer(ResourceSet resources, bool isPartial)
     {
@@ -92,7 +93,7 @@ internal sealed class DeltaSession
             return null;
         }
 
-        return Next(resources, ResourceType.Listener, removes: !_keepsAll || resources.HasAllListeners)
+        return Next(resources, ResourceType.Listener, removes: !_keepsAll)
             ?? Next(resources, ResourceType.Route, removes: false)
             ?? Next(
                 resources,
@@ -127,7 +128,11 @@ internal sealed class DeltaSession
 
     private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
     {
-        if (Find(type)?.TakeDue(resources[type], removes, resources.IsSentWhenEmpty(type), NextNonce) is not { } due)
+        var kept = type == ResourceType.Listener ? resources.KeptListeners : null;
+        if (
+            Find(type)?.TakeDue(resources[type], removes, kept, resources.IsSentWhenEmpty(type), NextNonce)
+            is not { } due
+        )
         {
             return null;
         }

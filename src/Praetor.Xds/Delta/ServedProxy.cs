@@ -174,7 +174,7 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Records that the proxy has accepted all of these resources.</summary>
     public void Acknowledged(ResourceSet resources)
     {
-        _hasNoListener = resources.HasAllListeners && resources[ResourceType.Listener].Count == 0;
+        _hasNoListener = resources[ResourceType.Listener].Count == 0;
         _certificate = resources.Certificate;
         if (resources.Leaf is { } leaf && leaf.CertPEM != _acknowledged.Leaf.CertPEM)
         {

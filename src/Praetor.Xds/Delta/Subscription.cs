@@ -42,12 +42,12 @@ internal sealed class Subscription
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
     /// <param name="first">
-    /// The first request of the type. If it names no resource, the proxy subscribes to all resources for as long as the
-    /// stream lasts.
+    /// The first request of the type. If it names no resource or the wildcard, the proxy subscribes to all resources for
+    /// as long as the stream lasts.
     /// </param>
     public Subscription(DeltaRequest first)
     {
-        _wantsAll = first.Subscribe.Count == 0;
+        _wantsAll = first.Subscribe.Count == 0 || first.Subscribe.Contains("*");
         foreach (var (name, version) in first.InitialVersions)
         {
             SetVersion(name, version);
@@ -127,12 +127,14 @@ internal sealed class Subscription
 
     /// <summary>Returns the update to send and marks it as pending. Returns null if no update is due.</summary>
     /// <param name="resources">The resources that the proxy should have.</param>
-    /// <param name="removes">Whether to include removals.</param>
+    /// <param name="removes">Whether to remove all other resources.</param>
+    /// <param name="kept">Otherwise, the names of the other resources that stay. Null keeps them all.</param>
     /// <param name="isSentWhenEmpty">Whether to respond to the first request even if there are no resources.</param>
     /// <param name="nextNonce">Called if there is a response.</param>
     public Update? TakeDue(
         IReadOnlyDictionary<string, XdsResource> resources,
         bool removes,
+        IReadOnlyList<string>? kept,
         bool isSentWhenEmpty,
         Func<string> nextNonce
     )
@@ -145,7 +147,13 @@ internal sealed class Subscription
 
         _settled = (resources, removes);
         var changed = resources.Values.Where(IsDue).ToList();
-        var removed = removes ? _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name)).ToList() : [];
+        var outdated = _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name));
+        var removed = removes ? outdated.ToList() : [];
+        if (!removes && kept is not null)
+        {
+            removed.AddRange(outdated.Except(kept, StringComparer.Ordinal));
+        }
+
         if (changed.Count + removed.Count == 0 && (_hasResponded || (resources.Count == 0 && !isSentWhenEmpty)))
         {
             // The rejected change may have been reverted.

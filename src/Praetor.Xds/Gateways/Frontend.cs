@@ -38,7 +38,7 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     public Gateway Gateway { get; } = Gateway.Of(context, proxy);
 
     public ResourceSet Resources { get; } =
-        new(context.Budget) { SentWhenEmpty = [ResourceType.Cluster, ResourceType.Listener], HasAllListeners = true };
+        new(context.Budget) { SentWhenEmpty = [ResourceType.Cluster, ResourceType.Listener] };
 
     /// <summary>
     /// Adds the clusters of a service. Repeated calls for a service keep the limits from the first call. Returns null

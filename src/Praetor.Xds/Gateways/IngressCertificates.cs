@@ -1,6 +1,7 @@
 using Envoy.Config.Core.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.CA;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -97,7 +98,23 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
                 select host.Split(':')[0]
             )
             .Where(ServerNames.CanBeMatched)
-            .Distinct(StringComparer.Ordinal);
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
+
+        // The CA would reject the whole certificate, and all other hosts would fail too.
+        var rules = new LeafRules(
+            TrustDomain: "",
+            agentSettings.Datacenter,
+            agentSettings.Domains is [var main, ..] ? main : "consul"
+        );
+        foreach (var reserved in names.FindAll(rules.IsReserved))
+        {
+            context.Note(
+                $"the certificate lacks the host {GoQuote.Quote(reserved)}, which looks like the name of a server"
+            );
+            names.Remove(reserved);
+        }
+
         return new ServiceLeafQuery(gateway) { DnsNames = string.Join(' ', names) };
     }
 

@@ -21,11 +21,7 @@ internal static class MeshGatewayProxy
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
         var gateway = Gateway.Of(context, proxy);
-        var resources = new ResourceSet(context.Budget)
-        {
-            SentWhenEmpty = [ResourceType.Cluster],
-            HasAllListeners = true,
-        };
+        var resources = new ResourceSet(context.Budget) { SentWhenEmpty = [ResourceType.Cluster] };
         var domain = context.Require(new RootsQuery())?.TrustDomain;
         var servers = ServerRoutes.Of(context, proxy.Service);
         var known = context.Read(new DatacentersQuery()) ?? [];

@@ -18,11 +18,7 @@ internal static class TerminatingProxy
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
         var gateway = Gateway.Of(context, proxy);
-        var resources = new ResourceSet(context.Budget)
-        {
-            SentWhenEmpty = [ResourceType.Cluster],
-            HasAllListeners = true,
-        };
+        var resources = new ResourceSet(context.Budget) { SentWhenEmpty = [ResourceType.Cluster] };
         resources.Add(context.Read(new JwtProviders())?.Clusters);
         var entrances = EntrancesOf(context, gateway);
         entrances.ForEach(it => resources.Add(it.Resources));

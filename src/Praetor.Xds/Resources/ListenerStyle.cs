@@ -51,13 +51,17 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     public Listener NewListener(RenderContext context, string name, Address address, TrafficDirection direction) =>
         new()
         {
-            Name = address.SocketAddress is { } socket
-                ? string.Create(CultureInfo.InvariantCulture, $"{name}:{socket.Address}:{socket.PortValue}")
-                : $"{name}:{address.Pipe.Path}",
+            Name = FormatName(name, address),
             Address = address,
             TrafficDirection = direction,
             AccessLog = { AccessLogSink.OfListener(context, Logs) },
         };
+
+    /// <summary>Returns the whole name of a listener, such as <c>db:127.0.0.1:9191</c>.</summary>
+    public static string FormatName(string name, Address address) =>
+        address.SocketAddress is { } socket
+            ? string.Create(CultureInfo.InvariantCulture, $"{name}:{socket.Address}:{socket.PortValue}")
+            : $"{name}:{address.Pipe.Path}";
 
     /// <summary>The filter that sends connections to a cluster.</summary>
     public Filter Tcp(RenderContext context, string statPrefix, string cluster) =>

@@ -52,9 +52,9 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
     public override bool OmitsLateInputs => IsOverdue;
 
     /// <summary>
-    /// A proxy that is too large normally keeps its last configuration. However, the owners of other services influence
-    /// that size, and they must not be able to keep old intentions in force. The two kinds of proxy that enforce
-    /// intentions therefore handle the error here.
+    /// A proxy that is too large or invalid normally keeps its last configuration. However, the owners of other
+    /// services influence that configuration, and they must not be able to keep old intentions in force. The two kinds
+    /// of proxy that enforce intentions therefore handle the error here.
     /// </summary>
     protected override ResourceSet? Render(RenderContext context)
     {
@@ -62,7 +62,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
         {
             return RenderAll(context);
         }
-        catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.ConnectProxy)
+        catch (RenderException fault) when (Proxy.Service.Kind == ServiceKinds.ConnectProxy)
         {
             context.Restart($"{Subject}: {fault.Message}. The proxy receives updates only for its inbound listener");
             var inbound = Sidecar.Render(context, Proxy, ExtensionPass.AuthorizationServices(context, Proxy));
@@ -72,7 +72,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
         {
             // Close the listeners, because each listener contains the intentions of all linked services.
             context.Restart($"{Subject}: {fault.Message}. Its listeners are closed");
-            return new ResourceSet(context.Budget) { HasAllListeners = true };
+            return new ResourceSet(context.Budget);
         }
     }
 

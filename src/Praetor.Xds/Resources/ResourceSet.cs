@@ -37,10 +37,10 @@ internal sealed class ResourceSet(RenderBudget budget)
     public IReadOnlyList<ResourceType> SentWhenEmpty { get; init; } = [];
 
     /// <summary>
-    /// Whether a listener that is not in this set is removed even while the configuration is partial. One faulty
-    /// service must not keep a gateway's port open.
+    /// The names of the listeners that the proxy keeps while the configuration is partial, although they are not in
+    /// this set. All other listeners are removed, because one faulty service must not keep another port open.
     /// </summary>
-    public bool HasAllListeners { get; init; }
+    public List<string> KeptListeners { get; private init; } = [];
 
     /// <summary>
     /// The key for the clusters, listeners and routes that are added from now on. The resources of another set keep
@@ -160,6 +160,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     public bool IsSameAs(ResourceSet other) =>
         Rejection == other.Rejection
         && (Displaced ?? Enumerable.Empty<string>()).SequenceEqual(other.Displaced ?? Enumerable.Empty<string>())
+        && KeptListeners.SequenceEqual(other.KeptListeners)
         && _assignments.SequenceEqual(other._assignments)
         && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
 
@@ -168,7 +169,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         {
             Rejection = Rejection,
             SentWhenEmpty = SentWhenEmpty,
-            HasAllListeners = HasAllListeners,
+            KeptListeners = KeptListeners,
             Certificate = Certificate,
         };
 

@@ -23,6 +23,8 @@ internal static class UnwrittenRules
                 ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
             VirtualHost it => Validate(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
                 ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            RouteConfiguration it => Validate(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
             WeightedCluster.Types.ClusterWeight it => Validate(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
                 ?? Validate(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
             Cluster.Types.RingHashLbConfig it when it.MinimumRingSize > it.MaximumRingSize =>

@@ -44,7 +44,11 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     protected override ResourceSet? Render(RenderContext context)
     {
-        var chain = ChainNames.Read(context, Upstream, IsExported);
+        // A gateway keeps its last valid routes and clusters in a DerivedBackend instead.
+        var chain =
+            IsOfGateway || IsExported
+                ? ChainNames.Read(context, Upstream, IsExported)
+                : ValidChain.Read(context, Upstream);
         var found = Upstream.Query is { } prepared ? context.Read(prepared) : null;
         var import = Upstream.Import is { } service ? context.Read(new ImportedService(service)) : null;
         var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");

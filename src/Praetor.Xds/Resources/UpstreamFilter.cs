@@ -29,7 +29,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var routes = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
-            (not null, _) when ChainNames.Read(context, Upstream) is { } chain => OfChain(context, chain, routes),
+            (not null, _) when ValidChain.Read(context, Upstream) is { } chain => OfChain(context, chain, routes),
             (_, { } query) when context.Require(new RootsQuery()) is { } roots => ToCluster(
                 context,
                 ("upstream", Upstream.Name),

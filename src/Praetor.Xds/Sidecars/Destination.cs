@@ -1,4 +1,7 @@
+using System.Globalization;
+using Envoy.Config.Route.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -34,6 +37,18 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
     public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>
         $"destination.{address.Replace('.', '-').Replace(':', '-')}.{service}.default.{datacenter}.internal.{roots.TrustDomain}";
 
+    /// <summary>Returns the virtual host for one address of an HTTP destination.</summary>
+    public static VirtualHost CreateHost(string address, int port, string cluster)
+    {
+        var host = address.Contains(':', StringComparison.Ordinal) ? $"[{address}]" : address;
+        return new VirtualHost
+        {
+            Name = cluster,
+            Domains = { host, string.Create(CultureInfo.InvariantCulture, $"{host}:{port}") },
+            Routes = { ChainRoutes.ToCluster(cluster) },
+        };
+    }
+
     protected override DestinationClusters? Render(RenderContext context)
     {
         var entries = context.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service));
@@ -54,6 +69,12 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
         foreach (var address in destination.Addresses ?? [])
         {
             var name = ClusterOf(Service, address, context.AgentSettings.Datacenter, identity.Roots);
+            if (Protocols.IsHttp(defaults.Protocol))
+            {
+                // All destinations on a port share one route configuration, so one invalid host would fail them all.
+                EnvoyRules.Checked(CreateHost(address, destination.Port, name));
+            }
+
             var tls = identity.Outgoing(name, identity.GetId(Service, context.AgentSettings.Datacenter));
             resources.Add(Clusters.OfService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
             resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));

@@ -29,6 +29,7 @@ internal sealed class OutboundListener(
     ResourceSet resources
 )
 {
+    private const string Name = "outbound_listener";
     private const int PortDefault = 15001;
     private const string Passthrough = "original-destination";
 
@@ -43,6 +44,8 @@ internal sealed class OutboundListener(
     public static int PortOf(ConnectProxyConfig proxy) =>
         proxy.TransparentProxy.OutboundListenerPort is not 0 and var port ? port : PortDefault;
 
+    public static string FormatName(ConnectProxyConfig proxy) => ListenerStyle.FormatName(Name, CreateAddress(proxy));
+
     public void Add()
     {
         var services = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
@@ -53,12 +56,7 @@ internal sealed class OutboundListener(
         AddServices(reached);
         AddDestinations(destinations);
 
-        var listener = style.NewListener(
-            context,
-            "outbound_listener",
-            Basics.CreateAddress("127.0.0.1", PortOf(_config)),
-            TrafficDirection.Outbound
-        );
+        var listener = style.NewListener(context, Name, CreateAddress(_config), TrafficDirection.Outbound);
         listener.FilterChains.Add(_chains.OrderBy(static it => SortKeyOf(it.FilterChainMatch), StringComparer.Ordinal));
         listener.ListenerFilters.Add(OriginalDestination());
         if (_chains.Exists(static it => it.FilterChainMatch.ServerNames.Count > 0))
@@ -80,6 +78,8 @@ internal sealed class OutboundListener(
             resources.Add(listener, _routes);
         }
     }
+
+    private static Address CreateAddress(ConnectProxyConfig proxy) => Basics.CreateAddress("127.0.0.1", PortOf(proxy));
 
     /// <summary>Adds the clusters of services, and claims the virtual IPs that the servers have given them.</summary>
     private List<Reached> Reach(IReadOnlyList<string> names)
@@ -225,7 +225,8 @@ internal sealed class OutboundListener(
                             }
                         )
                     );
-                    byPort[destination.Port].Routes.VirtualHosts.Add(HostOf(address, destination.Port, cluster));
+                    byPort[destination.Port]
+                        .Routes.VirtualHosts.Add(Destination.CreateHost(address, destination.Port, cluster));
                     continue;
                 }
 
@@ -246,17 +247,6 @@ internal sealed class OutboundListener(
                 style.WithRoutesNamed(style.Http(context, $"upstream.{routes.Name}", protocol, []), routes.Name)
             );
         }
-    }
-
-    private static VirtualHost HostOf(string address, int port, string cluster)
-    {
-        var host = address.Contains(':', StringComparison.Ordinal) ? $"[{address}]" : address;
-        return new VirtualHost
-        {
-            Name = cluster,
-            Domains = { host, string.Create(CultureInfo.InvariantCulture, $"{host}:{port}") },
-            Routes = { ChainRoutes.ToCluster(cluster) },
-        };
     }
 
     private List<IPAddress> Claim(IReadOnlyList<string> addresses) =>

@@ -9,7 +9,7 @@ namespace Praetor.Xds.Sidecars;
 
 /// <summary>
 /// Renders the resources of a sidecar proxy. The inbound resources are mandatory, but an upstream that fails is
-/// omitted.
+/// omitted. The proxy then keeps the listener that it has for that upstream.
 /// </summary>
 internal static class Sidecar
 {
@@ -35,15 +35,7 @@ internal static class Sidecar
 
         foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
         {
-            if (onlyUpstreams is null || onlyUpstreams.Contains(upstream.DestinationName))
-            {
-                Add(UpstreamListener.Of(context, upstream, proxy.MeshGateway, style));
-            }
-        }
-
-        if (onlyUpstreams is not null)
-        {
-            return resources;
+            Add(UpstreamListener.Of(context, upstream, proxy.MeshGateway, style));
         }
 
         if (TelemetrySocket.GetDirectory(settings.Text) is { } directory && registration.Identity != Collector)
@@ -64,12 +56,24 @@ internal static class Sidecar
 
         if (proxy.Mode == CentralConfig.Transparent)
         {
-            new OutboundListener(context, registration, style, resources).Add();
+            resources.KeptListeners.Add(OutboundListener.FormatName(proxy));
+            if (onlyUpstreams is null)
+            {
+                new OutboundListener(context, registration, style, resources).Add();
+            }
         }
 
         return resources;
 
         void Add(UpstreamListener listener)
+        {
+            if (onlyUpstreams?.Contains(listener.Upstream.Service) == false || !TryAdd(listener))
+            {
+                listener.AddNamesTo(resources.KeptListeners);
+            }
+        }
+
+        bool TryAdd(UpstreamListener listener)
         {
             var clusters = context.Read(
                 new UpstreamClusters(listener.Upstream, registration.Identity, style.FetchTimeout)
@@ -83,6 +87,8 @@ internal static class Sidecar
                 resources.Add(clusters);
                 resources.Add(listening);
             }
+
+            return clusters is not null && listening is not null;
         }
     }
 }

@@ -54,6 +54,23 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
         };
     }
 
+    /// <summary>Adds the names that this listener can have at a proxy, whatever the state of its upstream is.</summary>
+    public void AddNamesTo(List<string> names)
+    {
+        try
+        {
+            names.Add(ListenerStyle.FormatName(Upstream.Name, CreateAddress()));
+            if (Json.Length > 0)
+            {
+                names.Add(EnvoyJson.Parse<Listener>(Json).Name);
+            }
+        }
+        catch (RenderException)
+        {
+            // No proxy has a listener with these invalid settings. Render reports them.
+        }
+    }
+
     protected override ResourceSet? Render(RenderContext context)
     {
         var resources = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
@@ -75,17 +92,18 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
             return null;
         }
 
-        var address =
-            Port == 0 && SocketPath.Length > 0
-                ? Basics.PipeOf(SocketPath, Mode())
-                : Basics.CreateAddress(Host.Length > 0 ? Host : "127.0.0.1", Port);
-        var listener = Style.NewListener(context, Upstream.Name, address, TrafficDirection.Outbound);
+        var listener = Style.NewListener(context, Upstream.Name, CreateAddress(), TrafficDirection.Outbound);
         listener.FilterChains.Add(new FilterChain { Filters = { filter.Filter } });
         listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(Balance);
         resources.Add(listener, filter.RouteNames);
         resources.Add(filter.Routes);
         return resources;
     }
+
+    private Address CreateAddress() =>
+        Port == 0 && SocketPath.Length > 0
+            ? Basics.PipeOf(SocketPath, Mode())
+            : Basics.CreateAddress(Host.Length > 0 ? Host : "127.0.0.1", Port);
 
     /// <summary>An invalid mode is an error, because the default mode might let more users connect.</summary>
     private uint Mode() =>

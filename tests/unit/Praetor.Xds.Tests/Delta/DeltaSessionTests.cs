@@ -123,11 +123,11 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Partial_configuration_removes_no_resource()
+    public void Partial_configuration_removes_no_cluster_and_no_kept_listener()
     {
         Settle(SetOf("db"));
 
-        _session.Offer(new ResourceSet(new RenderBudget(0)), isPartial: true);
+        _session.Offer(new ResourceSet(new RenderBudget(0)) { KeptListeners = { "in" } }, isPartial: true);
 
         Assert.Null(_session.Next());
     }
@@ -168,11 +168,11 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Partial_configuration_removes_a_listener_if_its_listener_set_is_complete()
+    public void Partial_configuration_removes_a_listener_that_is_not_kept()
     {
         Settle(SetOf("db"));
 
-        _session.Offer(new ResourceSet(new RenderBudget(0)) { HasAllListeners = true }, isPartial: true);
+        _session.Offer(new ResourceSet(new RenderBudget(0)), isPartial: true);
 
         Assert.Equal(["in"], Expect(ResourceType.Listener).Removed);
     }

@@ -87,6 +87,23 @@ public sealed class IngressProxyTests
         Assert.Equal(["a x.org", "b x.org:80"], hosts.Select(it => $"{it.Name} {string.Join(' ', it.Domains)}"));
     }
 
+    /// <summary>Bug: the CA rejected the certificate, and the gateway closed its port for all hosts.</summary>
+    [Fact]
+    public void Host_that_looks_like_a_server_is_left_out_of_the_leaf_certificate()
+    {
+        var entry = Entry<IngressGateway>(
+            Kind,
+            "{'Name':'gw','TLS':{'Enabled':true},'Listeners':[{'Port':80,'Protocol':'http','Services':[{'Name':'a','Hosts':['server.x.org','x.org']}]}]}"
+        );
+
+        var chain = new RenderedGateway(Kind, new([AllHttp, entry])).Listeners[0].FilterChains[0];
+
+        Assert.Equal(
+            "gw *.ingress.consul *.ingress.dc1.consul x.org\n",
+            TlsOf(chain).TlsCertificates[0].CertificateChain.InlineString
+        );
+    }
+
     [Fact]
     public void Service_with_a_faulty_router_leaves_the_others_of_its_port_alone()
     {

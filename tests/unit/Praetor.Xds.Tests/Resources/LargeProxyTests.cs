@@ -97,7 +97,7 @@ public sealed class LargeProxyTests
 
         var resources = Assert.IsType<ResourceSet>(Render(Terminating).Value);
 
-        Assert.True(resources.HasAllListeners);
+        Assert.Empty(resources.KeptListeners);
         Assert.Empty(resources[ResourceType.Listener]);
     }
 
