@@ -266,7 +266,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Opens the state of a snapshot that this node has taken; it may have been deleted if newer ones were taken since.
     /// </summary>
     /// <exception cref="StorageException">It was deleted, or the disk fails.</exception>
-    public Stream OpenSnapshot(SnapshotMeta snapshot) => Started(_disk).Snapshots.Open(snapshot);
+    public Stream OpenSnapshot(SnapshotMeta snapshot) => Started(_disk).Snapshots.OpenVerified(snapshot);
 
     /// <summary>
     /// Closes the files and releases the lock of the directory. Call it after <see cref="RunAsync"/> has ended.

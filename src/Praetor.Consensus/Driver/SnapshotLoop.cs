@@ -119,6 +119,11 @@ internal sealed partial class SnapshotLoop(
     {
         // The applied index can decrease when a leader's snapshot replaces an uncommitted restore.
         _last = apply.Applied < _last ? default : _last;
+        if (snapshots.IsNewestDamaged)
+        {
+            _isDue = true;
+        }
+
         if (request is null && !_isDue && !IsLogLong && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
         {
             return;

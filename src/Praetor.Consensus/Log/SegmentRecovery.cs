@@ -148,7 +148,8 @@ internal sealed class SegmentReader(
             AddGap(first, 0, $"the log continues with entry {first} after entry {found.Last}");
         }
 
-        var segment = new LogSegment(path, first, previousTerm ?? default, _salt);
+        previousTerm ??= found.Terms.LastOrDefault().Term;
+        var segment = new LogSegment(path, first, previousTerm.Value, _salt);
         found.Segments.Add(segment);
         ReadRecords(segment);
     }
@@ -201,7 +202,7 @@ internal sealed class SegmentReader(
         }
     }
 
-    /// <summary>Records a gap, and starts a new run at the next readable entry.</summary>
+    /// <summary>Records a gap. If entries are missing, it starts a new run at the next readable entry.</summary>
     private void AddGap(LogIndex next, int damagedAt, string what)
     {
         var (from, offset, length) = found.Unread ?? (path, damagedAt, bytes.Length);
@@ -212,7 +213,11 @@ internal sealed class SegmentReader(
         // If two segments overlap, the entries that both contain cannot be trusted.
         var (gapFirst, gapLast) = next > found.Last ? (found.Last.Next, next.Previous) : (next, found.Last);
         found.Gaps.Add(new LogGap(gapFirst, gapLast, cut, reason));
-        Begin(next, null);
+        if (found.Segments.Count == 0 || next != found.Last.Next)
+        {
+            // If no entry is missing, the run continues. No snapshot needs to cover its terms and configurations.
+            Begin(next, null);
+        }
     }
 
     private void Begin(LogIndex next, Term? previousTerm)

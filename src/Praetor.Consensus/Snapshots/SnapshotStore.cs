@@ -20,6 +20,10 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
     private readonly SortedSet<string> _damaged = new(StringComparer.Ordinal);
 
     private int _begun;
+    private volatile string? _unreadable;
+
+    /// <summary>Whether a reader has found that the newest snapshot is damaged, so that another one is needed.</summary>
+    public bool IsNewestDamaged => _unreadable is { } id && List() is [var newest, ..] && newest.Id == id;
 
     /// <summary>Creates the directory and deletes unfinished snapshots. Called once at startup.</summary>
     public void Prepare()
@@ -134,6 +138,31 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
     /// <summary>Opens a snapshot's state to read.</summary>
     public Stream Open(SnapshotMeta meta) => new StateReadStream(disk.OpenRead(StatePath(meta)));
 
+    /// <summary>
+    /// Opens a snapshot's state for a follower or a backup, which would give damaged bytes a new, valid checksum. If
+    /// the file is damaged, the stream throws a <see cref="StorageException"/> instead of returning its last bytes.
+    /// </summary>
+    public Stream OpenVerified(SnapshotMeta meta)
+    {
+        var file = disk.OpenRead(StatePath(meta));
+        return new StateReadStream(
+            file,
+            checksum =>
+            {
+                if (!Matches(meta, file.Length, checksum))
+                {
+                    _unreadable = meta.Id;
+                    throw new StorageException(
+                        $"{disk.Description}/{StatePath(meta)} does not match its checksum. The server will take a new snapshot. Check the disk"
+                    );
+                }
+            }
+        );
+    }
+
+    private static bool Matches(SnapshotMeta meta, long size, Crc64 checksum) =>
+        size == meta.Size && (meta.Checksum is null || meta.Checksum == checksum.Value);
+
     /// <summary>Deletes a snapshot that must not be used.</summary>
     private void Delete(SnapshotMeta snapshot)
     {
@@ -227,7 +256,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
             checksum.Append(buffer.AsSpan(0, read));
         }
 
-        return size == meta.Size && (meta.Checksum is null || meta.Checksum == checksum.Value);
+        return Matches(meta, size, checksum);
     }
 }
 

@@ -77,8 +77,11 @@ internal sealed class StateWriteStream(IDiskFile file, Crc64 checksum) : Stream
 }
 
 /// <summary>Reads a snapshot's state from disk. Owns the file.</summary>
-internal sealed class StateReadStream(IDiskFile file) : Stream
+/// <param name="file">The stream disposes it.</param>
+/// <param name="verify">Gets the checksum before the last bytes are returned, and throws if it is wrong.</param>
+internal sealed class StateReadStream(IDiskFile file, Action<Crc64>? verify = null) : Stream
 {
+    private readonly Crc64 _checksum = new();
     private readonly byte[] _buffer = new byte[256 << 10];
     private int _start;
     private int _end;
@@ -104,6 +107,14 @@ internal sealed class StateReadStream(IDiskFile file) : Stream
         {
             (_start, _end) = (0, file.ReadAt(_next, _buffer));
             _next += _end;
+            if (verify is not null)
+            {
+                _checksum.Append(_buffer.AsSpan(0, _end));
+                if (_next >= file.Length)
+                {
+                    verify(_checksum);
+                }
+            }
         }
 
         var count = Math.Min(buffer.Length, _end - _start);

@@ -68,7 +68,7 @@ internal sealed partial class SnapshotSender(
     {
         var began = time.GetTimestamp();
         using var timeout = new ResettableTimeout(StallWatch.StallMax, time, stopping);
-        using var state = snapshots.Open(meta);
+        using var state = snapshots.OpenVerified(meta);
         await using var stream = await dialer.DialAsync(address, timeout.Token);
         await OpeningHeartbeat.ExchangeAsync(stream, codec, (send.Peer, send.Term), group, timeout.Token);
         timeout.Restart(StallWatch.StallMax);

@@ -324,6 +324,19 @@ public sealed class LogRecoveryTests
         );
     }
 
+    /// <summary>Bug: the server forgot the earlier segments' configuration, and then elected itself.</summary>
+    [Fact]
+    public async Task Damaged_header_of_a_later_segment_keeps_the_entries_before_it()
+    {
+        var disk = await WrittenAsync(segmentBytes: 400, entries: 30);
+        disk.Corrupt($"raft/log/{disk.List("raft/log")[1]}", 0);
+
+        using var open = await OpenAsync(disk);
+
+        Assert.Equal((default, new LogIndex(30)), (open.Recovered.Tail.Previous, open.Recovered.Tail.Last));
+        Assert.Single(open.Skipped);
+    }
+
     [Fact]
     [FuzzTarget(typeof(DurableIndexFile))]
     public async Task Damaged_durable_index_is_rejected_or_read_unchanged()

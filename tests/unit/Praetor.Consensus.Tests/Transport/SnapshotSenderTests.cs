@@ -7,6 +7,7 @@ using Praetor.Consensus.Transport;
 using Praetor.Consensus.Transport.Messages;
 using Praetor.Foundation.Storage;
 using Praetor.TestKit.Simulation;
+using Praetor.TestKit.Storage;
 using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
@@ -21,11 +22,15 @@ public sealed class SnapshotSenderTests : IRaftDialer
     /// <summary>
     /// F8 (docs: the defects our Raft must not have). Each piece takes less than the time without progress that is
     /// allowed, and all together take several times as long.
+    /// Bug: a damaged snapshot was sent too, and the follower stored it with a valid checksum.
     /// </summary>
-    [Fact]
-    public void Snapshot_reaches_a_follower_on_a_slow_link()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Snapshot_reaches_a_follower_on_a_slow_link_only_if_it_is_intact(bool isIntact)
     {
-        var snapshots = new SnapshotStore(new MemoryDisk(), "raft", 2);
+        var disk = new SimDisk(new Random(1));
+        var snapshots = new SnapshotStore(disk, "raft", 2);
         var sender = new SnapshotSender(snapshots, this, Codec, _inbox, _world, NullLogger.Instance);
         _world.Run(
             async () =>
@@ -34,7 +39,11 @@ public sealed class SnapshotSenderTests : IRaftDialer
                 using (var writer = snapshots.Create(mark, _world.GetUtcNow()))
                 {
                     writer.State.Write(new byte[2_000_000]);
-                    await writer.CompleteAsync();
+                    var meta = await writer.CompleteAsync();
+                    if (!isIntact)
+                    {
+                        disk.Corrupt($"raft/snapshots/{meta.Id}/state.bin", 1000);
+                    }
                 }
 
                 await sender.SendAsync(
@@ -49,7 +58,8 @@ public sealed class SnapshotSenderTests : IRaftDialer
 
         Assert.True(_world.Now > 3 * StallWatch.StallMax);
         Assert.True(_inbox.TryTake(out var input));
-        Assert.True(Assert.IsType<RaftInput.SnapshotSent>(input).IsDelivered);
+        Assert.Equal(isIntact, Assert.IsType<RaftInput.SnapshotSent>(input).IsDelivered);
+        Assert.Equal(!isIntact, snapshots.IsNewestDamaged);
     }
 
     ValueTask<Stream> IRaftDialer.DialAsync(string address, CancellationToken cancellationToken)
