@@ -6,7 +6,7 @@ namespace Praetor.Model.Catalog;
 /// </summary>
 public static class UncomparedFields
 {
-    public static Node Without(Node node) => node with { Locality = null, Partition = "" };
+    public static Node Without(Node node) => node with { Locality = null };
 
     public static NodeService Without(NodeService service) => service with { SocketPath = "", Locality = null };
 

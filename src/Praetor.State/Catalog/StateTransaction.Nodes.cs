@@ -15,6 +15,9 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome EnsureNode(Node node)
     {
+        // Snapshots do not contain the partition. If it were stored, a restored server would apply later writes
+        // differently.
+        node = node.Partition.Length == 0 ? node : node with { Partition = "" };
         var present = node.ID.Length == 0 ? null : NodeById(node.ID, node.PeerName);
         if (present is null || !NameCase.Same(present.Name, node.Name))
         {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
@@ -89,7 +90,10 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         {
             Schema.Services.Put(
                 content,
-                new ServiceRecord(node, service.PeerName == peer ? service : service with { PeerName = peer })
+                new ServiceRecord(
+                    node,
+                    NameCase.Same(service.PeerName, peer) ? service : service with { PeerName = peer }
+                )
             );
         }
 
@@ -106,7 +110,13 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         void PutCheck(HealthCheck check) =>
             Schema.Checks.Put(
                 content,
-                check.Node == node && check.PeerName == peer ? check : check with { Node = node, PeerName = peer }
+                NameCase.Same(check.Node, node) && NameCase.Same(check.PeerName, peer)
+                    ? check
+                    : check with
+                    {
+                        Node = node,
+                        PeerName = peer,
+                    }
             );
     }
 

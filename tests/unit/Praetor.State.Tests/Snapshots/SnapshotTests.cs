@@ -258,6 +258,32 @@ public sealed class SnapshotTests
     }
 
     /// <summary>
+    /// Bug: a restore lost a node's partition, so the servers disagreed on check-and-set. It also changed how a check
+    /// spells its node, so the hashes differed.
+    /// </summary>
+    [Fact]
+    public void Restore_reproduces_nodes_and_checks_exactly()
+    {
+        var state = new StateStoreTesting();
+        state.Apply(static it =>
+            it.EnsureNode(
+                new Node
+                {
+                    Name = "n",
+                    Address = "10.0.0.1",
+                    Partition = "default",
+                }
+            )
+        );
+        state.Register("N", check: "c");
+
+        var restored = Restore(Save(state.Now)).View();
+
+        Assert.Equal(state.Now.FindNodeByName("n", "")?.Partition, restored.FindNodeByName("n", "")?.Partition);
+        Assert.Equal(state.Now.HashTables().Hash, restored.HashTables().Hash);
+    }
+
+    /// <summary>
     /// Bugs: a registration of 250 KB made snapshots of 600 MB, and each restored check had its own copy of the tags.
     /// </summary>
     [Fact]
