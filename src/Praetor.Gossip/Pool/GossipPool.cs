@@ -109,6 +109,7 @@ public sealed class GossipPool : IAsyncDisposable
         background.Run($"gossip {_options.Pool} streams", _streams.AcceptAsync, stopping);
         background.Run($"gossip {_options.Pool} dials", _streams.DialAsync, stopping);
         background.Run($"gossip {_options.Pool} rejoin", _rejoin.RunAsync, stopping);
+        background.Run($"gossip {_options.Pool} keyring", _loop.Keys.RunAsync, stopping);
         if (_paths.Packets is { } tunnels)
         {
             background.Run($"gossip {_options.Pool} tunnels", tunnels.RunAsync, stopping);

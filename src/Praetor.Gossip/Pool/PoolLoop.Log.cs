@@ -164,14 +164,6 @@ internal sealed partial class PoolLoop
     private static partial void LogTooManyNodes(ILogger logger, string pool, string member);
 
     [LoggerMessage(
-        EventId = 3015,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: the keyring file cannot be written: {Reason}. The keyring request failed, "
-            + "and the change will be lost when this agent restarts. Repair the disk and repeat the request"
-    )]
-    private static partial void LogKeysNotKept(ILogger logger, string pool, string reason);
-
-    [LoggerMessage(
         EventId = 3016,
         Level = LogLevel.Error,
         Message = "serf: {Pool}: an event was dropped because the event queue is full ({Before} similar messages suppressed)"

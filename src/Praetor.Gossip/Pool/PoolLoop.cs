@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
-using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Swim;
 using Praetor.Gossip.Wire;
@@ -11,8 +10,8 @@ namespace Praetor.Gossip.Pool;
 /// <summary>
 /// Owns the core. For each input it steps the core and performs the effects in this order: 1. the new view is
 /// published, so that the reader of an event finds the change in the view; 2. packets go out, and streams are opened;
-/// 3. waiting callers are completed; 4. lines go to the snapshot, and events to their reader; 5. changed keys are
-/// written to disk, and only then, in another step, does the core respond to the query that changed them.
+/// 3. waiting callers are completed; 4. lines go to the snapshot, and events to their reader; 5. changed keys go
+/// to the <see cref="KeyringLoop"/>. Only after its write does the core respond to the query that changed them.
 /// </summary>
 internal sealed partial class PoolLoop
 {
@@ -81,7 +80,10 @@ internal sealed partial class PoolLoop
         _queues = new QueueWatch(_core, options.Pool, metrics.Protocol, logger);
         _members = new PoolMembers(_core.Members.ByName);
         _view = NewView();
+        Keys = new KeyringLoop(options, inbox, logger);
     }
+
+    public KeyringLoop Keys { get; }
 
     /// <summary>The pool as of the last step; never waits.</summary>
     public PoolView View => _view;
@@ -103,14 +105,14 @@ internal sealed partial class PoolLoop
                 var began = _seams.Time.GetTimestamp();
                 for (var n = 0; n < BatchMax && _inbox.Reader.TryRead(out var input); n++)
                 {
-                    await TakeAsync(input, stopping);
+                    Take(input);
                 }
 
                 if (Now >= _core.NextDeadline)
                 {
                     using (_metrics.Round())
                     {
-                        await StepAsync(SerfInput.Swim.Tick, stopping);
+                        Step(SerfInput.Swim.Tick);
                     }
                 }
 
@@ -127,45 +129,38 @@ internal sealed partial class PoolLoop
         }
     }
 
-    private async ValueTask TakeAsync(PoolInput input, CancellationToken stopping)
+    private void Take(PoolInput input)
     {
         switch (input)
         {
             case PoolInput.Swim swim:
-                await StepAsync(new SerfInput.Swim(swim.Input), stopping);
+                Step(new SerfInput.Swim(swim.Input));
                 break;
             case PoolInput.StreamMessage incoming:
-                await StepAsync(
-                    new SerfInput.Swim(new SwimInput.StreamRequested(++_lastNumber, incoming.Message)),
-                    stopping,
-                    incoming
-                );
+                Step(new SerfInput.Swim(new SwimInput.StreamRequested(++_lastNumber, incoming.Message)), incoming);
                 break;
             case PoolInput.StreamFinished finished:
-                await StepAsync(new SerfInput.Swim(finished.Outcome), stopping);
+                Step(new SerfInput.Swim(finished.Outcome));
                 finished.Taken.TrySetResult(true);
                 break;
             case PoolInput.Request request:
-                request.Done.TrySetResult(await StepAsync(request.Input, stopping));
+                request.Done.TrySetResult(Step(request.Input));
                 break;
             case PoolInput.Join join:
                 _waiting.Add(++_lastNumber, join.Done);
-                await StepAsync(
-                    new SerfInput.Join(_lastNumber, join.Address, join.IgnoresOldEvents) { Node = join.Node },
-                    stopping
-                );
+                Step(new SerfInput.Join(_lastNumber, join.Address, join.IgnoresOldEvents) { Node = join.Node });
                 break;
             case PoolInput.Leave leave:
                 _waiting.Add(leave.Done);
-                await StepAsync(new SerfInput.Leave(), stopping);
+                Step(new SerfInput.Leave());
                 break;
             case PoolInput.StartQuery start:
-                await StartQueryAsync(start, stopping);
+                StartQuery(start);
                 break;
         }
     }
 
-    private async ValueTask StartQueryAsync(PoolInput.StartQuery start, CancellationToken stopping)
+    private void StartQuery(PoolInput.StartQuery start)
     {
         var number = ++_lastNumber;
         var members = CountPresent();
@@ -178,7 +173,7 @@ internal sealed partial class PoolLoop
             RelayFactor = query.RelayFactor,
             Timeout = query.Timeout,
         };
-        if (await StepAsync(request, stopping) is { } rejection)
+        if (Step(request) is { } rejection)
         {
             _waiting.Reject(number, rejection);
         }
@@ -187,24 +182,12 @@ internal sealed partial class PoolLoop
     /// <summary>Counts the members that can respond to a query: the alive and suspect ones, as in memberlist.</summary>
     private int CountPresent() => _core.Swim.Table.Nodes.Count(static node => !node.IsGone);
 
-    private async ValueTask<string?> StepAsync(
-        SerfInput input,
-        CancellationToken stopping,
-        PoolInput.StreamMessage? incoming = null
-    )
+    private string? Step(SerfInput input, PoolInput.StreamMessage? incoming = null)
     {
         _effects.Clear();
         var rejection = _core.Step(input, Now, _effects);
-        QueryTicket[] changes = _effects.Events.Exists(static it => it is SerfEvent.KeysChanged)
-            ? [.. _effects.Events.OfType<SerfEvent.KeysChanged>().Select(static it => it.Ticket)]
-            : [];
         PublishView();
         Perform(incoming);
-        foreach (var change in changes)
-        {
-            await StepAsync(new SerfInput.KeysKept(change, await KeepKeysAsync()), stopping);
-        }
-
         return rejection;
     }
 
@@ -275,28 +258,13 @@ internal sealed partial class PoolLoop
         }
     }
 
-    /// <summary>5. Writes changed keys to disk. Returns the error text, or null.</summary>
-    private async ValueTask<string?> KeepKeysAsync()
-    {
-        if (_options.KeepKeys is not { } keep)
-        {
-            return null;
-        }
-
-        try
-        {
-            await keep(_options.Layers.Keyring!.Keys); // Only a ring has keys that change.
-            return null;
-        }
-        catch (StorageException failure)
-        {
-            LogKeysNotKept(_logger, _options.Pool, failure.Message);
-            return failure.Message;
-        }
-    }
-
     private void HandOn(SerfEvent happened)
     {
+        if (happened is SerfEvent.KeysChanged changed)
+        {
+            Keys.Add(changed.Ticket);
+        }
+
         if (_waiting.TryTake(happened))
         {
             return;

@@ -23,8 +23,8 @@ public sealed record PoolOptions
     public LayerOptions Layers { get; init; } = new();
 
     /// <summary>
-    /// Writes changed keys to disk, with the primary key first. If it is null, keys are not persisted. The pool's loop
-    /// waits for the write before it responds to the query that changed the keys.
+    /// Writes changed keys to disk, with the primary key first. If it is null, keys are not persisted. The pool
+    /// responds to the query that changed the keys only after the write.
     /// </summary>
     public Func<IReadOnlyList<byte[]>, ValueTask>? KeepKeys { get; init; }
 

@@ -24,7 +24,6 @@ internal sealed class SerfCore
     private readonly SerfDelegate _delegate;
     private readonly Departure _departure;
     private readonly SnapshotClocks _clocks;
-    private readonly EventCoalescer _coalescer;
 
     // The running joins that ignore old events. The limit on open streams bounds their number.
     private readonly HashSet<long> _ignoringJoins = [];
@@ -52,7 +51,6 @@ internal sealed class SerfCore
         Coordinates = options.HasCoordinates ? new CoordinateClient(random) : null;
         _departure = new Departure(this);
         _delegate = new SerfDelegate(this, [Intents, queryQueue, eventQueue]);
-        _coalescer = new EventCoalescer(options.CoalescePeriod, options.QuiescentPeriod);
         _clocks = new SnapshotClocks(this);
         _clocks.Recall(remembered);
 
@@ -117,10 +115,7 @@ internal sealed class SerfCore
 
     /// <summary>When the core wants its next <see cref="SerfInput.Swim.Tick"/>.</summary>
     public TimeSpan NextDeadline =>
-        Min(
-            Min(Min(_nextReap, _nextReconnect), Swim.NextDeadline),
-            Min(Min(Queries.NextDeadline, _departure.NextDeadline), _coalescer.NextDeadline)
-        );
+        Min(Min(Min(_nextReap, _nextReconnect), Swim.NextDeadline), Min(Queries.NextDeadline, _departure.NextDeadline));
 
     /// <summary>Processes one input and runs the timers that are due.</summary>
     /// <param name="input">The input to process.</param>
@@ -142,7 +137,6 @@ internal sealed class SerfCore
         Tick();
         FinishJoins();
         _clocks.Record(effects);
-        _coalescer.Pass(effects.Events, now);
         return rejection;
     }
 
@@ -162,6 +156,12 @@ internal sealed class SerfCore
     public void Report(MemberChange change, MemberEntry entry)
     {
         Effects.Events.Add(new SerfEvent.Member(change, entry.ToMember()));
+        if (entry.Name.Contains('\n', StringComparison.Ordinal))
+        {
+            // Such a name would add lines of its own to the snapshot.
+            return;
+        }
+
         if (change == MemberChange.Joined)
         {
             Effects.Snapshot.Add(new SnapshotLine.Alive(entry.Name, entry.Address));

@@ -66,17 +66,6 @@ public sealed record SerfOptions
     public int QueryResponseBytesMax { get; init; } = 1024;
 
     /// <summary>
-    /// How long events are delayed at most, to report only the outcome of a burst; zero disables that.
-    /// </summary>
-    public TimeSpan CoalescePeriod { get; init; }
-
-    /// <summary>
-    /// Delayed events are released when no new event has arrived for this long. <c>CoalescePeriod</c> still limits the
-    /// total delay.
-    /// </summary>
-    public TimeSpan QuiescentPeriod { get; init; }
-
-    /// <summary>
     /// Whether a member stops when a majority knows another member by its name. Consul disables this.
     /// </summary>
     public bool ResolvesNameConflicts { get; init; } = true;

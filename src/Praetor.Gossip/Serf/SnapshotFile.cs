@@ -28,6 +28,9 @@ internal sealed class SnapshotFile : IDisposable
     // A write failed in the middle of a line or of a compaction: nothing may be appended after that.
     private bool _isBehind;
 
+    // Members that join while this member leaves are not recorded, because the next start would rejoin them.
+    private bool _hasLeft;
+
     private SnapshotFile(IDisk disk, string path, bool rejoinsAfterLeave, SnapshotState state)
     {
         (_disk, _path, _rejoinsAfterLeave, State) = (disk, path, rejoinsAfterLeave, state);
@@ -52,14 +55,9 @@ internal sealed class SnapshotFile : IDisposable
             }
         }
 
-        var file = new SnapshotFile(disk, path, rejoinsAfterLeave, state);
-        if (!isWhole)
-        {
-            // The next line must not be appended to half of another.
-            file.Compact();
-        }
-
-        return file;
+        // The next line must not be appended to half of another. The rewrite waits for that line, because the disk may
+        // still be full.
+        return new SnapshotFile(disk, path, rejoinsAfterLeave, state) { _isBehind = !isWhole };
     }
 
     /// <summary>Appends lines. After a failure, the next call rewrites the whole file.</summary>
@@ -74,8 +72,12 @@ internal sealed class SnapshotFile : IDisposable
         var text = new StringBuilder();
         foreach (var line in lines)
         {
-            State.Apply(line, _rejoinsAfterLeave);
-            text.Append(line).Append('\n');
+            _hasLeft |= line is SnapshotLine.Leave;
+            if (!_hasLeft || line is not SnapshotLine.Alive)
+            {
+                State.Apply(line, _rejoinsAfterLeave);
+                text.Append(line).Append('\n');
+            }
         }
 
         if (_isBehind || _file is null)

@@ -106,6 +106,31 @@ public sealed class PoolKeysTests
             Assert.Equal(next >= 2, after.Pool.View.Numbers.IsEncrypted);
         });
 
+    /// <summary>Bug: the pool's loop waited for the disk, so the member failed and lost its locks.</summary>
+    [Fact]
+    public void Member_whose_disk_hangs_during_a_key_change_stays_alive() =>
+        _world.Run(async world =>
+        {
+            var stalled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            var members = await world.StartPoolAsync(
+                3,
+                options =>
+                    options.Member.Name == "node-2"
+                        ? Encrypted(options) with
+                        {
+                            KeepKeys = _ => new(stalled.Task),
+                        }
+                        : Encrypted(options)
+            );
+
+            var result = await members[0].Pool.ChangeKeysAsync(KeyOperation.Install, New, 0, CancellationToken.None);
+            await world.PassAsync(TimeSpan.FromMinutes(1));
+            var alive = members[0].Alive;
+            stalled.SetResult();
+
+            Assert.Equal(("2/3 nodes reported success", 3), (result.Error, alive));
+        });
+
     [Theory]
     [InlineData(0, 3)]
     [InlineData(3, 0)]

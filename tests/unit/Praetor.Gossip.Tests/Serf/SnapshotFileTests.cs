@@ -98,6 +98,37 @@ public sealed class SnapshotFileTests
         Assert.Equal(20_000ul, again.State.ToTime(SnapshotClock.Events));
     }
 
+    /// <summary>Bug: the agent rejoined its old cluster at the next start.</summary>
+    [Fact]
+    public void Member_that_joins_during_a_leave_is_not_recorded()
+    {
+        var disk = DiskWith([]);
+        using (var file = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false))
+        {
+            file.Append([new SnapshotLine.Leave()]);
+            file.Append([new SnapshotLine.Alive("n3", GossipMember.AddressOf(3))]);
+        }
+
+        using var again = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
+        Assert.Empty(again.State.Members);
+    }
+
+    /// <summary>Bug: the agent did not start until someone had freed space.</summary>
+    [Fact]
+    public void File_with_half_a_line_opens_on_a_full_disk()
+    {
+        var disk = new SimDisk(new Random(1));
+        using (var written = disk.OpenAppend(FileName))
+        {
+            written.Append("alive: n2 10.0.0.2:7946\nclock"u8);
+        }
+
+        disk.BytesLeft = 0;
+
+        using var file = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
+        Assert.Equal(["n2"], file.State.Members.Keys);
+    }
+
     [Fact]
     public void On_Windows_a_compaction_that_a_reader_prevents_is_repeated_with_the_next_line()
     {
