@@ -67,7 +67,13 @@ public sealed record ServerMember
     /// <param name="name">The member's name.</param>
     /// <param name="address">The member's address.</param>
     /// <param name="tags">The member's tags.</param>
-    public static ServerMember? From(string name, IPAddress address, IReadOnlyDictionary<string, string> tags)
+    /// <param name="isWan">Whether the member is in the WAN pool, which appends the datacenter to each name.</param>
+    public static ServerMember? From(
+        string name,
+        IPAddress address,
+        IReadOnlyDictionary<string, string> tags,
+        bool isWan = false
+    )
     {
         if (
             Tag("role") != MemberRoles.Server
@@ -79,7 +85,7 @@ public sealed record ServerMember
 
         var datacenter = Tag("dc");
         var suffix = "." + datacenter;
-        var node = name.EndsWith(suffix, StringComparison.Ordinal) ? name[..^suffix.Length] : name;
+        var node = isWan && name.EndsWith(suffix, StringComparison.Ordinal) ? name[..^suffix.Length] : name;
         return new ServerMember
         {
             Name = node,

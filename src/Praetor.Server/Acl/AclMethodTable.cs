@@ -1,4 +1,5 @@
 using Praetor.Foundation;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
@@ -12,6 +13,8 @@ namespace Praetor.Server.Acl;
 internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
 {
     private static readonly RpcError Disabled = new(RpcErrorCode.AclDisabled, WellKnownErrors.AclDisabled);
+
+    private readonly AsyncSlots _turn = new(1);
 
     /// <param name="method">The method.</param>
     /// <param name="servedBy">Which server may run it.</param>
@@ -50,6 +53,24 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
             );
         }
     }
+
+    /// <summary>
+    /// Returns a handler that runs only while no other such handler runs. An update is an unconditional log entry, so
+    /// it would bring back an object that was deleted after the update was validated.
+    /// </summary>
+    public ServerMethod<TRequest, TReply> Serialize<TRequest, TReply>(ServerMethod<TRequest, TReply> run) =>
+        async (request, caller, cancellationToken) =>
+        {
+            await _turn.AcquireAsync(cancellationToken);
+            try
+            {
+                return await run(request, caller, CancellationToken.None);
+            }
+            finally
+            {
+                _turn.Release();
+            }
+        };
 
     private bool IsForHere(IServerRequest request) =>
         request.Datacenter.Length == 0 || request.Datacenter == settings.Datacenter;

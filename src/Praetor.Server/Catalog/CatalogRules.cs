@@ -1,3 +1,4 @@
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
@@ -122,7 +123,7 @@ internal static class CatalogRules
             return "Bad node ID: uuid string is wrong length";
         }
 
-        if (Guid.TryParseExact(id, "D", out _))
+        if (UuidText.IsValid(id))
         {
             return null;
         }

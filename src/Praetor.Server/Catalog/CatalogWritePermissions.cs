@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
@@ -122,6 +123,12 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     /// <param name="registered">The service that the same request writes; null for none.</param>
     public RpcError? WriteCheck(HealthCheck check, NodeService? registered)
     {
+        // This check marks a node as a gossip member, and the leader deletes such a node if gossip does not know it.
+        if (NameCase.Same(check.CheckID, MemberRegistration.SerfHealth) && WriteNode(check.Node) is { } ofNode)
+        {
+            return ofNode;
+        }
+
         if (WriteOwner(check, registered) is { } denial)
         {
             return denial;

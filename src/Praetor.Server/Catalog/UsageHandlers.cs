@@ -84,7 +84,7 @@ internal sealed class UsageHandlers(
                 continue;
             }
 
-            var requested = request with { Datacenter = datacenter, IsGlobal = false };
+            var requested = request with { Datacenter = datacenter, IsGlobal = false, MinQueryIndex = 0 };
             var result = await forwarding.ToDatacenterAsync(
                 datacenter,
                 OperatorMethods.Usage,

@@ -16,6 +16,9 @@ namespace Praetor.Server.Commands;
 /// <remarks>Each method whose command can carry a <see cref="CommandAuthor"/> requires one.</remarks>
 internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gate)
 {
+    /// <summary>The bytes by which the state may grow before it reaches its quota.</summary>
+    public long RoomBytes => quota.BytesMax == 0 ? long.MaxValue : quota.BytesMax - quota.Bytes;
+
     private static readonly EmptyReply Nothing = new();
 
     // Numbers the chunked commands. The counter may restart with the process, because chunks from other terms are

@@ -35,7 +35,7 @@ internal static class QuotaRules
             MessageType.Kvs => IsDeletion(Read<KvsRequest>(command).Op),
             MessageType.ConfigEntry => IsDeletion(Read<ConfigEntryRequest>(command).Op),
             MessageType.Txn => (Read<TxnRequest>(command).Ops ?? []).All(static it =>
-                IsDeletion(it.KV?.Verb ?? it.Service?.Verb ?? it.Check?.Verb ?? it.Node?.Verb ?? "")
+                IsDeletion(it.KV?.Verb ?? it.Node?.Verb ?? it.Service?.Verb ?? it.Check?.Verb ?? "")
             ),
             _ => false,
         };

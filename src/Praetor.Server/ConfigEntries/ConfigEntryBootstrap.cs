@@ -20,24 +20,27 @@ internal sealed partial class ConfigEntryBootstrap(
 )
 {
     private volatile IReadOnlyList<ConfigEntry> _entries = settings.BootstrapEntries;
-    private IReadOnlyList<ConfigEntry>? _written;
+    private IReadOnlyList<ConfigEntry>? _begun;
+    private IReadOnlyList<ConfigEntry> _pending = [];
 
-    public void AddTo(LeaderTasks tasks) => tasks.AddRounds(RoundAsync, reset: () => _written = null);
+    public void AddTo(LeaderTasks tasks) => tasks.AddRounds(RoundAsync, reset: () => _begun = null);
 
     /// <summary>Replaces the config entries after a reload. Thread-safe.</summary>
     public void Replace(IReadOnlyList<ConfigEntry> entries) => _entries = entries;
 
-    /// <summary>Writes the missing config entries. After an error, the next round tries again.</summary>
+    /// <summary>Writes the missing config entries. The next round retries those that have failed.</summary>
     private async ValueTask RoundAsync(CancellationToken cancellationToken)
     {
         var entries = _entries;
-        if (ReferenceEquals(_written, entries) || !settings.IsPrimary)
+        if (!ReferenceEquals(_begun, entries))
         {
-            return;
+            (_begun, _pending) = (entries, settings.IsPrimary ? entries : []);
         }
 
+        // One rejected entry must not hold back the later entries, which it may depend on, or which may deny traffic.
+        List<ConfigEntry> failed = [];
         var view = store.View();
-        foreach (var entry in entries.Where(it => view.ConfigEntry(null, it.Kind, it.Name).Value is null))
+        foreach (var entry in _pending.Where(it => view.ConfigEntry(null, it.Kind, it.Name).Value is null))
         {
             var result =
                 EntryLimits.ValidateChainSize(store.View().EntrySet(null).Value, entry)
@@ -51,11 +54,11 @@ internal sealed partial class ConfigEntryBootstrap(
             if (result.Error is { } error)
             {
                 LogNotWritten(logger, entry.Kind, entry.Name, error.Text);
-                return;
+                failed.Add(entry);
             }
         }
 
-        _written = entries;
+        _pending = failed;
     }
 
     [LoggerMessage(

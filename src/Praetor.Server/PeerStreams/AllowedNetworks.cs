@@ -17,6 +17,38 @@ internal static class AllowedNetworks
     /// </summary>
     public const string MetaKey = "allowed-networks";
 
+    /// <summary>Replaces the networks of a peering if a request has some. The other keys stay, as in Consul.</summary>
+    public static void Update(Peering peering, IReadOnlyDictionary<string, string>? requested)
+    {
+        if (requested?.GetValueOrDefault(MetaKey) is not { } networks)
+        {
+            return;
+        }
+
+        if (FindEntry(peering) is { } entry)
+        {
+            entry.Value = networks;
+        }
+        else
+        {
+            peering.Meta.Add(new TextPair { Key = MetaKey, Value = networks });
+        }
+    }
+
+    /// <summary>
+    /// Adds the stored networks to metadata that has none, so that rotating the secret cannot lift the restriction.
+    /// </summary>
+    public static IReadOnlyDictionary<string, string>? Keep(
+        Peering? stored,
+        IReadOnlyDictionary<string, string>? meta
+    ) =>
+        FindEntry(stored) is { } entry && meta?.ContainsKey(MetaKey) != true
+            ? new SortedList<string, string>(meta?.ToDictionary() ?? [], StringComparer.Ordinal)
+            {
+                [MetaKey] = entry.Value,
+            }
+            : meta;
+
     /// <summary>
     /// Ignores the address of a proxy's node, because the import of another service could change it later.
     /// </summary>
@@ -32,9 +64,11 @@ internal static class AllowedNetworks
     public static string? ValidateAddresses(Peering peering, IReadOnlyList<string> addresses) =>
         ValidateHosts(peering, addresses.Select(static it => HostPort.TrySplit(it, out var host, out _) ? host : it));
 
+    private static TextPair? FindEntry(Peering? peering) => peering?.Meta.LastOrDefault(static it => it.Key == MetaKey);
+
     private static string? ValidateHosts(Peering peering, IEnumerable<string> hosts)
     {
-        if (peering.Meta.LastOrDefault(static it => it.Key == MetaKey)?.Value is not { } allowed)
+        if (FindEntry(peering)?.Value is not { } allowed)
         {
             return null;
         }

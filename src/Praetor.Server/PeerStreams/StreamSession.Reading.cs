@@ -19,11 +19,17 @@ internal sealed partial class StreamSession
     // The rate limit cost of a new stream, which makes this server read all exported data.
     private const int OpeningCost = 5000;
 
+    // A smaller gain of room does not restart the stream, because the room of a full state varies with every write.
+    private const int RoomGainMin = 64 * 1024;
+
     private readonly HashSet<string> _subscribed = new(StringComparer.Ordinal);
 
     // Rejected roots are retried at each heartbeat, because the peering that owns their trust domain may just be late
     // with a rotation.
     private PeerResponse? _rejectedRoots;
+
+    // The room in the state when its quota last rejected a resource.
+    private long? _roomAtRejection;
 
     private RateLimitedLog Rejections => field ??= new(_parts.Time, TimeSpan.FromMinutes(1), burst: 10);
 
@@ -71,7 +77,11 @@ internal sealed partial class StreamSession
                 Volatile.Write(ref _lastHeartbeat, _parts.Time.GetTimestamp());
                 Note(static (status, now) => status with { LastHeartbeat = now, LastReceive = now });
                 await RetryRootsAsync(cancellationToken);
-                return null;
+
+                // A peer resends a rejected resource only on a new stream.
+                return _parts.Proposals.RoomBytes > _roomAtRejection + RoomGainMin
+                    ? StreamOutcome.Create(CallCode.Unavailable, "the state has room again for the rejected imports")
+                    : null;
             case PeerTerminated when OutcomeInState(null) is null:
                 var ending = new PeeringTerminateByIDRequest { Id = _peering.Id };
                 return await _parts.WriteAsync(MessageType.PeeringTerminateByID, ending) is { } failed
@@ -151,6 +161,11 @@ internal sealed partial class StreamSession
             {
                 // Close the stream. A peer resends nothing after a NACK, but resends everything on a new stream.
                 return OutcomeInState(null) ?? StreamOutcome.Create(CallCode.Unavailable, error.Text);
+            }
+
+            if (error.Code == RpcErrorCode.QuotaExceeded)
+            {
+                _roomAtRejection = _parts.Proposals.RoomBytes;
             }
 
             var text = $"upsert error, ResourceURL: {Quoted(response.Url)}, ResourceID: {Quoted(response.Id)}: ";

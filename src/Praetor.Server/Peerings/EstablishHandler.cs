@@ -43,7 +43,10 @@ internal sealed class EstablishHandler(
 
         // 2. Do not change a working peering until the exchange is done. Its data is more reliable than a peering
         // token, which may be old or used.
-        var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid());
+        var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid()) with
+        {
+            Meta = AllowedNetworks.Keep(present, request.Meta),
+        };
         var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
         var working = present is { IsActive: true } && streams.IsConnected(present.Id) ? present : null;
         if (working is not null && working.PeerId == token.PeerID)
@@ -147,7 +150,6 @@ internal sealed class EstablishHandler(
         {
             ID = id,
             Name = request.PeerName,
-            Meta = request.Meta,
             State = "PENDING",
             PeerID = token.PeerID,
             PeerCAPems = token.CA,

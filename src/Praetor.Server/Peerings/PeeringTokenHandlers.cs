@@ -6,6 +6,7 @@ using Praetor.Model.Peerings;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
+using Praetor.Server.PeerStreams;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -57,6 +58,7 @@ internal sealed partial class PeeringTokenHandlers(
                 Meta = request.Meta,
             }.ToStored();
         peering.State = PeeringState.Pending;
+        AllowedNetworks.Update(peering, request.Meta);
         var secret = ids.NewUuid();
         var offer = new SecretsWriteRequest
         {

@@ -43,6 +43,9 @@ internal static class LocalTokens
             PreparedQueryExecuteRemoteRequest it when state.IsLocalToken(it.Query.Token) => it with
             {
                 Query = it.Query with { Token = "" },
+
+                // A query without a token runs with the caller's token, which the query's token must replace.
+                Token = "",
             },
             AclTokenReadRequest it when state.IsLocalToken(it.TokenID) => it with { TokenID = UnknownSecret },
             _ => request,

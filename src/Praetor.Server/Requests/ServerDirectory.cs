@@ -198,12 +198,12 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
 
     private bool IsPeer(ServerMember server) => RaftPeers().Find(new ServerId(server.Id)) is not null;
 
-    private IEnumerable<KnownServer> Others() => wan is null ? [] : Of(wan);
+    private IEnumerable<KnownServer> Others() => wan is null ? [] : Of(wan, isWan: true);
 
-    private static IEnumerable<KnownServer> Of(GossipPool pool, bool hasLeft = false) =>
+    private static IEnumerable<KnownServer> Of(GossipPool pool, bool hasLeft = false, bool isWan = false) =>
         from member in pool.View.Members
         where (member.Status == MemberStatus.Left) == hasLeft
-        let server = ServerMember.From(member.Name, member.Address, member.Tags)
+        let server = ServerMember.From(member.Name, member.Address, member.Tags, isWan)
         where server is not null
         select new KnownServer(server, member.Status == MemberStatus.Alive);
 

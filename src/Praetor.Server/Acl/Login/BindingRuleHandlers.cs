@@ -26,8 +26,8 @@ internal sealed class BindingRuleHandlers(
     {
         table.Add(AclMethods.BindingRuleRead, ReadAsync);
         table.Add(AclMethods.BindingRuleList, ListAsync);
-        table.Add(AclMethods.BindingRuleSet, SetAsync);
-        table.Add(AclMethods.BindingRuleDelete, DeleteAsync);
+        table.AddSerialized(AclMethods.BindingRuleSet, SetAsync);
+        table.AddSerialized(AclMethods.BindingRuleDelete, DeleteAsync);
     }
 
     private ValueTask<RpcResult<AclBindingRuleReply>> ReadAsync(

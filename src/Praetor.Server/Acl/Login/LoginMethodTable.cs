@@ -10,6 +10,10 @@ namespace Praetor.Server.Acl.Login;
 /// </summary>
 internal sealed class LoginMethodTable(AclMethodTable table, ServerSettings settings)
 {
+    /// <inheritdoc cref="AclMethodTable.Serialize"/>
+    public void AddSerialized<TRequest, TReply>(RpcMethod<TRequest, TReply> method, ServerMethod<TRequest, TReply> run)
+        where TRequest : IServerRequest => Add(method, table.Serialize(run));
+
     public void Add<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         ServerMethod<TRequest, TReply> run,

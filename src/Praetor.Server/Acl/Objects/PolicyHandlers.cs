@@ -20,8 +20,18 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         table.Add(AclMethods.PolicyRead, ServedBy.Leader, ReadAsync);
         table.Add(AclMethods.PolicyBatchRead, ServedBy.Leader, BatchReadAsync);
         table.Add(AclMethods.PolicyList, ServedBy.Leader, ListAsync);
-        table.Add(AclMethods.PolicySet, ServedBy.Leader, SetAsync, inPrimary: static _ => true);
-        table.Add(AclMethods.PolicyDelete, ServedBy.Leader, DeleteAsync, inPrimary: static _ => true);
+        table.Add(
+            AclMethods.PolicySet,
+            ServedBy.Leader,
+            table.Serialize<AclPolicySetRequest, AclPolicy>(SetAsync),
+            inPrimary: static _ => true
+        );
+        table.Add(
+            AclMethods.PolicyDelete,
+            ServedBy.Leader,
+            table.Serialize<AclPolicyDeleteRequest, string>(DeleteAsync),
+            inPrimary: static _ => true
+        );
     }
 
     private ValueTask<RpcResult<AclPolicyReply>> ReadAsync(

@@ -20,8 +20,18 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         table.Add(AclMethods.RoleRead, ServedBy.Leader, ReadAsync);
         table.Add(AclMethods.RoleBatchRead, ServedBy.Leader, BatchReadAsync);
         table.Add(AclMethods.RoleList, ServedBy.Leader, ListAsync);
-        table.Add(AclMethods.RoleSet, ServedBy.Leader, SetAsync, inPrimary: static _ => true);
-        table.Add(AclMethods.RoleDelete, ServedBy.Leader, DeleteAsync, inPrimary: static _ => true);
+        table.Add(
+            AclMethods.RoleSet,
+            ServedBy.Leader,
+            table.Serialize<AclRoleSetRequest, AclRole>(SetAsync),
+            inPrimary: static _ => true
+        );
+        table.Add(
+            AclMethods.RoleDelete,
+            ServedBy.Leader,
+            table.Serialize<AclRoleDeleteRequest, string>(DeleteAsync),
+            inPrimary: static _ => true
+        );
     }
 
     private ValueTask<RpcResult<AclRoleReply>> ReadAsync(

@@ -147,6 +147,34 @@ public sealed class ChangedTokenTests : IAsyncLifetime
         Assert.Equal(RpcErrorKind.PermissionDenied, read.Error?.Kind);
     }
 
+    /// <summary>Bug: the update was validated before the deletion was applied, and brought the policy back.</summary>
+    [Fact]
+    public async Task Update_does_not_bring_back_a_policy_that_is_deleted_at_the_same_time()
+    {
+        for (var round = 0; round < 20; round++)
+        {
+            var write = new AclPolicySetRequest
+            {
+                Token = Management,
+                Policy = new AclPolicy { Name = "raced" },
+            };
+            var policy = await _server.CallAsync(AclMethods.PolicySet, write);
+
+            var deleting = _server.CallAsync(
+                AclMethods.PolicyDelete,
+                new() { Token = Management, PolicyID = policy.ID }
+            );
+            await _server.TryAsync(AclMethods.PolicySet, write with { Policy = policy });
+            await deleting;
+
+            var read = await _server.CallAsync(
+                AclMethods.PolicyRead,
+                new() { Token = Management, PolicyID = policy.ID }
+            );
+            Assert.Null(read.Policy);
+        }
+    }
+
     /// <summary>
     /// Bug: the debug line of a blocking query on <c>/v1/acl/token/self</c> named the key that had changed, which is
     /// the secret.

@@ -38,13 +38,16 @@ public sealed class AutopilotDutyTests
         Assert.Equal([true, true, false], health.Servers!.Select(static it => it.Voter));
     }
 
-    [Fact]
-    public async Task A_dead_server_is_removed_from_a_cluster_of_three()
+    /// <summary>Bug: autopilot never removed a server whose name ends with its datacenter.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData(".dc1")]
+    public async Task A_dead_server_is_removed_from_a_cluster_of_three(string suffix)
     {
         await using var group = new ServerGroup();
-        await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 3 });
-        await group.StartAsync(new GroupServerOptions("b", 8402) { Expect = 3 });
-        await group.StartAsync(new GroupServerOptions("c", 8403) { Expect = 3 });
+        await group.StartAsync(new GroupServerOptions("a" + suffix, 8401) { Expect = 3 });
+        await group.StartAsync(new GroupServerOptions("b" + suffix, 8402) { Expect = 3 });
+        await group.StartAsync(new GroupServerOptions("c" + suffix, 8403) { Expect = 3 });
         await group.UntilAsync("one leads", () => group.Leader is not null);
 
         var dead = group.Servers.First(it => it != group.Leader);

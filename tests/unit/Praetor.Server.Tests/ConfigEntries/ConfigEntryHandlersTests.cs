@@ -227,6 +227,26 @@ public sealed class ConfigEntryHandlersTests
         Assert.Contains("AllowEnablingPermissiveMutualTLS=false", result.Error?.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the router, which needs the protocol of a later entry, held back all later entries.</summary>
+    [Fact]
+    public async Task Bootstrap_entry_that_is_rejected_does_not_hold_back_the_others()
+    {
+        string[] texts = ["""{"Kind":"service-router","Name":"web"}""", Captured[1]];
+        await using var server = await RunningServer.StartAsync(
+            RunningServer.Settings with
+            {
+                BootstrapEntries = [.. texts.Select(static it => Write(it).Entry)],
+            }
+        );
+
+        var query = new ConfigEntryQuery { Kind = ConfigEntryKinds.ServiceRouter, Name = "web" };
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        while ((await server.CallAsync(ConfigEntryMethods.Get, query)).Entry is null)
+        {
+            await Task.Delay(20, deadline.Token);
+        }
+    }
+
     [Fact]
     public async Task Proxies_in_the_catalog_are_merged_for_clients_that_ask_for_it()
     {

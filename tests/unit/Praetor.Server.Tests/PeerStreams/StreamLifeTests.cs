@@ -96,6 +96,24 @@ public sealed class StreamLifeTests
             Assert.Equal("ACTIVE", (await peer.PeeringAsync()).State);
         });
 
+    /// <summary>Bug: the service stayed without instances, because a peer does not resend after a NACK.</summary>
+    [Fact]
+    public void Stream_restarts_when_the_state_has_room_for_a_rejected_import() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            peer.Server.LimitState(1);
+            var web = new InstancesResource([ImportPlanTests.Instance("n1", "web")]);
+            Assert.Contains("quota", await peer.OfferAsync("web", web), StringComparison.Ordinal);
+            await peer.SendAsync(new PeerHeartbeat());
+            Assert.Null(peer.End);
+
+            peer.Server.LimitState(1 << 20);
+            await peer.SendAsync(new PeerHeartbeat());
+
+            Assert.Equal(CallCode.Unavailable, peer.End?.Code);
+        });
+
     [Fact]
     public void Failing_dialer_backs_off_and_reports_the_address_and_the_time_of_the_first_failure() =>
         PlayedPeer.Run(static async peer =>

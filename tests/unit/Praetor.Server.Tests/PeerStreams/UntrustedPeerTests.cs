@@ -5,6 +5,7 @@ using Praetor.Grpc.Messages;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
+using Praetor.Model.Peerings;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Subscriptions;
@@ -234,6 +235,55 @@ public sealed class UntrustedPeerTests
                 peer.Log.Lines,
                 static it => it.Text.Contains("response is too long", StringComparison.Ordinal)
             );
+        });
+
+    /// <summary>Bug: generate-token ignored the networks if the peering existed.</summary>
+    [Fact]
+    public void Another_peering_token_replaces_the_allowed_networks_only_if_it_has_some() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.BeAcceptedAsync();
+            foreach (var networks in (string[])["10.0.0.0/8", "203.0.113.0/24"])
+            {
+                var meta = new Dictionary<string, string> { ["allowed-networks"] = networks };
+                await peer.Server.CallAsync(PeeringMethods.GenerateToken, new() { PeerName = peer.Name, Meta = meta });
+                await peer.BeAcceptedAsync();
+
+                Assert.Equal(meta, (await peer.PeeringAsync()).Meta);
+            }
+        });
+
+    /// <summary>Bug: rotating the secret lifted the restriction.</summary>
+    [Fact]
+    public void Establishing_a_peering_again_keeps_the_allowed_networks() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            var meta = new Dictionary<string, string> { ["allowed-networks"] = "10.0.0.0/8" };
+            var opening = new PeerOpen
+            {
+                PeerId = "11111111-2222-4333-8444-555555555555",
+                Secret = "21111111-2222-4333-8444-555555555555",
+            };
+            await peer.BeDialedAsync("b", opening, "10.0.0.1:8503");
+            var token = new PeeringToken
+            {
+                ServerAddresses = ["10.0.0.1:8503"],
+                ServerName = "server.peer",
+                PeerID = opening.PeerId,
+            };
+            await peer.Server.CallAsync(
+                PeeringMethods.Establish,
+                new()
+                {
+                    PeerName = "b",
+                    PeeringToken = token.Encode(),
+                    Meta = meta,
+                }
+            );
+
+            await peer.BeDialedAsync("b", opening, "10.0.0.1:8503");
+
+            Assert.Equal(meta, (await peer.PeeringAsync()).Meta);
         });
 
     [Theory]
