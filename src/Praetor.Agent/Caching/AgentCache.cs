@@ -116,6 +116,21 @@ public sealed class AgentCache(
         where TRequest : QueryOptions
         where TReply : QueryMeta
     {
+        // Every client may read the root certificates. Parameters that the method ignores must not add entries.
+        if (method == (object)CAMethods.Roots && request is DCSpecificRequest roots)
+        {
+            request = (TRequest)
+                (QueryOptions)(
+                    roots with
+                    {
+                        Filter = "",
+                        NodeMetaFilters = null,
+                        Source = QuerySource.Empty,
+                        PeerName = "",
+                    }
+                );
+        }
+
         var key = KeyOf(method, request);
         if (key.Request.Length > RequestLengthMax)
         {
@@ -260,8 +275,15 @@ public sealed class AgentCache(
         TRequest request,
         CancellationToken cancellationToken
     )
+        where TRequest : QueryOptions
     {
         var result = await link.CallAsync(method, request, cancellationToken);
+        if (result.Error?.Code == RpcErrorCode.NoLeader && request is { MinQueryIndex: 0, AllowStale: false })
+        {
+            // Consul's cache can be filled without a leader, because it always reads stale data.
+            result = await link.CallAsync(method, (TRequest)(request with { AllowStale = true }), cancellationToken);
+        }
+
         _metrics.Fetched(isError: result.Error is not null);
         return result;
     }

@@ -67,7 +67,7 @@ internal sealed class FollowedReply<TReply>(
 ) : CacheEntry, IDisposable
     where TReply : QueryMeta
 {
-    // Empty replies and CA roots expire early. Clients without permissions can create such entries, and each entry
+    // Empty replies expire early. Clients without permissions can create such entries, and each entry
     // costs a server one blocking query.
     private static readonly TimeSpan UnusedEmptyMax = TimeSpan.FromSeconds(15);
 
@@ -197,7 +197,7 @@ internal sealed class FollowedReply<TReply>(
             _lostContact = isOutage ? _lostContact ?? time.GetTimestamp() : null;
             if (result.TryGet(out var reply, out _))
             {
-                LimitUnusedLocked(IsEmpty(reply) || reply is IndexedCARoots ? UnusedEmptyMax : UnusedMax);
+                LimitUnusedLocked(IsEmpty(reply) ? UnusedEmptyMax : UnusedMax);
             }
         }
 
@@ -217,5 +217,6 @@ internal sealed class FollowedReply<TReply>(
         reply
             is IndexedServices { Services: not { Count: > 0 } }
                 or IndexedServiceNodes { ServiceNodes: not { Count: > 0 } }
+                or IndexedNodeServices { NodeServices: null }
                 or IndexedCheckServiceNodes { Nodes: not { Count: > 0 } };
 }

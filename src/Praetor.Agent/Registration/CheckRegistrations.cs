@@ -75,26 +75,47 @@ internal sealed class CheckRegistrations(
         CheckEntry? previous
     )
     {
-        var current = previous is null
-            ? WithPersistedState(check, type)
-            : check with
-            {
-                Status = previous.Check.Status,
-                Output = previous.Check.Output,
-            };
-        var isInSync = previous is { IsInSync: true, Rejection: "" } && current.SameContent(previous.Check);
-        return new CheckEntry
+        // An unchanged probe keeps running. Otherwise frequent registrations would discard each of its timeouts.
+        var running =
+            previous is { Type: { } before }
+            && type?.SameContent(before) == true
+            && CheckKinds.Get(type) is not (CheckKind.Ttl or CheckKind.Alias)
+            && (previous.Check.ServiceID, previous.Token) == (check.ServiceID, token)
+                ? previous
+                : null;
+        var entry = new CheckEntry
         {
-            Check = current,
+            Check = previous is null ? WithPersistedState(check, type) : check,
             Type = type,
             Token = token,
             Source = source,
-            Registration = ++_registrations,
-            HasResult =
-                previous is { HasResult: true, Type: { } before } && type is not null && type.SameContent(before),
+            Registration = running?.Registration ?? ++_registrations,
+        };
+        return previous is null ? entry : CopyResult(previous, entry);
+    }
+
+    /// <summary>
+    /// Adds an entry to a view. The check that it replaces may have had another result while the entry was persisted.
+    /// </summary>
+    /// <param name="before">The view from which the entry has its result.</param>
+    public static LocalView AddToView(LocalView view, CheckEntry entry, LocalView? before) =>
+        view.With(
+            before?.Check(entry.Check.CheckID) is not null && view.Check(entry.Check.CheckID) is { } previous
+                ? CopyResult(previous, entry)
+                : entry
+        );
+
+    private static CheckEntry CopyResult(CheckEntry previous, CheckEntry entry)
+    {
+        var check = entry.Check with { Status = previous.Check.Status, Output = previous.Check.Output };
+        var isInSync = previous is { IsInSync: true, Rejection: "" } && check.SameContent(previous.Check);
+        return entry with
+        {
+            Check = check,
+            HasResult = previous is { HasResult: true, Type: { } before } && entry.Type?.SameContent(before) == true,
             IsInSync = isInSync,
             // An entry that is out of sync is written immediately, together with its output.
-            OutputDue = isInSync ? previous?.OutputDue : null,
+            OutputDue = isInSync ? previous.OutputDue : null,
         };
     }
 
@@ -139,17 +160,17 @@ internal sealed class CheckRegistrations(
             };
         }
 
-        await AddAsync(CreateEntry(check, type, definition.Token, source, before?.Check(check.CheckID)));
+        await AddAsync(CreateEntry(check, type, definition.Token, source, before?.Check(check.CheckID)), before);
         return null;
     }
 
     /// <summary>
     /// Adds a check: persists it if a client registered it, changes the local state and schedules it.
     /// </summary>
-    public async ValueTask AddAsync(CheckEntry entry)
+    public async ValueTask AddAsync(CheckEntry entry, LocalView? before = null)
     {
         await (files?.SaveAsync([], [entry]) ?? ValueTask.CompletedTask);
-        Start(entry);
+        Start(entry, before);
     }
 
     /// <summary>
@@ -180,9 +201,9 @@ internal sealed class CheckRegistrations(
         local.Change(view => view.With(entry with { Check = check with { Output = NoServiceManager } }));
     }
 
-    private void Start(CheckEntry entry)
+    private void Start(CheckEntry entry, LocalView? before = null)
     {
-        local.Change(view => view.With(entry));
+        local.Change(view => AddToView(view, entry, before));
         runner.Start(entry);
     }
 
@@ -190,12 +211,6 @@ internal sealed class CheckRegistrations(
     public void Remove(string id)
     {
         files?.DeleteCheck(id);
-        Unload(id);
-    }
-
-    /// <summary>Removes a check from the schedule and the local state, and keeps its saved result.</summary>
-    public void Unload(string id)
-    {
         runner.Stop(id);
         local.Change(view => view.WithoutCheck(id));
     }

@@ -71,11 +71,8 @@ internal sealed partial class DefinitionLoading(
         }
 
         // 3. Apply the changes. The registrar runs one request at a time, so no other request interferes.
-        foreach (var id in goneChecks)
-        {
-            checks.Unload(id);
-        }
-
+        // Checks stay in the schedule until the end, so that an unchanged probe keeps running.
+        local.Change(view => goneChecks.Aggregate(view, static (rest, id) => rest.WithoutCheck(id)));
         foreach (var id in goneServices)
         {
             services.Remove(id);
@@ -85,7 +82,7 @@ internal sealed partial class DefinitionLoading(
         local.Change(CopyServicesToChecks);
         foreach (var id in goneChecks.Where(id => local.View.Check(id) is null))
         {
-            files?.DeleteCheck(id);
+            checks.Remove(id);
         }
 
         DeleteOverridden(before);

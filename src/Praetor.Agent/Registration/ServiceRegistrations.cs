@@ -43,7 +43,10 @@ internal sealed class ServiceRegistrations(
         // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its
         //    checks.
         local.Change(view =>
-            addedChecks.Aggregate(With(view, addedServices), static (rest, check) => rest.With(check))
+            addedChecks.Aggregate(
+                With(view, addedServices),
+                (rest, check) => CheckRegistrations.AddToView(rest, check, before)
+            )
         );
 
         // 3. Schedule the new checks and remove old ones.

@@ -26,7 +26,7 @@ internal static class Sidecars
             return present.Service.Port;
         }
 
-        var taken = view.LiveServices.Select(static entry => entry.Service.Port).ToHashSet();
+        var taken = view.LiveServices.Select(static entry => entry.Service.Port).Append(owner.Port).ToHashSet();
         for (var port = settings.SidecarPortMin; port <= settings.SidecarPortMax; port++)
         {
             if (port > 0 && !taken.Contains(port))

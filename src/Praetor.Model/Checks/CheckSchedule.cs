@@ -36,15 +36,18 @@ public sealed class CheckSchedule(Random random)
 
     /// <summary>Schedules a check. It replaces one with the same ID, whose last report it keeps.</summary>
     /// <param name="id">The check.</param>
-    /// <param name="registration">Distinguishes registrations with the same ID.</param>
+    /// <param name="registration">Distinguishes registrations with the same ID. Adding one again changes nothing.</param>
     /// <param name="type">The check's definition. It must not be an alias check, which has no deadlines.</param>
     /// <param name="now">The time.</param>
     public void Add(string id, long registration, CheckType type, TimeSpan now)
     {
-        var check = new Scheduled(id, registration, type)
+        var replaced = _checks.GetValueOrDefault(id);
+        if (replaced?.Registration == registration)
         {
-            LastOutput = _checks.TryGetValue(id, out var replaced) ? replaced.LastOutput : "",
-        };
+            return;
+        }
+
+        var check = new Scheduled(id, registration, type) { LastOutput = replaced?.LastOutput ?? "" };
         Remove(id);
         _checks.Add(id, check);
 #pragma warning disable RS0030 // The caller supplies the random numbers, and the state machine never uses this class.

@@ -7,6 +7,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Logging;
@@ -136,7 +137,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Errors_are_not_cached()
     {
         var failing = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(RpcError.NoLeader);
+        (await _servers.NextAsync()).Answer(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
         Assert.Equal(RpcErrorKind.LeaderUnavailable, (await failing).Result.Error?.Kind);
 
         var next = RequestAsync("web");
@@ -173,7 +174,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
         (await _servers.NextAsync()).Answer(TwoDatacenters);
         Assert.Null((await newer).Age);
         var certain = NamesAsync(ageMax: 60, mustRevalidate: true);
-        (await _servers.NextAsync()).Answer(RpcError.NoLeader);
+        (await _servers.NextAsync()).Answer(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
         Assert.Equal(RpcErrorKind.LeaderUnavailable, (await certain).Result.Error?.Kind);
         Assert.Equal(2, (await NamesAsync()).Result.Value?.Count);
     }
@@ -249,6 +250,35 @@ public sealed class AgentCacheTests : IAsyncDisposable
         );
 
         Assert.Equal("stale", stale.Result.Value.ConsistencyLevel);
+    }
+
+    /// <summary>Bug: an application could not look up a new service while the cluster had no leader.</summary>
+    [Fact]
+    public async Task Cache_is_filled_with_a_stale_read_while_there_is_no_leader()
+    {
+        var first = RequestAsync("web");
+        (await _servers.NextAsync()).Answer(RpcError.NoLeader);
+
+        var again = await _servers.NextAsync();
+        again.Answer(Services(5));
+
+        Assert.True(again.Request.AllowStale);
+        Assert.Equal(5UL, (await first).Result.Value.Index);
+    }
+
+    /// <summary>Bug: they expired after 15 seconds, so an application could not start while the servers were down.</summary>
+    [Fact]
+    public async Task Root_certificates_stay_cached_in_one_entry_for_all_filters()
+    {
+        var first = _cache.ReadAsync(CAMethods.Roots, new DCSpecificRequest(), _stop.Token);
+        (await _servers.NextAsync()).Answer(new IndexedCARoots { Index = 5 });
+        await first;
+        await _servers.NextAsync();
+
+        _clock.Advance(TimeSpan.FromMinutes(1));
+        var again = _cache.ReadAsync(CAMethods.Roots, new DCSpecificRequest { Filter = "x" }, _stop.Token);
+
+        Assert.Equal(TimeSpan.Zero, (await again.AsTask().WaitAsync(Limit)).Age);
     }
 
     /// <summary>Bug: the disposed entry stayed, and every later request for it was an internal error.</summary>

@@ -29,9 +29,10 @@ internal sealed class RegistrarWorld
 
     public RegistrarWorld(IDisk? disk = null, bool allowScripts = false, string nodeName = "n")
     {
+        Tcp = new ScriptedProbe(_world);
         Runner = new CheckRunner(
             Local,
-            [new ScriptedProbe(_world), new ScriptedProbe(_world) { Kind = CheckKind.Http }],
+            [Tcp, new ScriptedProbe(_world) { Kind = CheckKind.Http }],
             Settings,
             _world,
             new Random(5),
@@ -54,6 +55,8 @@ internal sealed class RegistrarWorld
             Log.CreateLogger<Registrar>()
         );
     }
+
+    public ScriptedProbe Tcp { get; }
 
     public LogRecorder Log { get; } = new();
 
