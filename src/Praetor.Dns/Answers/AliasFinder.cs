@@ -19,7 +19,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     // The longest CNAME chain that is followed, as in Consul.
     private const int DepthMax = 3;
 
-    // Each host costs a lookup. Further hosts appear in the response without their addresses.
+    // Each host costs a lookup. Further hosts appear in SRV records without their addresses.
     private const int HostsMax = 16;
 
     // Limits the lookups of nested aliases for the whole response. Without a limit, sixteen instances that name each
@@ -44,20 +44,28 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         byte[] name,
         RecordType type,
         CancellationToken cancellationToken
-    ) => await AddHostsAsync(await finding, question.Zone, type, [name], cancellationToken);
+    ) => await AddHostsAsync(await finding, question, type, [name], cancellationToken);
 
     /// <param name="path">The names followed so far, in lower case. They are used to detect CNAME loops.</param>
     private async ValueTask<Found> AddHostsAsync(
         Found found,
-        Zone zone,
+        Question question,
         RecordType type,
         IReadOnlyList<byte[]> path,
         CancellationToken cancellationToken
     )
     {
+        // The response prefers the hosts that are resolved here, so choose them at random. A prepared query has ordered
+        // its instances already.
+        var addresses = AddressesOf(found, question.Zone, type).Where(static it => it.HostName is not null).ToArray();
+        if (question.Lookup is not Lookup.Query)
+        {
+            new Random(seed).Shuffle(addresses);
+        }
+
         // Resolve the hosts concurrently, because each lookup may wait for a slow recursor.
         var finding = new Dictionary<string, Task<IReadOnlyList<Record>>>(StringComparer.OrdinalIgnoreCase);
-        foreach (var address in AddressesOf(found, zone, type))
+        foreach (var address in addresses)
         {
             if (address.HostName is { } host && finding.Count < HostsMax && !finding.ContainsKey(address.Text))
             {
@@ -111,12 +119,12 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
             return [];
         }
 
-        if (zones.Read(name, type) is not { } question)
+        if (zones.Read(name, type) is not { Lookup: not Lookup.Reverse } question)
         {
             return await RecordsElsewhereAsync(host, wantsAll, cancellationToken);
         }
 
-        if (question.Lookup is Lookup.Reverse or Lookup.NameServers)
+        if (question.Lookup is Lookup.NameServers)
         {
             return [];
         }
@@ -127,7 +135,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
             return [];
         }
 
-        found = await AddHostsAsync(found, question.Zone, type, [.. path, name], cancellationToken);
+        found = await AddHostsAsync(found, question, type, [.. path, name], cancellationToken);
         return Plan(question, host, type, found);
     }
 

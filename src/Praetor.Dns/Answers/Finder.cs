@@ -134,9 +134,11 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             Address = address.ToString(),
         };
         var result = await CallAsync(CatalogMethods.AddressOwner, request, cancellationToken);
-        if (!result.TryGet(out var owner, out _))
+        if (!result.TryGet(out var owner, out var error))
         {
-            return await SearchOwnerAsync(request, cancellationToken);
+            return error.Code == RpcErrorCode.UnknownMethod
+                ? await SearchOwnerAsync(request, cancellationToken)
+                : new Found(ResponseCode.ServerFailure);
         }
 
         return owner.Node is { } node ? new Found(ResponseCode.NoError, Node: node)
@@ -145,7 +147,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     }
 
     /// <summary>
-    /// Finds the owner of an address when the AddressOwner RPC fails, as it does on a Consul server. Like a Consul
+    /// Finds the owner of an address at a server that lacks the AddressOwner RPC, as Consul does. Like a Consul
     /// agent, it searches all nodes and then the services.
     /// </summary>
     private async ValueTask<Found> SearchOwnerAsync(AddressOwnerRequest request, CancellationToken cancellationToken)
@@ -160,7 +162,12 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             },
             cancellationToken
         );
-        foreach (var node in nodes.Error is null ? nodes.Value.Nodes ?? [] : [])
+        if (nodes.Error is not null)
+        {
+            return new Found(ResponseCode.ServerFailure);
+        }
+
+        foreach (var node in nodes.Value.Nodes ?? [])
         {
             if (IPText.TryParse(node.Address, out var its) && its.ToString() == request.Address)
             {
@@ -181,11 +188,14 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             cancellationToken
         );
 
+        if (services.Error is not null)
+        {
+            return new Found(ResponseCode.ServerFailure);
+        }
+
         // A reply from a Consul server also has the instances with such a tagged address, which a reverse lookup
         // ignores.
-        return
-            services.Error is null
-            && services.Value.ServiceNodes?.FirstOrDefault(it => it.ServiceAddress == request.Address) is { } service
+        return services.Value.ServiceNodes?.FirstOrDefault(it => it.ServiceAddress == request.Address) is { } service
             ? new Found(ResponseCode.NoError, ServiceName: service.ServiceName)
             : new Found(ResponseCode.NameError);
     }

@@ -2,6 +2,7 @@ using System.Net;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
 using Praetor.Dns.Recursion;
+using Praetor.Foundation.Text;
 using Praetor.Links;
 
 namespace Praetor.Dns.Answers;
@@ -25,6 +26,10 @@ internal sealed class Responder(
     Random random
 )
 {
+    // UDP does not show that a client has given up. Resolvers do so after 2 to 10 s, so a longer lookup only adds to
+    // the load of the servers.
+    private static readonly TimeSpan LookupTimeMax = TimeSpan.FromSeconds(10);
+
     private readonly DnsSettings _settings = zones.Settings;
     private readonly QuestionReader _questions = new(zones);
     private readonly Finder _finder = new(link, zones, metrics);
@@ -41,6 +46,10 @@ internal sealed class Responder(
     public RecordType LastType { get; private set; }
 
     public Zones Zones => zones;
+
+    /// <summary>How long a response may take, including a query at each recursor.</summary>
+    public TimeSpan Timeout =>
+        GoDuration.From(LookupTimeMax + (_settings.RecursorTimeout * _settings.Recursors.Count)).ToTimeout();
 
     /// <summary>
     /// Combines <see cref="Begin"/> and <see cref="Finish"/>. Returns the length of the response, or 0 if the packet is
@@ -154,7 +163,7 @@ internal sealed class Responder(
     )
     {
         var found = await finding;
-        return found.Code == ResponseCode.NameError ? await RecurseAsync(packet, transport, cancellationToken) : found;
+        return found.Code == ResponseCode.NoError ? found : await RecurseAsync(packet, transport, cancellationToken);
     }
 
     private async ValueTask<Found> RecurseAsync(

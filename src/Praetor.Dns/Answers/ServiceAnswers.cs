@@ -105,9 +105,10 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
                     plan.Add(new Record(address.Type, ttl, null, data));
                 }
             }
-            else if (address.HostName is not null)
+            else if (address.HostName is not null && (host is null || found.Hosts?.ContainsKey(host.Text) == false))
             {
-                host ??= address;
+                // Only some of many hosts are resolved, and a CNAME is useless without the address of its target.
+                host = address;
             }
         }
 

@@ -121,6 +121,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
             // Create the responder late, so that a connection that sends nothing holds no buffers.
             responder = responder is null ? responders.Create() : responders.Renew(responder);
             var length = BinaryPrimitives.ReadUInt16BigEndian(prefix);
+            idle.CancelAfter(responder.Timeout);
             if (!await TryRespondOnceAsync(connection, responder, client, length, ended.Token))
             {
                 return;

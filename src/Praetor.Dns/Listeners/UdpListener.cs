@@ -23,10 +23,6 @@ internal sealed partial class UdpListener(
     /// <summary>The largest length that a UDP header can state, in bytes.</summary>
     public const int PacketMax = 65535;
 
-    // UDP does not show that a client has given up. Resolvers do so after 2 to 10 s, so a longer lookup only adds to
-    // the load of the servers.
-    private static readonly TimeSpan LookupTimeMax = TimeSpan.FromSeconds(10);
-
     // Only the listener thread uses these fields.
     private readonly WildcardSocket? _wildcard = WildcardSocket.Of(socket);
     private Responder _responder = responders.Create();
@@ -34,7 +30,7 @@ internal sealed partial class UdpListener(
     // Cancels the next lookup. It is reused until a query has to wait, so other queries allocate no source.
     private CancellationTokenSource? _nextLookup;
 
-    // Guards _laterAnswer, _laterWildcard and _laterResponder, which all asynchronous responses share.
+    // Guards _pendingResponse, _laterWildcard and _laterResponder, which all asynchronous responses share.
     private readonly Lock _laterGate = new();
     private readonly byte[] _pendingResponse = new byte[PacketMax];
     private readonly WildcardSocket? _laterWildcard = WildcardSocket.Of(socket);
@@ -93,8 +89,7 @@ internal sealed partial class UdpListener(
         if (!beginning.HasResponse)
         {
             _nextLookup = null;
-            var settings = _responder.Zones.Settings;
-            var timeout = LookupTimeMax + settings.RecursorTimeout * settings.Recursors.Count;
+            var timeout = _responder.Timeout;
             var pending = new PendingPacket(packet.ToArray(), Copy(client), asked, beginning.Finding, began, span);
             if (later.TryRun(() => RespondLaterAsync(pending, lookup, timeout)))
             {

@@ -28,7 +28,9 @@ internal sealed class Zones
     /// <param name="type">The query type.</param>
     public Question? Read(ReadOnlySpan<byte> name, RecordType type)
     {
-        if (DnsName.IndexOfZone(name, Arpa) is var arpaAt and >= 0)
+        // A configured domain such as consul.home.arpa (RFC 8375) wins over reverse lookups.
+        var zone = ZoneOf(name);
+        if (DnsName.IndexOfZone(name, Arpa) is var arpaAt and >= 0 && !(zone?.Name.Length > Arpa.Length))
         {
             var reversed = DnsName.Labels(name[..arpaAt]);
             return new Question(
@@ -39,7 +41,7 @@ internal sealed class Zones
             );
         }
 
-        if (ZoneOf(name) is not { } zone)
+        if (zone is null)
         {
             return null;
         }

@@ -549,6 +549,15 @@ public sealed class ResponderTests
     }
 
     [Fact]
+    public void Domain_below_home_arpa_is_no_reverse_zone()
+    {
+        _catalog.AddNode("foo", "10.1.0.1");
+        var client = new Client(_catalog, Client.Settings with { Domain = "consul.home.arpa." });
+
+        Assert.Single(client.Ask("foo.node.consul.home.arpa", RecordType.A).Answers);
+    }
+
+    [Fact]
     public void Names_outside_our_zones_are_rejected_without_recursors()
     {
         var response = Ask("example.com", RecordType.A, edns: 4096);
@@ -577,6 +586,7 @@ public sealed class ResponderTests
             (2, 0),
             (Ask("web.service.consul", RecordType.A).Code, Ask("a.node.consul", RecordType.A).Authority.Count)
         );
+        Assert.Equal(2, Ask("1.0.1.10.in-addr.arpa", RecordType.Ptr).Code);
         // The zone is ours all the same.
         Assert.Equal([Soa], Ask("consul", RecordType.Soa).Answers);
     }

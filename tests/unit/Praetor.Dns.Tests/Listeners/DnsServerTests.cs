@@ -233,6 +233,26 @@ public sealed class DnsServerTests : IAsyncDisposable
         }
     }
 
+    /// <summary>Bug: the idle timeout of 8 seconds also cancelled the lookup, and closed the connection.</summary>
+    [Fact]
+    public async Task TCP_query_has_its_own_timeout()
+    {
+        var (clock, link) = (new TimerClock(), new SilentLink());
+        var seams = Client.Seams with { Time = clock };
+        await using var server = new DnsServer([new IPEndPoint(IPAddress.Loopback, 0)], Client.Settings, link, seams);
+        server.Start(_background);
+        using var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        await client.ConnectAsync(server.BoundAddresses[0]);
+        await client.SendAsync(Prefixed(Client.Query("web.service.consul", RecordType.A)));
+        var call = await link.Called.Task;
+
+        clock.Advance(TimeSpan.FromSeconds(9));
+        Assert.False(call.IsCompleted);
+
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call.WaitAsync(TimeoutMax));
+    }
+
     [Fact]
     public async Task Start_on_an_address_in_use_fails_and_names_the_address()
     {

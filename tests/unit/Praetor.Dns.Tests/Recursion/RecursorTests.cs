@@ -19,6 +19,7 @@ public sealed class RecursorTests
     private readonly FakeCatalog _catalog = new();
     private readonly TimerClock _clock = new();
     private readonly Recursors _recursors;
+    private int _seed = 1;
 
     public RecursorTests() => _recursors = new Recursors(Client.Seams with { Time = _clock });
 
@@ -150,6 +151,26 @@ public sealed class RecursorTests
         Assert.Equal(("qr tc rd ra", 0), (cut.Flags, cut.Answers.Count));
     }
 
+    /// <summary>Bug: the response named one of all hosts, but only the first sixteen were resolved.</summary>
+    [Theory]
+    [InlineData(40, "example.org")]
+    [InlineData(1, "home.arpa")]
+    public async Task Service_with_external_hosts_always_gets_an_address(int hostCount, string domain)
+    {
+        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        for (var n = 0; n < hostCount; n++)
+        {
+            _catalog.Add($"n{n}", $"h{n}.{domain}", "ext", 80);
+        }
+
+        for (_seed = 0; _seed < 10; _seed++)
+        {
+            var response = Decoded.Read(await AskAsync("ext.service.consul", RecordType.A, recursor));
+
+            Assert.Contains(response.Answers, static it => it.Contains(" A ", StringComparison.Ordinal));
+        }
+    }
+
     [Fact]
     public async Task Queries_above_the_concurrency_limit_fail_at_once()
     {
@@ -186,7 +207,7 @@ public sealed class RecursorTests
             _recursors,
             metrics,
             TimeProvider.System,
-            new Random(1)
+            new Random(_seed)
         );
         var response = new byte[65535];
         var beginning = responder.Begin(question, transport, Sender, response, CancellationToken.None);
