@@ -61,6 +61,11 @@ public sealed partial class ServerConnections(
     public TimeSpan CallTimeout { get; set; } = callTimeout;
 
     /// <summary>
+    /// This agent's <c>default_query_time</c>. A server with the same setting holds a blocking query for that long.
+    /// </summary>
+    public TimeSpan DefaultQueryTime { get; init; }
+
+    /// <summary>
     /// The limit is half of a connection's streams, because the stream of a finished call counts until both ends have
     /// closed it.
     /// </summary>
@@ -153,7 +158,7 @@ public sealed partial class ServerConnections(
             return new RpcError(RpcErrorCode.ServerUnreachable, WellKnownErrors.ConnectPrefix + unreachable.Message);
         }
 
-        using var slow = new CancellationTokenSource(TimeoutOf(request), time);
+        using var slow = new CancellationTokenSource(ComputeTimeout(request), time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, cancellationToken);
         try
         {
@@ -190,7 +195,7 @@ public sealed partial class ServerConnections(
         CancellationToken cancellationToken
     )
     {
-        using var slow = new CancellationTokenSource(TimeoutOf(request), time);
+        using var slow = new CancellationTokenSource(ComputeTimeout(request), time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, cancellationToken);
         try
         {
@@ -202,14 +207,15 @@ public sealed partial class ServerConnections(
         }
     }
 
-    private TimeSpan TimeoutOf<TRequest>(TRequest request)
+    internal TimeSpan ComputeTimeout<TRequest>(TRequest request)
     {
         if (request is not QueryOptions { MinQueryIndex: > 0, MaxQueryTime: var requested })
         {
             return CallTimeout;
         }
 
-        var wait = requested.ToTimeSpan() > TimeSpan.Zero ? requested.ToTimeout() : WaitDefault;
+        var usual = DefaultQueryTime > WaitDefault ? DefaultQueryTime : WaitDefault;
+        var wait = requested.ToTimeSpan() > TimeSpan.Zero ? requested.ToTimeout() : usual;
         return GoDuration.From(CallTimeout + WaitSettings.WithJitter(wait, share: 1)).ToTimeout();
     }
 

@@ -24,7 +24,10 @@ internal sealed class OutgoingCalls : IAsyncDisposable
             config.Limits.RpcClientTimeout.ToTimeout(),
             TimeProvider.System,
             loggers.CreateLogger<ServerConnections>()
-        );
+        )
+        {
+            DefaultQueryTime = config.Http.QueryWaits.Default,
+        };
     }
 
     public ServerDialer Dialer { get; }

@@ -168,6 +168,31 @@ public sealed class ServerConnectionsTests
         Assert.Equal(expectedConnections, dials);
     }
 
+    /// <summary>Bug: a client agent gave up on a healthy server, and started the query again without end.</summary>
+    [Theory]
+    [InlineData(1, 5)]
+    [InlineData(10, 10)]
+    public async Task Blocking_query_without_a_wait_time_may_last_for_the_default_query_time(
+        int configured,
+        int minutes
+    )
+    {
+        await using var connections = new ServerConnections(
+            new ServerDialer(static () => new PortTls(), TimeProvider.System),
+            new NoGrpc(),
+            TimeSpan.Zero,
+            TimeProvider.System,
+            NullLogger<ServerConnections>.Instance
+        )
+        {
+            DefaultQueryTime = TimeSpan.FromMinutes(configured),
+        };
+
+        var timeout = connections.ComputeTimeout(new KeyRequest { MinQueryIndex = 1 });
+
+        Assert.Equal(TimeSpan.FromMinutes(minutes) * 17 / 16, timeout);
+    }
+
     /// <summary>
     /// Bug: <c>?index=1&amp;wait=1200h</c> ended with an ArgumentOutOfRangeException, and status 500.
     /// </summary>
