@@ -31,6 +31,8 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     // What to report if the connection ends now; null for nothing.
     private string? _fault;
 
+    private SslServerAuthenticationOptions? _options;
+
     /// <summary>Makes a listener speak TLS.</summary>
     public static void AddTo(ListenOptions listen, HttpsListeners https, FairQueue queue)
     {
@@ -136,7 +138,8 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
 
     private SslServerAuthenticationOptions Begin(SslStream tls)
     {
-        var options = https.Tls(reason => _fault = reason);
+        // After a HelloRetryRequest, .NET calls this again, and rejects other options.
+        var options = _options ??= https.Tls(reason => _fault = reason);
         if (options.ClientCertificateRequired)
         {
             _requesting = tls;

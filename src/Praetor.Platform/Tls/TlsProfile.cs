@@ -144,12 +144,24 @@ public sealed class TlsProfile
     {
         string? fault = null;
         var tls = new SslStream(connection);
+        (string Name, SslServerAuthenticationOptions Options)? first = null;
         var handshake = tls.AuthenticateAsServerAsync(
             async (_, hello, _, _) =>
             {
+                // After a HelloRetryRequest, .NET calls this again, and rejects other options. The name must stay,
+                // because it has decided whether the client needs a certificate.
+                if (first is var (name, known))
+                {
+                    return name == hello.ServerName
+                        ? known
+                        : throw new AuthenticationException("the client has changed its server name");
+                }
+
                 var (certificate, verifiesClient) = await choose(hello.ServerName);
-                return Showing(certificate)
+                var options = Showing(certificate)
                     .ServerOptions([protocol], reason => fault = reason, verifiesClient, _mesh.ClientTrust());
+                first = (hello.ServerName, options);
+                return options;
             },
             state: null,
             cancellationToken

@@ -94,10 +94,14 @@ internal sealed class DownstreamTls
     public async Task<DownstreamIdentity> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
     {
         UntrustedPeerException? untrusted = null;
+
+        // After a HelloRetryRequest, .NET asks for the options again, and rejects other options.
+        SslServerAuthenticationOptions? options = null;
         try
         {
             await stream.AuthenticateAsServerAsync(
-                (_, hello, _, _) => new(CreateOptions(hello.ServerName, rejection => untrusted = rejection)),
+                (_, hello, _, _) =>
+                    new(options ??= CreateOptions(hello.ServerName, rejection => untrusted = rejection)),
                 state: null,
                 cancellationToken
             );
