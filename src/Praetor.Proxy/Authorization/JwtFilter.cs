@@ -1,4 +1,5 @@
 using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
+using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Resources;
@@ -27,9 +28,15 @@ internal sealed class JwtFilter : IRequestFilter
     {
         // Verifying a signature is too slow for the thread that polls the sockets.
         await Task.Yield();
-        foreach (var verifier in _verifiers.Values)
+        foreach (var verifier in _verifiers.Values.Where(static it => it.PayloadHeader.Length > 0))
         {
-            call.Request.Headers.Remove(verifier.PayloadHeader);
+            var payload = HeaderEdit.ToCanonicalName(verifier.PayloadHeader);
+            foreach (
+                var name in call.Request.Headers.Keys.Where(it => HeaderEdit.ToCanonicalName(it) == payload).ToList()
+            )
+            {
+                call.Request.Headers.Remove(name);
+            }
         }
 
         // Headers with verified tokens are removed only at the end, because several providers may read the same header.

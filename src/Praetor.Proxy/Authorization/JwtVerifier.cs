@@ -1,6 +1,7 @@
 using System.Text;
 using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 using Praetor.Acl.Jwt;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Resources;
@@ -34,7 +35,11 @@ internal sealed class JwtVerifier
                 Uri.TryCreate(source.Uri, UriKind.Absolute, out var given) && given.Scheme is "http" or "https"
                     ? given
                     : throw new RejectedResourceException("the URI of a JWT provider's keys is neither http nor https");
-            _remoteKeys = new(() => FetchAsync(url, source.Cluster), context.Services.Time, context.Services.Logger)
+            _remoteKeys = new(
+                () => FetchAsync(url, source.Cluster, source.Timeout.TimeoutOr(Timeout.InfiniteTimeSpan)),
+                context.Services.Time,
+                context.Services.Logger
+            )
             {
                 AgeMax = remote.CacheDuration.Or(TimeSpan.FromMinutes(10)),
             };
@@ -164,14 +169,15 @@ internal sealed class JwtVerifier
     /// Fetches the provider's keys. The cluster supplies only the trusted CA certificates. If it has none, the host's
     /// trust store is used.
     /// </summary>
-    private async Task<List<VerificationKey>> FetchAsync(Uri url, string cluster)
+    private async Task<List<VerificationKey>> FetchAsync(Uri url, string cluster, TimeSpan limit)
     {
+        using var timeout = new ResettableTimeout(limit, _context.Services.Time, CancellationToken.None);
         try
         {
             var source = _context.ClusterOf(cluster) ?? throw new IOException($"there is no cluster {cluster}");
             var response = await _context.Services.Web.SendAsync(
                 new WebCall(url) { CACertificates = source.Dialer.Tls?.CACertificates ?? "" },
-                CancellationToken.None
+                timeout.Token
             );
             return response.IsSuccess
                 ? VerificationKey.SetOf(ForeignJson.Read(response.Body))
@@ -180,6 +186,12 @@ internal sealed class JwtVerifier
         catch (IOException failure)
         {
             throw new AuthMethodException($"cannot fetch the keys from {url.Authority}: {failure.Message}");
+        }
+        catch (OperationCanceledException)
+        {
+            throw new AuthMethodException(
+                $"cannot fetch the keys from {url.Authority}: no response within RequestTimeoutMs"
+            );
         }
     }
 }

@@ -90,9 +90,11 @@ internal sealed class UpstreamCluster
     /// <exception cref="RejectedResourceException">An address is invalid.</exception>
     public void Assign(ClusterLoadAssignment? assignment)
     {
+        // A stale instance can have the address of a healthy instance, so the healthy instances come first.
         var listed = (
             from locality in assignment?.Endpoints ?? []
             from endpoint in locality.LbEndpoints
+            orderby IsHealthy(endpoint) descending
             select (Address: EnvoyValues.EndPointOf(endpoint.Endpoint?.Address), Endpoint: endpoint, locality.Priority)
         )
             .DistinctBy(static it => it.Address)
@@ -103,12 +105,15 @@ internal sealed class UpstreamCluster
             _members = listed.ConvertAll(it => new Member(
                 known.GetValueOrDefault(it.Address) ?? new Host(this, it.Address),
                 Math.Max(it.Endpoint.LoadBalancingWeight.Or(1), 1),
-                it.Endpoint.HealthStatus is HealthStatus.Unknown or HealthStatus.Healthy or HealthStatus.Degraded,
+                IsHealthy(it.Endpoint),
                 it.Priority
             ));
             _factorPercent = (assignment?.Policy?.OverprovisioningFactor).Or(FactorPercentDefault);
             RankLocked();
         }
+
+        static bool IsHealthy(LbEndpoint endpoint) =>
+            endpoint.HealthStatus is HealthStatus.Unknown or HealthStatus.Healthy or HealthStatus.Degraded;
     }
 
     /// <summary>

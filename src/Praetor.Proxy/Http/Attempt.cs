@@ -212,6 +212,12 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
     {
         if (_call.IsAborted)
         {
+            if (!_hasResponse && _call.Denial is null && _call.Deadline.IsOver)
+            {
+                // As in Envoy, a timeout counts for the passive health check.
+                host.Cluster.Report(host, hasFailed: true);
+            }
+
             return Forwarding.ReasonOfAbort(_call) is { } reason
                 ? AttemptOutcome.Failed(reason)
                 : new(AttemptStatus.ClientLeft);

@@ -27,7 +27,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
         {
             if (descriptors.Allows(socket.Handle))
             {
-                if (listener is IPEndPoint)
+                if (listener is not UnixDomainSocketEndPoint)
                 {
                     socket.NoDelay = true;
                     KeepAlive.Default.Enable(socket);

@@ -27,9 +27,7 @@ internal sealed class ListenerTable
     /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public ListenerTable(Listener listener, TableContext context, ListenerTable? previous)
     {
-        Address = EnvoyValues.EndPointOf(listener.Address) is not DnsEndPoint and var address
-            ? address
-            : throw new RejectedResourceException("a listener's address is not an IP address");
+        Address = EnvoyValues.EndPointOf(listener.Address);
         SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
         var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
 

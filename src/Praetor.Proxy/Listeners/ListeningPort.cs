@@ -30,10 +30,16 @@ internal sealed class ListeningPort(
     // After accept(2) has failed for lack of descriptors or memory.
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(100);
 
+    // How long a socket file may get no connection before the port checks that the file is still its own.
+    private static readonly TimeSpan FileCheckInterval = TimeSpan.FromSeconds(1);
+
     private readonly TaskCompletionSource _closing = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isOpen;
     private volatile EndPoint? _boundAddress;
     private volatile string _bindError = "";
+
+    // The socket file that this port has created, which its time identifies. Null for other addresses.
+    private (string Path, DateTime Written)? _file;
 
     public EndPoint Address => address;
 
@@ -71,7 +77,7 @@ internal sealed class ListeningPort(
         Socket? listener = null;
         try
         {
-            for (var failures = 1; (listener = TryBind()) is null; failures++)
+            for (var failures = 1; (listener = await TryBindAsync(closed)) is null; failures++)
             {
                 await Task.Delay(Rebinding.After(failures), time, closed);
             }
@@ -82,7 +88,13 @@ internal sealed class ListeningPort(
             log.Listening(address);
             while (true)
             {
-                await AcceptAsync(listener, closed);
+                await (_file is null ? AcceptAsync(listener, closed) : AcceptUntilIdleAsync(listener, closed));
+                if (IsFileAbandoned() && await TryBindAsync(closed) is { } again)
+                {
+                    listener.Dispose();
+                    listener = again;
+                    SetBindError("");
+                }
             }
         }
         catch (OperationCanceledException) when (closed.IsCancellationRequested)
@@ -105,6 +117,31 @@ internal sealed class ListeningPort(
             BindErrorChanged?.Invoke();
         }
     }
+
+    private async Task AcceptUntilIdleAsync(Socket listener, CancellationToken closed)
+    {
+        using var idle = new ResettableTimeout(FileCheckInterval, time, closed);
+        try
+        {
+            while (true)
+            {
+                await AcceptAsync(listener, idle.Token);
+                idle.Restart(FileCheckInterval);
+            }
+        }
+        catch (OperationCanceledException) when (!closed.IsCancellationRequested)
+        {
+            // The caller checks the file.
+        }
+    }
+
+    /// <summary>
+    /// Whether the socket file is gone, or a later process has replaced it and has then exited, as after a failed
+    /// upgrade. The time is compared first, because <see cref="HasListener"/> opens a connection.
+    /// </summary>
+    private bool IsFileAbandoned() =>
+        _file is var (path, written)
+        && (!File.Exists(path) || (File.GetLastWriteTimeUtc(path) != written && !HasListener()));
 
     private async Task AcceptAsync(Socket listener, CancellationToken closed)
     {
@@ -143,14 +180,21 @@ internal sealed class ListeningPort(
         }
     }
 
-    private Socket? TryBind()
+    private async ValueTask<Socket?> TryBindAsync(CancellationToken closed)
     {
         Socket? listener = null;
         try
         {
-            if (address is IPEndPoint)
+            if (address is DnsEndPoint name)
             {
-                BindPort(out listener);
+                // As in Consul's built-in proxy, an IPv4 address wins.
+                var found = await NameLookups.Shared.ResolveAsync(name.Host, closed);
+                var host = found.FirstOrDefault(static it => it.AddressFamily == AddressFamily.InterNetwork, found[0]);
+                BindPort(new IPEndPoint(host, name.Port), out listener);
+            }
+            else if (address is IPEndPoint port)
+            {
+                BindPort(port, out listener);
             }
             else
             {
@@ -173,14 +217,14 @@ internal sealed class ListeningPort(
     /// Without a predecessor, SO_REUSEPORT is set only after the port has been bound. Otherwise two proxies that start
     /// at the same time could both get the port.
     /// </summary>
-    private void BindPort(out Socket listener)
+    private void BindPort(IPEndPoint port, out Socket listener)
     {
         var hasPredecessor = PortClaim.Exists(proxy, address);
         // A predecessor of 1.0.0-rc.2 listens only on IPv4, and would keep all IPv4 connections from a dual-stack socket.
         var followsIPv4 =
-            hasPredecessor && address.AddressFamily == AddressFamily.InterNetwork && ListAll().Contains(address);
+            hasPredecessor && port.AddressFamily == AddressFamily.InterNetwork && ListAll().Contains(port);
         listener = ListenSockets.Bind(
-            address,
+            port,
             SocketType.Stream,
             hasPredecessor ? AllowSharing : null,
             IsDualStack && !followsIPv4
@@ -217,9 +261,10 @@ internal sealed class ListeningPort(
         }
 
         path = HostPath.ResolveParents(path);
-        if (new FileInfo(path) is { Exists: true, Length: > 0 })
+        var first = $"{path}~";
+        if (new FileInfo(path) is { Exists: true, Length: > 0 } || new FileInfo(first) is { Exists: true, Length: > 0 })
         {
-            throw new IOException("a non-empty file already exists at this path");
+            throw new IOException("a non-empty file already exists at this path, or at this path followed by ~");
         }
 
         if (File.Exists(path) && !PortClaim.Exists(proxy, address) && HasListener())
@@ -227,12 +272,13 @@ internal sealed class ListeningPort(
             throw new SocketException((int)SocketError.AddressAlreadyInUse);
         }
 
-        var first = $"{path}~";
         File.Delete(first);
         listener = ListenSockets.Bind(ListenSockets.CreateUnixAddress(first), SocketType.Stream);
         SocketFile.SetAccess(first, user: "", group: "", mode);
         listener.Listen();
+        var written = File.GetLastWriteTimeUtc(first);
         File.Move(first, path, overwrite: true);
+        _file = (path, written);
     }
 
     /// <summary>

@@ -71,7 +71,7 @@ internal static class CompiledMatchers
         }
         else if (denies == true && name != "cookie")
         {
-            matches = RequireEachValue(matches, name);
+            matches = RequireEachValue(matches);
         }
 
         var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
@@ -112,11 +112,29 @@ internal static class CompiledMatchers
     public static Func<RequestAttributes, bool> Any(Func<RequestAttributes, bool>[] conditions) =>
         Until(conditions, decisive: true);
 
-    /// <summary>This does not split at commas, because one legitimate value, such as a user agent, can contain them.</summary>
-    private static TextCondition RequireEachValue(TextCondition matches, string name) =>
+    /// <summary>
+    /// Each proxy joins the values of a repeated header with a comma alone. A comma before a space does not split the
+    /// text, because one legitimate value, such as a user agent, can contain it.
+    /// </summary>
+    private static TextCondition RequireEachValue(TextCondition matches) =>
         (text, request) =>
-            matches(text, request)
-            && (request?.Headers[name] is not { Count: > 1 } values || values.All(it => matches(it ?? "", request)));
+        {
+            var start = 0;
+            for (var at = 0; at < text.Length; at++)
+            {
+                if (text[at] == ',' && !text.AsSpan(at + 1).StartsWith(' '))
+                {
+                    if (!matches(text[start..at], request))
+                    {
+                        return false;
+                    }
+
+                    start = at + 1;
+                }
+            }
+
+            return matches(text[start..], request) && (start == 0 || matches(text, request));
+        };
 
     /// <summary>The proxy has joined the values of a repeated header, and the application may split them again.</summary>
     private static TextCondition IncludeElements(TextCondition matches, char separator) =>

@@ -68,7 +68,7 @@ public sealed class AccessRulesTests
         };
         var policy = new Policy { Principals = { new Principal { Any = true } }, Permissions = { header } };
         var rules = new AccessRules(new RBAC { Action = RBAC.Types.Action.Deny, Policies = { ["p"] = policy } });
-        var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["tenant"] = values });
+        var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["tenant"] = string.Join(',', values) });
 
         Assert.Equal(isDenied, rules.Authorize(new DownstreamIdentity("web", null), "db", request) is not null);
     }

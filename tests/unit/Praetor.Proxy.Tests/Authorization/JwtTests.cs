@@ -132,11 +132,33 @@ public sealed class JwtTests : IDisposable
         await using var proxy = await TestProxy.StartAsync(Sidecar().With("RBAC", "'rules':{'action':'DENY'}"));
         var client = await proxy.ConnectAsAsync("api");
 
-        Assert.Equal(200, await client.GetAsync("/", HeaderOf(TokenOf(token)), "x-user-jwt: from-the-client"));
+        Assert.Equal(
+            200,
+            await client.GetAsync(
+                "/",
+                HeaderOf(TokenOf(token)),
+                "x-user-jwt: from-the-client",
+                "x_user_jwt: from-the-client"
+            )
+        );
 
         var request = Assert.Single((await proxy.StopAsync()).Requests);
         Assert.DoesNotContain("from-the-client", request, StringComparison.Ordinal);
         Assert.Equal(hasClaims, request.Contains("x-user-jwt: ", StringComparison.Ordinal));
+    }
+
+    /// <summary>Bug: a key server that hung stalled each request for 15 seconds.</summary>
+    /// <remarks>The provider has the <see cref="StoppedClock.ExpiringTimeout"/>.</remarks>
+    [Fact]
+    public async Task Fetch_of_remote_keys_ends_at_the_timeout_of_the_provider()
+    {
+        const string Remote =
+            "'remoteJwks':{'httpUri':{'uri':'http://a/keys','cluster':'local_app','timeout':'0.007s'}}";
+        await using var proxy = await TestProxy.StartAsync(Sidecar().With("okta", $"'localJwks':null,{Remote}"));
+        proxy.Web.Released = new TaskCompletionSource().Task;
+        var client = await proxy.ConnectAsAsync("api");
+
+        Assert.Equal(403, await client.GetAsync("/", HeaderOf(TokenOf("valid"))));
     }
 
     [Fact]

@@ -92,6 +92,11 @@ public sealed class UpstreamClusterTests
         }
     }
 
+    /// <summary>Bug: all calls failed after a new container had taken over the address of a stale instance.</summary>
+    [Fact]
+    public void Healthy_instance_wins_over_a_critical_instance_with_the_same_address() =>
+        Assert.Equal([1], PortsOf(ClusterOf("api", NoPanic, [HostOf(1, isHealthy: false), HostOf(1)])));
+
     [Fact]
     public void Aggregate_that_names_itself_has_no_host() =>
         Assert.Null(

@@ -11,6 +11,9 @@ internal sealed class StoppedClock : TimeProvider
 
     public static DateTimeOffset Start { get; } = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
+    /// <summary>The only timeout that expires. A test configures it for a call that never completes.</summary>
+    public static TimeSpan ExpiringTimeout { get; } = TimeSpan.FromMilliseconds(7);
+
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
     public override long GetTimestamp() => Interlocked.Read(ref _ticks);
@@ -24,7 +27,7 @@ internal sealed class StoppedClock : TimeProvider
         new ImmediateTimer(System.CreateTimer(callback, state, NowOrNever(dueTime), Timeout.InfiniteTimeSpan));
 
     private static TimeSpan NowOrNever(TimeSpan dueTime) =>
-        dueTime == TimeSpan.Zero ? dueTime : Timeout.InfiniteTimeSpan;
+        dueTime == TimeSpan.Zero || dueTime == ExpiringTimeout ? dueTime : Timeout.InfiniteTimeSpan;
 
     private sealed class ImmediateTimer(ITimer timer) : ITimer
     {
