@@ -70,12 +70,24 @@ public static class AgentConfigLoader
     /// values of all others. Otherwise a changed <c>node_name</c> or port would reach some parts of the agent and not
     /// its listeners and pools.
     /// </summary>
-    public static ConfigOutcome Reloaded(AgentConfig running, AgentConfig loaded, IHostNetwork network)
+    /// <remarks>
+    /// As in Consul, an automatic reload keeps the verification of TLS as it is. A file that was emptied by accident
+    /// would otherwise admit clients without a certificate.
+    /// </remarks>
+    public static ConfigOutcome Reloaded(
+        AgentConfig running,
+        AgentConfig loaded,
+        IHostNetwork network,
+        bool isAutomatic
+    )
     {
         var raw = new RawConfig();
         foreach (var key in AgentKeys.Schema.Keys)
         {
-            if ((key.Reload == ReloadPart.None ? running : loaded).Raw.Find(key) is { } value)
+            var stays =
+                key.Reload == ReloadPart.None
+                || (isAutomatic && key.Path.Contains(".verify_", StringComparison.Ordinal));
+            if ((stays ? running : loaded).Raw.Find(key) is { } value)
             {
                 raw.Set(key, value.Value, value.Source);
             }

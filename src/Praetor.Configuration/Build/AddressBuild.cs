@@ -115,9 +115,10 @@ internal sealed class AddressBuild(
             return found[0];
         }
 
-        if (found.Count == 0 && bind.IsIPv4())
+        if (found.Count == 0 && bind.IsIPv4() && !JoinsOtherHosts())
         {
-            // A host without a network, such as a sandbox, can still run an agent for local clients.
+            // A host without a network, such as a sandbox, can still run an agent for local clients. An agent of a
+            // cluster fails instead, so that its supervisor restarts it until the host has an address.
             return IPAddress.Loopback;
         }
 
@@ -129,6 +130,12 @@ internal sealed class AddressBuild(
         );
         return IPAddress.Loopback;
     }
+
+    private bool JoinsOtherHosts() =>
+        read.Get(AutoConfigKeys.Enabled)
+        || read.Get(JoinKeys.RetryJoin)
+            .Concat(read.Get(JoinKeys.RetryJoinWan))
+            .Any(static it => !it.StartsWith("127.", StringComparison.Ordinal));
 
     private List<ListenAddress> Listeners(ConfigKey<string> key, string[] client, int port)
     {

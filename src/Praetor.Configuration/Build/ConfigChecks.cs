@@ -1,6 +1,8 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Configuration.Keys;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -12,6 +14,12 @@ namespace Praetor.Configuration.Build;
 /// </summary>
 internal static partial class ConfigChecks
 {
+    // Gossip rejects a longer name.
+    private const int NodeNameLengthMax = 512;
+
+    // All gossip tags of an agent must fit into 512 bytes, of which the other tags of a server take about 300.
+    private const int DatacenterLengthMax = 200;
+
     public static IEnumerable<ConfigProblem> All(AgentConfig config) =>
         [
             .. Identity(config),
@@ -71,6 +79,24 @@ internal static partial class ConfigChecks
             yield return new("node_name cannot be empty", "node_name");
         }
 
+        if (node.Name.Length > NodeNameLengthMax)
+        {
+            yield return new($"node_name cannot be longer than {NodeNameLengthMax} characters", "node_name");
+        }
+
+        if (node.Datacenter.Length > DatacenterLengthMax)
+        {
+            yield return new($"datacenter cannot be longer than {DatacenterLengthMax} characters", "datacenter");
+        }
+
+        foreach (var (key, domain) in new[] { ("domain", node.Domain), ("alt_domain", node.AltDomain) })
+        {
+            if (!IsDomain(domain))
+            {
+                yield return new($"{key} is no DNS name: it has an empty label, or it is too long", key);
+            }
+        }
+
         if (node.AltDomain.Length > 0 && !IsUsableAltDomain(node.AltDomain, node.Datacenter))
         {
             yield return new(
@@ -79,7 +105,7 @@ internal static partial class ConfigChecks
             );
         }
 
-        if (node.Id.Length > 0 && !Guid.TryParseExact(node.Id, "D", out _))
+        if (node.Id.Length > 0 && !UuidText.IsValid(node.Id))
         {
             yield return new($"specified NodeID is invalid: uuid string is wrong: {node.Id}", "node_id");
         }
@@ -192,6 +218,12 @@ internal static partial class ConfigChecks
             );
         }
     }
+
+    /// <summary>Checks the limits of RFC 1035, section 2.3.4. The zone's SOA record adds the label "hostmaster".</summary>
+    private static bool IsDomain(string domain) =>
+        domain.Trim('.') is var name
+        && Encoding.UTF8.GetByteCount(name) <= 253 - "hostmaster.".Length
+        && (name.Length == 0 || name.Split('.').All(static it => Encoding.UTF8.GetByteCount(it) is > 0 and <= 63));
 
     private static bool IsUsableAltDomain(string domain, string datacenter) =>
         !new[] { "service", "connect", "node", "query", "addr", datacenter }.Any(name =>

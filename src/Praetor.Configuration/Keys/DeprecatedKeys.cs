@@ -32,10 +32,7 @@ internal static class DeprecatedKeys
         {
             Translate = TlsVersion,
         },
-        Truth("verify_incoming", TlsKeys.Defaults.VerifyIncoming) with
-        {
-            SparesGrpc = true,
-        },
+        Truth("verify_incoming", TlsKeys.Defaults.VerifyIncoming),
         Truth("verify_incoming_https", TlsKeys.Https.VerifyIncoming),
         Truth("verify_incoming_rpc", TlsKeys.Rpc.VerifyIncoming),
         Truth("verify_outgoing", TlsKeys.Defaults.VerifyOutgoing),
@@ -96,6 +93,13 @@ internal static class DeprecatedKeys
                 HandOver(raw, deprecation, value);
             }
         }
+
+        // This key is older than TLS for gRPC: requiring certificates there would lock out clients that never had one.
+        // A setting for gRPC wins, even if an earlier source has it.
+        if (raw.Find("verify_incoming") is { } verify && !raw.Has(TlsKeys.Grpc.VerifyIncoming))
+        {
+            raw.Set(TlsKeys.Grpc.VerifyIncoming, false, verify.Source);
+        }
     }
 
     private static void HandOver(RawConfig raw, Deprecation deprecation, RawValue value)
@@ -109,12 +113,6 @@ internal static class DeprecatedKeys
         if (deprecation.TurnsOn is { } turnsOn && (turnsOn == AclKeys.Enabled || !raw.Has(turnsOn)))
         {
             raw.Set(turnsOn, true, value.Source);
-        }
-
-        // The key is older than TLS for gRPC: requiring certificates there would lock out clients that never had one.
-        if (deprecation.SparesGrpc && !raw.Has(TlsKeys.Grpc.VerifyIncoming))
-        {
-            raw.Set(TlsKeys.Grpc.VerifyIncoming, false, value.Source);
         }
     }
 
@@ -158,9 +156,6 @@ internal static class DeprecatedKeys
 
         /// <summary>Whether the replacement wins even if an earlier source sets it.</summary>
         public bool AppliesAfterMerge { get; init; }
-
-        /// <summary>Whether the key does not apply to gRPC.</summary>
-        public bool SparesGrpc { get; init; }
 
         /// <summary>Converts the value of the deprecated key to one for its replacement.</summary>
         public Func<object, object> Translate { get; init; } = value => value;

@@ -74,7 +74,7 @@ internal static class DebugJson
                 json,
                 value,
                 hides
-                    || name is "Header" or "header"
+                    || name.Equals("header", StringComparison.OrdinalIgnoreCase)
                     || (IsSecret(name) && value is not IReadOnlyDictionary<string, object?>)
             );
         }

@@ -11,6 +11,7 @@ using Praetor.Foundation.Storage;
 using Praetor.Http.Requests;
 using Praetor.Logging;
 using Praetor.Overload;
+using Praetor.Platform.Files;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Machine;
@@ -36,6 +37,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private static readonly TimeSpan LeaveMax = TimeSpan.FromSeconds(15);
 
     private readonly ConfigSource _source;
+    private readonly FileChanges? _configChanges;
     private readonly AgentSignals _signals;
     private readonly AgentLog _log;
     private readonly ILogger _logger;
@@ -61,6 +63,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
     {
         _config = config;
         _source = source;
+
+        // The first look at the files comes before the start, which can take long.
+        _configChanges = config.Node.AutoReload ? new FileChanges(source.Paths) : null;
         _signals = signals;
         _log = log;
         var filter = new LoggerFilterOptions { MinLevel = LogLevel.Trace };
@@ -127,6 +132,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         await machine.FollowDnsTokenAsync(agent, _background, _parts.Stopping);
         var interfaces = new NodeInterfaces(agent, role, links.DnsLinkOf(agent), certificates, access, _loggers);
         var watches = new AgentWatches(_loggers.CreateLogger<AgentWatches>());
+        watches.Use(_config);
         _overload = StartOverloadMonitor(role, interfaces);
         Action<AgentConfig>[] reloaded = [role.Apply, it => _overload.Apply(it.Limits), interfaces.Apply, watches.Use];
         var reload = StartReloads(enrollment, agent, certificates, reloaded);
@@ -139,8 +145,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
         agent.RunChecks(_background, _parts.Stopping);
 
         // Start the watches after the HTTP API, because they read from it.
-        watches.Use(_config);
         _background.Run("watches", watches.RunAsync, _parts.Stopping);
+        RunReloads(reload);
         _telemetry.Metrics.DeclareUnmeasured();
 
         // 7. Join other members, now that this agent can respond to them.
@@ -363,13 +369,17 @@ internal sealed partial class AgentNode : IAsyncDisposable
         );
         _parts.Add(reload);
         _background.Run("tls-files", certificates.RunAsync, _parts.Stopping);
-        _background.Run("reload", stopping => reload.RunAsync(_signals.Reloads, stopping), _parts.Stopping);
-        if (_config.Node.AutoReload)
-        {
-            _background.Run("config-files", reload.RunOnChangesAsync, _parts.Stopping);
-        }
-
         return reload;
+    }
+
+    /// <summary>Call it when all parts run. Otherwise a part that starts later would miss an early reload.</summary>
+    private void RunReloads(ConfigReload reload)
+    {
+        _background.Run("reload", stopping => reload.RunAsync(_signals.Reloads, stopping), _parts.Stopping);
+        if (_configChanges is { } changes)
+        {
+            _background.Run("config-files", stopping => reload.RunOnChangesAsync(changes, stopping), _parts.Stopping);
+        }
     }
 
     private OwnReport ReportOf(AgentPools pools, AgentCertificates certificates) =>

@@ -42,32 +42,36 @@ internal sealed partial class ConfigReload(
         while (await requests.WaitToReadAsync(stopping))
         {
             requests.TryRead(out _);
-            await ReloadAndLogAsync(stopping);
+            await ReloadAndLogAsync(isAutomatic: false, stopping);
         }
     }
 
     /// <summary>Implements <c>auto_reload_config</c>, which reloads whenever the configuration files change.</summary>
-    public async Task RunOnChangesAsync(CancellationToken stopping)
+    public async Task RunOnChangesAsync(FileChanges changes, CancellationToken stopping)
     {
-        var changes = new FileChanges(source.Paths);
         while (true)
         {
             await Task.Delay(ChangesInterval, TimeProvider.System, stopping);
             if (changes.HaveSettled())
             {
-                await ReloadAndLogAsync(stopping);
+                await ReloadAndLogAsync(isAutomatic: true, stopping);
             }
         }
     }
 
     /// <summary>Reads the configuration again, and applies the keys that can be reloaded.</summary>
     /// <returns>The error text, or null if the new configuration is in effect.</returns>
-    public async ValueTask<string?> ReloadAsync(CancellationToken cancellationToken)
+    public ValueTask<string?> ReloadAsync(CancellationToken cancellationToken) =>
+        ReloadInTurnAsync(isAutomatic: false, cancellationToken);
+
+    public void Dispose() => _turn.Dispose();
+
+    private async ValueTask<string?> ReloadInTurnAsync(bool isAutomatic, CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken);
         try
         {
-            return await LoadAndApplyAsync(cancellationToken);
+            return await LoadAndApplyAsync(isAutomatic, cancellationToken);
         }
         finally
         {
@@ -75,9 +79,7 @@ internal sealed partial class ConfigReload(
         }
     }
 
-    public void Dispose() => _turn.Dispose();
-
-    private async ValueTask<string?> LoadAndApplyAsync(CancellationToken cancellationToken)
+    private async ValueTask<string?> LoadAndApplyAsync(bool isAutomatic, CancellationToken cancellationToken)
     {
         LogReloading(logger);
         var outcome = source.Load(enrollment?.Values);
@@ -86,7 +88,7 @@ internal sealed partial class ConfigReload(
             return outcome.ErrorText;
         }
 
-        outcome = AgentConfigLoader.Reloaded(agent.Config, loaded, new MachineNetwork());
+        outcome = AgentConfigLoader.Reloaded(agent.Config, loaded, new MachineNetwork(), isAutomatic);
         if (outcome.Config is not { } config)
         {
             return outcome.ErrorText;
@@ -112,9 +114,15 @@ internal sealed partial class ConfigReload(
             LogNewWarning(logger, warning);
         }
 
-        foreach (var key in ConfigDifference.Between(agent.Config, loaded).RestartKeys)
+        var notApplied = ConfigDifference.Between(config, loaded);
+        foreach (var key in notApplied.RestartKeys)
         {
             LogNeedsRestart(logger, key);
+        }
+
+        foreach (var key in notApplied.ReloadedKeys)
+        {
+            LogNeedsReload(logger, key);
         }
 
         if (await agent.ReloadAsync(config, cancellationToken) is { } fault)
@@ -128,9 +136,9 @@ internal sealed partial class ConfigReload(
         return null;
     }
 
-    private async ValueTask ReloadAndLogAsync(CancellationToken stopping)
+    private async ValueTask ReloadAndLogAsync(bool isAutomatic, CancellationToken stopping)
     {
-        if (await ReloadAsync(stopping) is { } fault)
+        if (await ReloadInTurnAsync(isAutomatic, stopping) is { } fault)
         {
             LogNotReloaded(logger, fault);
         }
@@ -155,4 +163,11 @@ internal sealed partial class ConfigReload(
 
     [LoggerMessage(EventId = 12504, Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void LogNewWarning(ILogger logger, string warning);
+
+    [LoggerMessage(
+        EventId = 12513,
+        Level = LogLevel.Warning,
+        Message = "An automatic reload does not change the verification of TLS. To apply the changed setting, run praetor reload: key={Key}"
+    )]
+    private static partial void LogNeedsReload(ILogger logger, string key);
 }

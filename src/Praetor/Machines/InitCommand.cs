@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Acl.Rules;
 using Praetor.Certificates.Issuing;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
@@ -143,6 +144,12 @@ internal sealed class InitCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
+        // The name becomes a node identity, and a DNS label in the server's certificate.
+        if (files.Node.Length > 63 || !ObjectNames.IsIdentity(NameCase.Lower(files.Node)))
+        {
+            throw new CommandException("-node must consist of up to 63 lowercase letters, digits, '-' and '_'.");
+        }
+
         using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
         using var ca = AgentCA.Create(
             new() { Days = CADays },

@@ -100,6 +100,14 @@ internal sealed partial record MachineFiles
             },
             "\n"
         );
+        if (Load().Node.Bootstrap)
+        {
+            throw new CommandException(
+                $"Another file in {ConfigDir} sets bootstrap or bootstrap_expect = 1. Remove that setting, because "
+                    + "this server would start a second cluster, whose ACL system anyone could bootstrap."
+            );
+        }
+
         Delete();
     }
 

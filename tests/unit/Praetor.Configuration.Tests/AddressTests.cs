@@ -325,6 +325,18 @@ public sealed class AddressTests
         );
     }
 
+    /// <summary>Bug: an agent that started before DHCP had finished advertised 127.0.0.1 to its cluster.</summary>
+    [Fact]
+    public void Agent_of_a_cluster_does_not_start_without_an_address()
+    {
+        var machine = new ScriptedMachine();
+        machine.Interfaces.RemoveAll(one => !one.IsLoopback);
+
+        var outcome = machine.Load("-data-dir=/d", "-retry-join=10.0.0.1");
+
+        Assert.Contains("No private IPv4 address found", outcome.ErrorText, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Sockets_and_several_addresses_are_listened_on_in_order()
     {

@@ -64,6 +64,21 @@ public sealed class ConfigDifferenceTests
         Assert.Equal(["datacenter", "ports.http"], difference.RestartKeys);
     }
 
+    /// <summary>Bug: with auto_reload_config, an emptied file admitted clients without a certificate.</summary>
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(false, false)]
+    public void Only_a_requested_reload_changes_the_verification_of_clients(bool isAutomatic, bool verifies)
+    {
+        const string Files = """tls { defaults { ca_file = "c", cert_file = "c", key_file = "k" } }""";
+        var running = ScriptedMachine.Accept("a.hcl", Files + "\ntls { https { verify_incoming = true } }");
+        var loaded = ScriptedMachine.Accept("a.hcl", Files);
+
+        var config = AgentConfigLoader.Reloaded(running, loaded, new ScriptedMachine(), isAutomatic).Config;
+
+        Assert.Equal(verifies, config?.Tls.Https.VerifiesIncoming);
+    }
+
     /// <summary>
     /// Bug: after a reload the agent wrote its services under a changed node name, and its watches called a port that
     /// was not open.
@@ -80,7 +95,7 @@ public sealed class ConfigDifferenceTests
             """node_name = "new", node_meta { a = "new" }, ports { http = 1 }"""
         );
 
-        var config = AgentConfigLoader.Reloaded(running, loaded, new ScriptedMachine()).Config!;
+        var config = AgentConfigLoader.Reloaded(running, loaded, new ScriptedMachine(), isAutomatic: false).Config!;
 
         Assert.Equal(("old", 8500, "new"), (config.Node.Name, config.Ports.Http, config.Node.Meta["a"]));
         Assert.Equal(running.Http.MaxQueryTime, config.Http.MaxQueryTime);

@@ -90,7 +90,8 @@ public sealed class DebugConfigTests
                   connect { sidecar_service { token = "PRIVATE" } }
                 }
                 check { name = "shown-check", ttl = "1s", token = "PRIVATE" }
-                watches = [{ type = "nodes", token = "PRIVATE", handler_type = "http", http_handler_config { path = "http://shown-watch", header { A = ["PRIVATE"] } } }]
+                watches = [{ type = "nodes", token = "PRIVATE", handler_type = "http", http_handler_config { path = "http://shown-watch", header { A = ["PRIVATE"] } } },
+                  { type = "nodes", handler_type = "http", http_handler_config { path = "http://h", HEADER { A = ["PRIVATE"] } } }]
                 """
             )
             .ToJsonString();

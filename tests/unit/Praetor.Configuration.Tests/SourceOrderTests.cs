@@ -138,6 +138,20 @@ public sealed class SourceOrderTests
         );
     }
 
+    /// <summary>Bug: the later file turned the verification off, although no file had the value false.</summary>
+    [Fact]
+    public void Deprecated_verify_incoming_keeps_an_earlier_setting_for_gRPC()
+    {
+        var config = new ScriptedMachine()
+            .With("/c/a.hcl", """tls { defaults { ca_file = "c", cert_file = "c", key_file = "k" } }""")
+            .With("/c/b.hcl", "tls { grpc { verify_incoming = true } }")
+            .With("/c/c.hcl", "verify_incoming = true")
+            .Load("-config-dir=/c", "-data-dir=/d")
+            .Config;
+
+        Assert.True(config?.Tls.Grpc.VerifiesIncoming);
+    }
+
     /// <summary>Bug: a migration turned ACLs off.</summary>
     [Fact]
     public void Old_key_acl_datacenter_wins_over_disabled_ACLs() =>

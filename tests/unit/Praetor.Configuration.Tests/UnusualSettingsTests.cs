@@ -46,6 +46,23 @@ public sealed class UnusualSettingsTests
             StringComparison.Ordinal
         );
 
+    /// <summary>Bug: these values passed the validation, and the agent then crashed or could not join.</summary>
+    [Theory]
+    [InlineData("domain", "a..b", 1)]
+    [InlineData("alt_domain", "a", 64)]
+    [InlineData("datacenter", "a", 480)]
+    [InlineData("node_name", "a", 600)]
+    [InlineData("node_id", " 11111111-2222-3333-4444-555555555555", 1)]
+    public void Name_that_the_agent_cannot_use_is_rejected(string key, string text, int repetitions)
+    {
+        var machine = new ScriptedMachine().With(
+            "/a.hcl",
+            $"{key} = \"{string.Concat(Enumerable.Repeat(text, repetitions))}\""
+        );
+
+        Assert.Null(machine.Load("-data-dir=/d", "-config-file=/a.hcl").Config);
+    }
+
     [Theory]
     [InlineData("first_usable", "10.0.0.1 fe80::")]
     [InlineData("last_usable", "10.0.0.254 fe80::ffff:ffff:ffff:ffff")]
