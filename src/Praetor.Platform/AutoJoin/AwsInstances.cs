@@ -25,7 +25,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
             : await RegionOfMachineAsync(cancellationToken);
         var source = new AwsCredentialSource(new AwsTokenService(seams.Network, region), seams.Environment);
         var credentials = query.Value("access_key_id") is { Length: > 0 } id
-            ? new AwsCredentials(id, query.Required("secret_access_key"), "")
+            ? new AwsCredentials(id, query.Required("secret_access_key"), query.Value("session_token"))
             : await source.FindAsync(cancellationToken);
         try
         {

@@ -66,20 +66,21 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
             $$"""{"iss":{{Json(account.TextAt("client_email"))}},"scope":"{{Scope}}","aud":{{Json(address)}},"iat":{{now}},"exp":{{expiry}}}""";
         var text = $"{Encode("""{"alg":"RS256","typ":"JWT"}""")}.{Encode(claims)}";
         using var key = RSA.Create();
+        byte[] signature;
         try
         {
             key.ImportFromPem(account.TextAt("private_key"));
+            signature = key.SignData(
+                Encoding.ASCII.GetBytes(text),
+                HashAlgorithmName.SHA256,
+                RSASignaturePadding.Pkcs1
+            );
         }
         catch (Exception malformed) when (malformed is ArgumentException or CryptographicException)
         {
             throw new AutoJoinException("discover-gce: the credentials file has no usable private_key", malformed);
         }
 
-        var signature = key.SignData(
-            Encoding.ASCII.GetBytes(text),
-            HashAlgorithmName.SHA256,
-            RSASignaturePadding.Pkcs1
-        );
         return new HttpRequestMessage(HttpMethod.Post, address)
         {
             Content = new FormUrlEncodedContent([

@@ -8,11 +8,13 @@ namespace Praetor.Platform.AutoJoin;
 public sealed class JoinProviders
 {
     private readonly SortedList<string, IJoinProvider> _providers;
+    private readonly Func<string, string?> _environment;
 
     /// <param name="seams">The providers' external dependencies.</param>
     /// <param name="others">Additional providers, by name.</param>
     public JoinProviders(AutoJoinSeams seams, params IEnumerable<(string Name, IJoinProvider Provider)> others)
     {
+        _environment = seams.Environment;
         var api = new CloudApi(seams.Network);
         _providers = new SortedList<string, IJoinProvider>(StringComparer.Ordinal)
         {
@@ -32,6 +34,7 @@ public sealed class JoinProviders
     public async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
         var query = JoinQuery.Parse(entry);
+        query.AddEnvironment(_environment);
         if (Validate(query) is { } fault)
         {
             throw new AutoJoinException(fault);

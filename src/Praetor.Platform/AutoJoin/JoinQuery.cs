@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -8,6 +9,16 @@ namespace Praetor.Platform.AutoJoin;
 /// </summary>
 public sealed class JoinQuery
 {
+    // The environment variables that Consul reads for missing keys. They keep secrets out of the configuration.
+    private static readonly (string Provider, string Key, string Variable)[] Variables =
+    [
+        ("azure", "subscription_id", "ARM_SUBSCRIPTION_ID"),
+        ("azure", "tenant_id", "ARM_TENANT_ID"),
+        ("azure", "client_id", "ARM_CLIENT_ID"),
+        ("azure", "secret_access_key", "ARM_CLIENT_SECRET"),
+        ("gce", "credentials_file", "GOOGLE_APPLICATION_CREDENTIALS"),
+    ];
+
     private readonly SortedList<string, string> _values = new(StringComparer.Ordinal);
 
     public string Provider => Value("provider");
@@ -36,6 +47,18 @@ public sealed class JoinQuery
         return query;
     }
 
+    /// <summary>Takes the values of missing keys from their environment variables.</summary>
+    internal void AddEnvironment(Func<string, string?> environment)
+    {
+        foreach (var (provider, key, variable) in Variables)
+        {
+            if (provider == Provider && Value(key).Length == 0)
+            {
+                _values[key] = environment(variable) ?? "";
+            }
+        }
+    }
+
     /// <summary>A value; empty if it is not given.</summary>
     public string Value(string key) => _values.GetValueOrDefault(key, "");
 
@@ -50,7 +73,7 @@ public sealed class JoinQuery
     /// <exception cref="AutoJoinException">The value is not a boolean.</exception>
     public bool Flag(string key, bool fallback = false) =>
         Value(key) is not { Length: > 0 } value ? fallback
-        : bool.TryParse(value, out var flag) ? flag
+        : GoNumber.ParseBool(value, out var flag) == GoNumberFault.None ? flag
         : throw new AutoJoinException($"discover-{Provider}: {key} must be true or false, not {value}");
 
     private static bool SkipSpace(string text, ref int at)

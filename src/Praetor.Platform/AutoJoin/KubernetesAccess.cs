@@ -19,13 +19,18 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     private const string AccountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     /// <summary>
-    /// Reads the file that <c>kubeconfig</c> or the environment names, or else the account of the pod in which the
-    /// agent runs.
+    /// Reads the file that <c>kubeconfig</c> or the environment names, or else <c>~/.kube/config</c>, or else the account
+    /// of the pod in which the agent runs.
     /// </summary>
     /// <exception cref="AutoJoinException">There is neither, or a file cannot be used.</exception>
     internal static KubernetesAccess Find(JoinQuery query, Func<string, string?> environment)
     {
         var file = query.Value("kubeconfig") is { Length: > 0 } given ? given : environment("KUBECONFIG") ?? "";
+        if (file.Length == 0 && environment("HOME") is { Length: > 0 } home && File.Exists($"{home}/.kube/config"))
+        {
+            file = $"{home}/.kube/config";
+        }
+
         try
         {
             return file.Length > 0 ? OfFile(file) : OfPod(environment);

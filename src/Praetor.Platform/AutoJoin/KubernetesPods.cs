@@ -21,12 +21,12 @@ internal sealed class KubernetesPods(Func<string, string?> environment, Func<Tls
         var usesHost = query.Flag("host_network");
         var access = KubernetesAccess.Find(query, environment);
         using var network = connect(access.Tls);
-        var space = query.Value("namespace") is { Length: > 0 } given ? $"namespaces/{given}/" : "";
+        var space = query.Value("namespace") is { Length: > 0 } given ? given : "default";
         var selectors =
             $"labelSelector={Escape(query, "label_selector")}&fieldSelector={Escape(query, "field_selector")}";
         using var request = new HttpRequestMessage(
             HttpMethod.Get,
-            new Uri($"{access.Server.OriginalString.TrimEnd('/')}/api/v1/{space}pods?{selectors}")
+            new Uri($"{access.Server.OriginalString.TrimEnd('/')}/api/v1/namespaces/{space}/pods?{selectors}")
         );
         if (access.Token.Length > 0)
         {

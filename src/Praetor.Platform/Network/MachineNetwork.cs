@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using Praetor.Foundation.Network;
@@ -8,7 +9,7 @@ namespace Praetor.Platform.Network;
 public sealed class MachineNetwork : IHostNetwork
 {
     private const string RouteTable = "/proc/net/route";
-    private const string DefaultDestination = "00000000";
+    private const string AnyAddress = "00000000";
 
     /// <inheritdoc/>
     public string HostName => Dns.GetHostName();
@@ -16,7 +17,8 @@ public sealed class MachineNetwork : IHostNetwork
     /// <inheritdoc/>
     public IReadOnlyList<InterfaceAddress> Addresses()
     {
-        var routed = InterfacesWithDefaultRoute();
+        // .NET reports the gateways of all routes, so Linux's routing table decides.
+        var routed = File.Exists(RouteTable) ? FindDefaultInterface(File.ReadLines(RouteTable)) : null;
         var flagsOf = InterfaceFlags.Read();
         var addresses = new List<InterfaceAddress>();
         foreach (var found in NetworkInterface.GetAllNetworkInterfaces())
@@ -35,7 +37,7 @@ public sealed class MachineNetwork : IHostNetwork
                             is OperationalStatus.Up
                                 or OperationalStatus.Unknown,
                         found.NetworkInterfaceType == NetworkInterfaceType.Loopback,
-                        routed?.Contains(found.Name) ?? properties.GatewayAddresses.Count > 0
+                        routed is null ? properties.GatewayAddresses.Count > 0 : routed == found.Name
                     )
                     {
                         CanBroadcast = (flagsOf(found) & InterfaceFlags.Broadcast) != 0,
@@ -49,6 +51,19 @@ public sealed class MachineNetwork : IHostNetwork
         return addresses;
     }
 
+    /// <summary>
+    /// Returns the interface of the default route with the lowest metric, or an empty string if there is none. A VPN's
+    /// route to 0.0.0.0/1 is no default route.
+    /// </summary>
+    /// <param name="routes">The lines of <c>/proc/net/route</c>.</param>
+    internal static string FindDefaultInterface(IEnumerable<string> routes) =>
+        routes
+            .Select(static line => line.Split('\t'))
+            .Where(static fields => fields is [_, AnyAddress, _, _, _, _, _, AnyAddress, ..])
+            .MinBy(static fields => (uint)long.Parse(fields[6], CultureInfo.InvariantCulture))
+            ?[0]
+        ?? "";
+
     // For a protocol that the interface lacks, the framework throws or returns null, depending on the system.
     private static int IndexOf(NetworkInterface found, IPInterfaceProperties properties) =>
         found.Supports(NetworkInterfaceComponent.IPv4)
@@ -57,18 +72,4 @@ public sealed class MachineNetwork : IHostNetwork
 
     private static IPAddress WithoutScope(IPAddress address) =>
         address.IsIPv6LinkLocal ? new IPAddress(address.GetAddressBytes()) : address;
-
-    /// <summary>
-    /// Reads Linux's routing table, because .NET reports the gateways of all routes. Returns null on other systems.
-    /// </summary>
-    private static HashSet<string>? InterfacesWithDefaultRoute() =>
-        !File.Exists(RouteTable)
-            ? null
-            :
-            [
-                .. File.ReadLines(RouteTable)
-                    .Select(line => line.Split('\t'))
-                    .Where(fields => fields.Length > 2 && fields[1] == DefaultDestination)
-                    .Select(fields => fields[0]),
-            ];
 }

@@ -85,7 +85,7 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         // Datagrams go to the first address even if no server is there, and most statsd servers listen only on IPv4.
         var dialer = usesTcp ? Dialer.Streams : Dialer.Datagrams with { PreferredFamily = AddressFamily.InterNetwork };
         var (host, port) = Parse(address);
-        return dialer.ConnectAsync(host, port, cancellationToken);
+        return dialer.ConnectAsync(host.Length > 0 ? host : "127.0.0.1", port, cancellationToken);
     }
 
     private static (string Host, int Port) Parse(string text)

@@ -1,7 +1,7 @@
 using Praetor.Agent.Checks;
-using Praetor.Files;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Processes;
 
 namespace Praetor.Probes.OSServices;
 
@@ -13,15 +13,17 @@ internal abstract class InitSystem
     private const string ScriptDirectory = "/etc/init.d";
 
     /// <summary>Detects this host's init system. Returns null if none is recognized.</summary>
-    public static InitSystem? OfThisMachine()
+    /// <param name="root">The root directory without its trailing slash. Only tests set it.</param>
+    public static InitSystem? Detect(string root = "")
     {
-        if (Directory.Exists(SystemdDirectory))
+        if (Directory.Exists(root + SystemdDirectory))
         {
             return new Systemd("systemctl");
         }
 
-        // Containers often have the scripts, but not the process that runs them.
-        if (Directory.Exists(ScriptDirectory) && HostFile.ReadAllText("/proc/1/comm").Trim() == "init")
+        // Containers often have the scripts, but not the process that runs them. The mount option hidepid
+        // hides that process.
+        if (Directory.Exists(root + ScriptDirectory) && KernelFile.Text(root + "/proc/1/comm") == "init")
         {
             return new InitScripts(ScriptDirectory);
         }

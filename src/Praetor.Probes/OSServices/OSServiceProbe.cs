@@ -21,7 +21,7 @@ public sealed class OSServiceProbe : ICheckProbe
     /// <summary>The probe for this host. Null if there is no init system, as in most containers.</summary>
     public static ICheckProbe? OfThisMachine(TimeProvider time) =>
         OperatingSystem.IsWindows() ? new WindowsServiceProbe()
-        : InitSystem.OfThisMachine() is { } system ? new OSServiceProbe(time, system)
+        : InitSystem.Detect() is { } system ? new OSServiceProbe(time, system)
         : null;
 
     /// <inheritdoc/>

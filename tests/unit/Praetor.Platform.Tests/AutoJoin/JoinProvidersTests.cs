@@ -248,6 +248,43 @@ public sealed class JoinProvidersTests : IDisposable
         Assert.Equal("Bearer T", cloud.Authorizations[0]);
     }
 
+    /// <summary>Bug: Praetor ignored these sources of Consul, and searched all Kubernetes namespaces.</summary>
+    [Theory]
+    [InlineData("provider=azure tag_name=a tag_value=b", "https://login.microsoftonline.com/t1/")]
+    [InlineData("provider=gce project_name=p tag_value=x", "https://oauth2.example/token")]
+    [InlineData("provider=k8s host_network=1", "https://api:6443/api/v1/namespaces/default/pods?")]
+    public async Task Credentials_come_from_the_environment_if_the_entry_has_none(string entry, string request)
+    {
+        using var key = RSA.Create(2048);
+        var variables = new Dictionary<string, string>
+        {
+            ["ARM_SUBSCRIPTION_ID"] = "s1",
+            ["ARM_TENANT_ID"] = "t1",
+            ["ARM_CLIENT_ID"] = "c1",
+            ["ARM_CLIENT_SECRET"] = "hush",
+            ["GOOGLE_APPLICATION_CREDENTIALS"] = Path.Combine(_directory.FullName, "account.json"),
+            ["HOME"] = _directory.FullName,
+        };
+        await File.WriteAllTextAsync(
+            variables["GOOGLE_APPLICATION_CREDENTIALS"],
+            $$"""{"token_uri":"https://oauth2.example/token","private_key":"{{JsonEncodedText.Encode(key.ExportPkcs8PrivateKeyPem())}}"}"""
+        );
+        await File.WriteAllTextAsync(
+            Path.Combine(_directory.CreateSubdirectory(".kube").FullName, "config"),
+            """
+            {"current-context":"c","contexts":[{"name":"c","context":{"cluster":"k"}}],
+             "clusters":[{"name":"k","cluster":{"server":"https://api:6443"}}]}
+            """
+        );
+        using var cloud = new RecordedCloud(new Dictionary<string, string>());
+        using var network = new HttpMessageInvoker(cloud, disposeHandler: false);
+        var providers = new JoinProviders(new(network, _ => network, variables.GetValueOrDefault, new StoppedClock()));
+
+        await Assert.ThrowsAsync<AutoJoinException>(() => providers.FindAsync(entry, CancellationToken.None));
+
+        Assert.Contains(cloud.Requests, it => it.StartsWith(request, StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("provider=vsphere", "discover: unknown provider vsphere; this version knows aws, azure, gce, k8s")]
     [InlineData("provider=aws provider=gce", "discover: duplicate key: provider")]

@@ -28,6 +28,19 @@ public sealed class OSServiceProbeTests
             new Systemd("systemctl").ResultOf("web", 0, $"LoadState={load}\nActiveState={active}\n")
         );
 
+    /// <summary>Bug: the agent did not start if /proc was mounted with hidepid.</summary>
+    [Fact]
+    public void Host_whose_first_process_is_hidden_has_no_init_system()
+    {
+        var root = Directory.CreateTempSubdirectory("praetor-root-");
+        root.CreateSubdirectory("etc/init.d");
+
+        var found = InitSystem.Detect(root.FullName);
+
+        root.Delete(recursive: true);
+        Assert.Null(found);
+    }
+
     [Theory]
     [InlineData("exit 0", HealthStatus.Passing, "Service \"web\" is healthy")]
     [InlineData("exit 3", HealthStatus.Critical, "Service \"web\" is not running")]
