@@ -9,6 +9,8 @@ namespace Praetor.Renderer.Commands;
 /// <param name="Block">The settings that have the command's <c>exec.env</c>.</param>
 internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Timeout, SettingValues Block)
 {
+    private static readonly string[] EnvironmentLists = ["exec.env.allowlist", "exec.env.denylist", "exec.env.custom"];
+
     /// <summary>A line of several words runs in a shell; one word and a list run directly.</summary>
     public bool UsesShell => Words is [var line] && line.Any(char.IsWhiteSpace);
 
@@ -48,6 +50,17 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
             variables[pair[0]] = pair.Length > 1 ? pair[1] : "";
         }
     }
+
+    /// <summary>Returns a text that is equal for commands with the same words and the same environment.</summary>
+    public string FormatWithEnvironment() =>
+        string.Join(
+            '\n',
+            [
+                ToString(),
+                Block.Truth("exec.env.pristine"),
+                .. EnvironmentLists.Select(key => string.Join(' ', Block.List(key).Select(GoQuote.QuoteWhole))),
+            ]
+        );
 
     /// <summary>The quoted words. Commands with equal texts run once in a pass.</summary>
     public override string ToString() => $"[{string.Join(' ', Words.Select(GoQuote.Quote))}]";

@@ -12,6 +12,7 @@ namespace Praetor.Renderer.Commands;
 internal sealed class SupervisedChild(CommandSettings command, CommandStarter starter, TimeProvider time, ILogger log)
 {
     private static readonly string[] NotificationSignals = ["SIGHUP", "SIGUSR1", "SIGUSR2"];
+    private static readonly string[] ExitSignals = ["SIGTERM", "SIGQUIT", "SIGALRM"];
 
     private ChildProcess? _process;
 
@@ -45,9 +46,9 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
     }
 
     /// <summary>
-    /// Prefixes the command line with a trap for notification signals. These signals would otherwise kill the waiting
-    /// shell, and this process would then exit too. The trap has a command, because the program would inherit an empty
-    /// trap.
+    /// Prefixes the command line with traps for the forwarded signals. These signals would otherwise kill the waiting
+    /// shell, and this process would then exit before the program. A shell runs a trap only after its program has
+    /// exited. Each trap has a command, because the program would inherit an empty trap.
     /// </summary>
     private CommandSettings WithTraps()
     {
@@ -55,7 +56,8 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
             .Select(SignalNames.NumberOf)
             .Append(Settings.Get<int>("exec.reload_signal"))
             .Except([0, Settings.Get<int>("exec.kill_signal")]);
-        return command with { Words = [$"trap : {string.Join(' ', signals)}; {command.Words[0]}"] };
+        var exits = string.Join(' ', ExitSignals.Select(SignalNames.NumberOf));
+        return command with { Words = [$"trap exit {exits}; trap : {string.Join(' ', signals)}; {command.Words[0]}"] };
     }
 
     /// <summary>Sends a signal by its number; false if the program does not run.</summary>

@@ -33,10 +33,15 @@ internal static class HealthFunctions
 
     /// <summary>
     /// The catalog accepts names such as <c>../kv</c>, for which the agent would redirect the request to another path.
-    /// Such a service has no instances for a template, so that it cannot stop the renderer.
+    /// It also accepts unprintable characters, which the agent rejects in a path. Such a service has no instances for
+    /// a template, so that it cannot stop the renderer.
     /// </summary>
     private static bool HasNoPath(string name) =>
-        CatalogNames.Contains(name) && name.Split('/').Any(static it => it is "" or "." or "..");
+        CatalogNames.Contains(name)
+        && (
+            name.Split('/').Any(static it => it is "" or "." or "..")
+            || !name.EnumerateRunes().All(GoUnicode.IsPrintable)
+        );
 
     private static BlockingQuery QueryOf(string kind, string[] parts)
     {

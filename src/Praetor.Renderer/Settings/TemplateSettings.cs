@@ -16,6 +16,14 @@ internal sealed class TemplateSettings
     /// </exception>
     public TemplateSettings(SettingValues own, SettingValues global)
     {
+        if (
+            own.Text("source").Contains('\0', StringComparison.Ordinal)
+            || own.Text("destination").Contains('\0', StringComparison.Ordinal)
+        )
+        {
+            throw new RendererException("template: 'source' and 'destination' must not contain a NUL character");
+        }
+
         Name = own.Text("source") is { Length: > 0 } source ? source : "(dynamic)";
         Text = TextOf(own.Text("source"), own.Text("contents"));
         Options = new TemplateOptions

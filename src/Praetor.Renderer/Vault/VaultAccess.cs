@@ -84,6 +84,14 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
             token: null,
             cancellationToken
         );
+        if (response.Status is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError)
+        {
+            // A version 2 engine responds with 404 to the paths of version 1, which would render an empty list.
+            throw new ApiException(
+                $"the mount of {path} cannot be looked up: Vault responded with {(int)response.Status}"
+            );
+        }
+
         return response.Status != HttpStatusCode.OK
             ? null
             : JsonRecords.Parse(

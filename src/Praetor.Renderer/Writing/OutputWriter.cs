@@ -32,7 +32,7 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
     {
         var faults = new List<(TemplateSettings Template, string Text)>();
         var changed = WriteAll(outputs, faults);
-        foreach (var alike in changed.GroupBy(static it => it.Output.Template.Validation?.ToString()))
+        foreach (var alike in changed.GroupBy(static it => it.Output.Template.Validation?.FormatWithEnvironment()))
         {
             await (flags.IsDry ? Task.CompletedTask : ValidateAsync([.. alike], faults));
         }

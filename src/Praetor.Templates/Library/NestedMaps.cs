@@ -64,7 +64,7 @@ public static class NestedMaps
         foreach (var (key, value) in source.Entries.ToArray())
         {
             var present = target.Entries.GetValueOrDefault(key);
-            if (present is GoMap { Entries.Count: > 0 } inner && value is GoMap other)
+            if (present is GoMap { IsNil: false } inner && value is GoMap other)
             {
                 Merge(inner, other, overrides, walk);
             }

@@ -57,10 +57,6 @@ public static class TimeValues
             )
         );
 
-    /// <summary>A <c>time.Time</c> in the local zone, as Go's <c>time.Unix(0, nanoseconds)</c>.</summary>
-    public static GoNamed OfUnixNanoseconds(long nanoseconds, TimeZoneInfo localZone) =>
-        From(new Moment(0, 0, Zone.Local(localZone), localZone).Add(nanoseconds));
-
     /// <summary>Creates a <c>time.Duration</c> from a number of nanoseconds.</summary>
     public static GoNamed ToDuration(long nanoseconds) => new(DurationType, nanoseconds);
 

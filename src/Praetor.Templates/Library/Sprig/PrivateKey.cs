@@ -87,6 +87,9 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
         try
         {
             key.ImportFromPem(block);
+
+            // The import also accepts a public key, for which this export throws.
+            CryptographicOperations.ZeroMemory(key.ExportPkcs8PrivateKey());
             return key;
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)

@@ -12,7 +12,7 @@ from harness.files import get_binary, make_directory, write_file
 def test_templates_with_acls_odd_names_and_mounts(acl_agent):
     directory = make_directory()
     for port, (name, tags) in enumerate(
-        (("shop:api", []), ("v1.api", []), ("api", ["v1"]), ("../kv", []), ("a b?c", [])), 1
+        (("shop:api", []), ("v1.api", []), ("api", ["v1"]), ("../kv", []), ("a b?c", []), ("web\n", [])), 1
     ):
         acl_agent.manage(
             "PUT",
@@ -34,7 +34,7 @@ def test_templates_with_acls_odd_names_and_mounts(acl_agent):
     got, log = render(
         '{{ range services }}{{ .Name }}={{ range service .Name "any" }}{{ .Port }}{{ end }};{{ end }}{{ range service "v1.api" }}{{ .Port }}{{ end }}'
     )
-    assert got == "../kv=;a b?c=5;api=3;consul=8300;shop:api=1;v1.api=2;3", (
+    assert got == "../kv=;a b?c=5;api=3;consul=8300;shop:api=1;v1.api=2;web\n=;3", (
         f"names from the catalog are looked up as they are, and a literal keeps its tag: {log}"
     )
     assert "ACL" not in log, "a token that can read everything causes no warning"

@@ -1,5 +1,7 @@
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Praetor.Templates.Library;
+using Praetor.Templates.Library.Sprig;
 using Praetor.Templates.Values;
 using Xunit;
 
@@ -128,6 +130,25 @@ public sealed class LibraryTests
             Assert.Throws<TemplateException>(() => SampleLibrary.Render(text)).Message,
             StringComparison.Ordinal
         );
+
+    /// <summary>Bug: the empty map was replaced with the first source's map, which the second merge then changed.</summary>
+    [Fact]
+    public void Merge_into_an_empty_nested_map_does_not_change_a_source() =>
+        Assert.Equal(
+            "map[a:map[b:1]]",
+            SampleLibrary.Render(
+                """{{$site := sprig_fromJson `{"a":{"b":1}}`}}{{$_ := sprig_mergeOverwrite (sprig_fromJson `{"a":{}}`) $site (sprig_fromJson `{"a":{"c":2}}`)}}{{$site}}"""
+            )
+        );
+
+    /// <summary>Bug: the renderer crashed.</summary>
+    [Fact]
+    public void Public_key_is_no_private_key()
+    {
+        using var key = ECDsa.Create();
+
+        Assert.Throws<TemplateException>(() => PrivateKey.Read(key.ExportSubjectPublicKeyInfoPem()));
+    }
 
     [Theory]
     [InlineData("""{{cancel | regexMatch "a+b"}}""")]
