@@ -42,7 +42,7 @@ public sealed record ReadOptions
             .WithIf(
                 WaitTime > TimeSpan.Zero,
                 "wait",
-                string.Create(CultureInfo.InvariantCulture, $"{(long)WaitTime.TotalMilliseconds}ms")
+                string.Create(CultureInfo.InvariantCulture, $"{(long)Math.Ceiling(WaitTime.TotalMilliseconds)}ms")
             );
         foreach (var (name, value) in NodeMeta ?? new SortedList<string, string>())
         {

@@ -16,6 +16,9 @@ internal sealed class DebugCommand : ApiCommand
     private static readonly GoDuration DurationMin = GoDuration.FromSeconds(10);
     private static readonly GoDuration IntervalMin = GoDuration.FromSeconds(5);
 
+    // The timers of .NET last for at most 49 days.
+    private static readonly GoDuration DurationMax = GoDuration.From(TimeSpan.FromDays(40));
+
     private readonly GoFlag<bool> _archive;
     private readonly GoFlag<IReadOnlyList<string>> _capture;
     private readonly GoFlag<GoDuration> _duration;
@@ -82,7 +85,7 @@ internal sealed class DebugCommand : ApiCommand
     {
         var targets = DebugTargets.Of(_capture.Value, out var unknown);
         var now = context.Clock.GetUtcNow().ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
-        var directoryPath = _output.IsSet ? _output.Value : $"consul-debug-{now}";
+        var directoryPath = _output.IsSet ? Path.TrimEndingDirectorySeparator(_output.Value) : $"consul-debug-{now}";
         if (Validate(arguments, unknown, directoryPath) is { } fault)
         {
             return Fail(context, fault);
@@ -115,6 +118,11 @@ internal sealed class DebugCommand : ApiCommand
         if (_duration.Value < DurationMin)
         {
             return $"Capture validation failed: duration must be longer than {DurationMin}";
+        }
+
+        if (_duration.Value > DurationMax)
+        {
+            return $"Capture validation failed: duration must not be longer than {DurationMax}";
         }
 
         if (_interval.Value < IntervalMin)

@@ -126,7 +126,7 @@ internal sealed class ExecCommand : ApiCommand
         var began = context.Clock.GetTimestamp();
         await using var session = await ExecSession.CreateAsync(
             client,
-            _prefix.Value,
+            _prefix.Value.TrimEnd('/'),
             context.Clock,
             cancellationToken
         );

@@ -94,6 +94,12 @@ internal sealed class IntentionCreateCommand : ApiCommand
         }
 
         var (from, to) = (Split(source), Split(destination));
+        if (_replace.Value && !new[] { from.Space, to.Space }.All(static it => it is "" or Intention.DefaultNamespace))
+        {
+            // The request for a replacement has only the names, so the servers could not reject the namespace.
+            return "Namespaces is a Consul Enterprise feature";
+        }
+
         intentions.Add(
             new Intention
             {

@@ -87,9 +87,9 @@ internal sealed class MachineRevokeCommand : ApiCommand
 
         var datacenter = members is [var any, ..] ? any.Tags?.GetValueOrDefault("dc") : null;
         var hasToken = await NodeTokens.DeleteAsync(client, node, datacenter ?? "", cancellationToken);
-        if (members.Any(it => it.Name == node))
+        if (members.FirstOrDefault(it => NameCase.Same(it.Name, node)) is { } member)
         {
-            await client.Agent.ForceLeaveAsync(node, forgets: true, ofWan: false, cancellationToken);
+            await client.Agent.ForceLeaveAsync(member.Name, forgets: true, ofWan: false, cancellationToken);
         }
         else if (!hasToken)
         {

@@ -105,6 +105,13 @@ internal sealed class KeyringCommand : ApiCommand
             return Task.FromResult(Fail(context, "Error parsing relay factor: Relay factor must be in range: [0, 5]"));
         }
 
+        if (_localOnly.Value && !_list.Value && !_listPrimary.Value)
+        {
+            return Task.FromResult(
+                Fail(context, "Error validating local-only: local-only can only be set for list requests")
+            );
+        }
+
         return RequestAsync(
             context,
             "error",

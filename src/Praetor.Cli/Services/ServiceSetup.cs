@@ -157,7 +157,9 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     public async Task<CommandOutcome> UpdateAsync(ServiceChange change, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
-        RequireOwn(found);
+
+        // The token proves nothing here, because `services token` also creates it for a service from a file.
+        RequireOwn(found with { Token = null });
         var registration =
             found.Registration ?? throw new CommandException($"There is no service {id} on {found.Node}.");
         var existing = await ReadInstanceAsync(registration, cancellationToken);

@@ -41,13 +41,18 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
             Share = FileShare.ReadWrite | FileShare.Delete,
             Options = FileOptions.DeleteOnClose,
         };
-        await using var copy = HostFile.Open(
-            Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
-            options.WithMode(FileModes.Private)
-        );
-        await context.Input.CopyToAsync(copy, cancellationToken);
-        await copy.FlushAsync(cancellationToken);
-        return await PrintAsync(context, copy.Name, cancellationToken);
+        var path = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
+        try
+        {
+            await using var copy = HostFile.Open(path, options.WithMode(FileModes.Private));
+            await context.Input.CopyToAsync(copy, cancellationToken);
+            await copy.FlushAsync(cancellationToken);
+            return await PrintAsync(context, path, cancellationToken);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return Fail(context, $"Error decoding the snapshot through a temporary file: {failure.Message}");
+        }
     }
 
     private static async Task<int> PrintAsync(CommandContext context, string path, CancellationToken cancellationToken)

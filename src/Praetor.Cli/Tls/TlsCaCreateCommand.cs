@@ -75,10 +75,17 @@ internal sealed class TlsCaCreateCommand : Command
             PermittedNames = _isConstrained.Value ? [.. _names.Value, "localhost", domain] : [],
             Uri = _cluster.Value.Length > 0 ? $"spiffe://{_cluster.Value}.{domain}" : null,
         };
-        using var ca = AgentCA.Create(options, context.Clock.GetUtcNow());
         try
         {
+            using var ca = AgentCA.Create(options, context.Clock.GetUtcNow());
             files.Write(ca.Certificate);
+        }
+        catch (ArgumentException invalid)
+        {
+            return Fail(
+                context,
+                $"-domain or -additional-name-constraint gives an invalid DNS name: {invalid.Message}"
+            );
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -70,6 +70,18 @@ public sealed class KeyringCommandTests
         );
     }
 
+    /// <summary>Bug: the command ignored the flag, and changed the keys of every datacenter.</summary>
+    [Fact]
+    public async Task Only_a_list_can_be_local()
+    {
+        var run = await CliRun.OfAsync(["keyring", "-remove", Key, "-local-only"], []);
+
+        Assert.Equal(
+            (1, "Error validating local-only: local-only can only be set for list requests\n"),
+            (run.Exit, run.Error)
+        );
+    }
+
     [Theory]
     [InlineData("<usage>")]
     [InlineData("Only a single action is allowed\n", "-list", "-use", Key)]

@@ -248,6 +248,8 @@ public sealed class ServiceSetupTests : IDisposable
         await AddAsync();
         _agent.Registration = new JsonObject { ["Meta"] = new JsonObject() };
 
+        // Bug: an update dropped the tags and upstream settings of such a service.
+        await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Port = 1 }));
         await RemoveAsync();
 
         AssertNothingIsLeft();
