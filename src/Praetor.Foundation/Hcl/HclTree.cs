@@ -22,7 +22,8 @@ public static class HclTree
     {
         if (text.TrimStart().StartsWith('{'))
         {
-            return JsonTree.TryRead(text, out node, out error);
+            // The JSON form of HCL allows trailing commas, and ACL policies that Consul has stored can have them.
+            return JsonTree.TryRead(text, out node, out error, allowsTrailingCommas: true);
         }
 
         node = ObjectNode.Empty;

@@ -16,15 +16,15 @@ public static class JsonTree
     /// <param name="text">The text.</param>
     /// <param name="node">The object; an empty one for null.</param>
     /// <param name="error">Go's error text; empty otherwise.</param>
-    public static bool TryRead(string text, out ObjectNode node, out string error)
+    public static bool TryRead(string text, out ObjectNode node, out string error, bool allowsTrailingCommas = false)
     {
         node = ObjectNode.Empty;
         error = "";
         try
         {
             var utf8 = Encoding.UTF8.GetBytes(text);
-            GoJsonGrammar.CheckDocument(utf8);
-            var reader = new Utf8JsonReader(utf8, Reading);
+            GoJsonGrammar.CheckDocument(utf8, allowsTrailingCommas);
+            var reader = new Utf8JsonReader(utf8, Reading with { AllowTrailingCommas = allowsTrailingCommas });
             reader.Read();
             if (reader.TokenType == JsonTokenType.Null)
             {

@@ -18,6 +18,7 @@ public ref struct GoJsonGrammar
     private readonly ReadOnlySpan<byte> _text;
     private int _position;
     private int _depth;
+    private bool _allowsTrailingCommas;
 
     private readonly string _endOfText;
 
@@ -45,9 +46,12 @@ public ref struct GoJsonGrammar
 
     /// <summary>Checks a text that is one value, as Go does with whole documents.</summary>
     /// <exception cref="JsonFormatException">It breaks the grammar, or something follows the value.</exception>
-    public static void CheckDocument(ReadOnlySpan<byte> text)
+    public static void CheckDocument(ReadOnlySpan<byte> text, bool allowsTrailingCommas = false)
     {
-        var grammar = new GoJsonGrammar(text, "unexpected end of JSON input");
+        var grammar = new GoJsonGrammar(text, "unexpected end of JSON input")
+        {
+            _allowsTrailingCommas = allowsTrailingCommas,
+        };
         grammar.SkipSpace();
         grammar.Value();
         grammar.SkipSpace();
@@ -104,17 +108,28 @@ public ref struct GoJsonGrammar
                 SkipSpace();
                 Value();
                 SkipSpace();
-                if (Next() != ',')
+                if (!TrySkipComma('}'))
                 {
                     break;
                 }
-
-                _position++;
             }
         }
 
         Expect('}', "after object key:value pair");
         _depth--;
+    }
+
+    /// <summary>Returns whether another member or element must follow.</summary>
+    private bool TrySkipComma(char end)
+    {
+        if (Next() != ',')
+        {
+            return false;
+        }
+
+        _position++;
+        SkipSpace();
+        return !_allowsTrailingCommas || Next() != end;
     }
 
     private void Array()
@@ -128,12 +143,10 @@ public ref struct GoJsonGrammar
                 SkipSpace();
                 Value();
                 SkipSpace();
-                if (Next() != ',')
+                if (!TrySkipComma(']'))
                 {
                     break;
                 }
-
-                _position++;
             }
         }
 

@@ -105,19 +105,22 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
     {
         time = Zero;
         const int WholeSeconds = 19;
-        if (
-            text.Length <= WholeSeconds
-            || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment)
-        )
+        if (text.Length <= WholeSeconds)
         {
             return false;
         }
 
-        // .NET reads only seven decimals.
+        // .NET would round the time to seven decimals, which can change the second.
         var decimals = "";
         if (text[WholeSeconds] == '.')
         {
             decimals = string.Concat(text.Skip(WholeSeconds + 1).TakeWhile(char.IsAsciiDigit));
+            text = text.Remove(WholeSeconds, decimals.Length == 0 ? 0 : decimals.Length + 1);
+        }
+
+        if (!DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment))
+        {
+            return false;
         }
 
         var nanoseconds = decimals.Length == 0 ? "0" : decimals.PadRight(9, '0')[..9];

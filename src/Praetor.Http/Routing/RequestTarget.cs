@@ -29,7 +29,12 @@ internal readonly struct RequestTarget
         rawTarget = WithoutAuthority(rawTarget);
         var queryStart = rawTarget.IndexOf('?', StringComparison.Ordinal);
         var rawPath = queryStart < 0 ? rawTarget.AsSpan() : rawTarget.AsSpan(0, queryStart);
-        if (rawPath.IsEmpty || rawPath[0] != '/')
+        if (
+            rawPath.IsEmpty
+            || rawPath[0] != '/'
+            || rawTarget.Contains('\x7f', StringComparison.Ordinal)
+            || rawTarget.AsSpan().ContainsAnyInRange('\0', '\x1f')
+        )
         {
             return false;
         }

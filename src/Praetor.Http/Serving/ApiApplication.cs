@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Hosting.Server.Abstractions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Primitives;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
@@ -189,7 +190,7 @@ internal sealed partial class ApiApplication(
 
         if (route is { IsForDebuggers: true })
         {
-            exchange.Headers.Vary = "Accept-Encoding";
+            exchange.Headers.Vary = StringValues.Concat(exchange.Headers.Vary, "Accept-Encoding");
             return HandleAsync(exchange, route);
         }
 
@@ -204,7 +205,7 @@ internal sealed partial class ApiApplication(
     private ValueTask RespondAsync(ApiExchange exchange, Route route)
     {
         exchange.Route = route;
-        exchange.Headers.Vary = "Accept-Encoding";
+        exchange.Headers.Vary = StringValues.Concat(exchange.Headers.Vary, "Accept-Encoding");
         exchange.Headers["X-Consul-Default-Acl-Policy"] = settings.DefaultAclPolicy;
         if (settings.TranslateWanAddresses)
         {

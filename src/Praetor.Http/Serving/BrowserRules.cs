@@ -14,6 +14,7 @@ internal static class BrowserRules
     /// <summary>
     /// Whether the <c>Host</c> header is allowed. With DNS rebinding, a site points its own name at the agent, and only
     /// this header reveals the attack. IP addresses, <c>localhost</c> and Unix sockets are not affected.
+    /// Neither is a request without the header, which a browser always sends.
     /// </summary>
     public static bool HasAllowedHost(ApiExchange exchange, ApiSettings settings)
     {
@@ -23,7 +24,8 @@ internal static class BrowserRules
         }
 
         var host = new HostString(exchange.RequestHeaders.Host.ToString()).Host;
-        return IPText.TryParseHost(host, out _)
+        return host.Length == 0
+            || IPText.TryParseHost(host, out _)
             || Ascii.EqualsIgnoreCase(host, "localhost")
             || IsListed(host, settings);
     }

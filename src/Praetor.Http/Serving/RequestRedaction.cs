@@ -21,6 +21,9 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
     private static readonly string[] Parameters =
     [
         "dc",
+        "datacenter",
+        "ttl",
+        "expires-at",
         "peer",
         "sameness-group",
         "recurse",

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.IO.Compression;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -120,22 +119,11 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
         await (
             sources.IsEmbedded && AcceptEncoding.TakesGzip(exchange.RequestHeaders.AcceptEncoding)
                 ? exchange.RespondWithGzipAsync(
-                    _compressed.GetOrAdd(name, static (_, it) => Compress(it), bytes),
+                    _compressed.GetOrAdd(name, static (_, it) => GzipEncoder.EncodeWhole(it), bytes),
                     GetContentType(name)
                 )
                 : exchange.RespondWithBytesAsync(StatusCodes.Status200OK, bytes, GetContentType(name))
         );
-    }
-
-    private static byte[] Compress(byte[] bytes)
-    {
-        using var output = new MemoryStream();
-        using (var gzip = new GZipStream(output, CompressionLevel.Optimal))
-        {
-            gzip.Write(bytes);
-        }
-
-        return output.ToArray();
     }
 
     private async ValueTask RespondWithProvidersAsync(ApiExchange exchange)

@@ -48,7 +48,7 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
             .Distinct(StringComparer.Ordinal);
 
     /// <inheritdoc/>
-    public SamenessGroup Normalize() => this;
+    public SamenessGroup Normalize() => this with { Kind = ConfigEntryKinds.SamenessGroup };
 
     /// <inheritdoc/>
     public string? Fault() =>

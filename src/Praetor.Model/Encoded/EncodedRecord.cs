@@ -110,20 +110,6 @@ public sealed class EncodedRecord : IRaftIndexed
         return value.IsEmpty ? 0 : new MsgPackReader(value).ReadUInt64();
     }
 
-    /// <summary>Reads a boolean field, which is false if missing.</summary>
-    public bool Flag(ReadOnlySpan<byte> name)
-    {
-        var value = Field(name);
-        return !value.IsEmpty && new MsgPackReader(value).ReadBoolean();
-    }
-
-    /// <summary>Reads a list of strings, which is empty if missing.</summary>
-    public IReadOnlyList<string> Texts(ReadOnlySpan<byte> name)
-    {
-        var reader = new MsgPackReader(FieldOrNil(name));
-        return MsgPackCollections.ReadList(ref reader, static (ref from) => from.ReadString()) ?? [];
-    }
-
     /// <summary>Reads a nested record, which is null if missing or nil.</summary>
     public EncodedRecord? Record(ReadOnlySpan<byte> name) =>
         Has(name) ? new EncodedRecord(RequireMap(Field(name)).ToArray()) : null;

@@ -24,12 +24,12 @@ internal static class InlineCertificateRules
             return tooMany;
         }
 
-        if (!PemEncoding.TryFind(entry.PrivateKey, out _))
+        if (!IsPem(entry.PrivateKey))
         {
             return "failed to parse private key PEM";
         }
 
-        if (!PemEncoding.TryFind(entry.Certificate, out _))
+        if (!IsPem(entry.Certificate))
         {
             return "failed to parse certificate PEM";
         }
@@ -83,6 +83,15 @@ internal static class InlineCertificateRules
             return null;
         }
     }
+
+    /// <summary>Go and Envoy find a PEM marker only at the start of a line, whereas .NET allows white space.</summary>
+    private static bool IsPem(string text) =>
+        PemEncoding.TryFind(text, out _)
+        && text.Split('\n')
+            .All(static line =>
+                line.IndexOf("-----BEGIN ", StringComparison.Ordinal) <= 0
+                && line.IndexOf("-----END ", StringComparison.Ordinal) <= 0
+            );
 
     private static string? ValidateKey(InlineCertificate entry)
     {

@@ -62,10 +62,22 @@ public sealed partial record JwtProvider : ConfigEntryRecord, IConfigEntryRecord
         {
             Kind = ConfigEntryKinds.JwtProvider,
             ClockSkewSeconds = ClockSkewSeconds == 0 ? ClockSkewSecondsDefault : ClockSkewSeconds,
+            JsonWebKeySet = DecodeTrustedCA(JsonWebKeySet),
         };
 
     /// <inheritdoc/>
     public string? Fault() => JwtProviderRules.Validate(this);
+
+    private static JwtKeySet? DecodeTrustedCA(JwtKeySet? keys)
+    {
+        if (keys is not { Remote: { JwksCluster: { TlsCertificates: { TrustedCA: { } ca } trust } cluster } remote })
+        {
+            return keys;
+        }
+
+        var decoded = cluster with { TlsCertificates = trust with { TrustedCA = ca.Decode() } };
+        return keys with { Remote = remote with { JwksCluster = decoded } };
+    }
 }
 
 /// <summary>One location of a token in a request. Exactly one field is set.</summary>

@@ -1,3 +1,5 @@
+using System.Buffers.Text;
+using System.Text;
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
@@ -86,4 +88,19 @@ public sealed partial record TrustedCA
     /// <summary>The bytes of the certificates in PEM format.</summary>
     [JsonField(OmitEmpty = true)]
     public byte[]? InlineBytes { get; init; }
+
+    /// <summary>
+    /// Removes the layers of base64 around PEM text. A request's string is taken as it is, but JSON output has base64,
+    /// so <c>config write</c> and each copy of a response add one layer.
+    /// </summary>
+    internal TrustedCA Decode()
+    {
+        var bytes = InlineBytes ?? [];
+        while (bytes.Length > 0 && Base64.IsValid(bytes, out var length) && length > 0)
+        {
+            bytes = Convert.FromBase64String(Encoding.ASCII.GetString(bytes));
+        }
+
+        return bytes.AsSpan().IndexOf("-----BEGIN "u8) >= 0 ? this with { InlineBytes = bytes } : this;
+    }
 }

@@ -36,6 +36,7 @@ public sealed partial record ServiceIntentions : ConfigEntryRecord, IConfigEntry
     public ServiceIntentions Normalize() =>
         this with
         {
+            Kind = ConfigEntryKinds.ServiceIntentions,
             Sources = Sources
                 ?.Select(it => it.Normalize(Name).WithoutId())
                 .OrderByDescending(static it => it.Precedence)

@@ -84,6 +84,15 @@ public sealed class HclTreeTests
         Assert.NotEmpty(error);
     }
 
+    /// <summary>Bug: the tokens of such an ACL policy stopped working after a migration.</summary>
+    [Fact]
+    public void JSON_form_may_have_trailing_commas()
+    {
+        Assert.True(HclTree.TryRead("""{"a":[1, ], "b":{"c":2,},}""", out var node, out _));
+        Assert.Equal(2, node.Entries.Count);
+        Assert.False(HclTree.TryRead("""{"a":1,,}""", out _, out _));
+    }
+
     [Fact]
     public void Nodes_keep_their_line_and_column()
     {

@@ -27,6 +27,7 @@ public sealed class RequestTargetTests
     [InlineData("v1/kv/a")]
     [InlineData("/v1/kv/%E0%A4%A")]
     [InlineData("/v1/kv/%zz")]
+    [InlineData("//v1/kv/k?x=\u007f")]
     public void Malformed_request_target_is_rejected(string raw) => Assert.False(RequestTarget.TryParse(raw, out _));
 
     [Fact]

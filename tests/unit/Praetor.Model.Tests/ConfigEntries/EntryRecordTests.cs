@@ -1,5 +1,10 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Json;
 using Praetor.Model.Mesh;
@@ -51,6 +56,46 @@ public sealed class EntryRecordTests
     [Fact]
     public void Weight_of_32_bits_is_shown_with_its_shortest_digits() =>
         Assert.Equal("""{"Weight":33.33}"""u8, GoJson.Encode(new ServiceSplit { Weight = 33.33f }, GoJson.Compact));
+
+    /// <summary>Bug: each copy of the config entry added a layer of base64, so proxies had no CA certificate.</summary>
+    [Fact]
+    public void Trusted_CA_of_a_JWT_provider_survives_reading_and_writing_back()
+    {
+        var pem = "-----BEGIN CERTIFICATE-----\nYQ==\n-----END CERTIFICATE-----\n"u8.ToArray();
+        var twice = Convert.ToBase64String(Encoding.ASCII.GetBytes(Convert.ToBase64String(pem)));
+        var trust = new KeySetTrust { TrustedCA = new() { InlineBytes = Encoding.ASCII.GetBytes(twice) } };
+        var provider = new JwtProvider
+        {
+            JsonWebKeySet = new() { Remote = new() { JwksCluster = new() { TlsCertificates = trust } } },
+        };
+
+        Assert.Equal(
+            pem,
+            provider.Normalize().JsonWebKeySet?.Remote?.JwksCluster?.TlsCertificates?.TrustedCA?.InlineBytes
+        );
+    }
+
+    /// <summary>Bug: the write succeeded, although a gateway cannot read such text.</summary>
+    [Theory]
+    [InlineData("\n", null)]
+    [InlineData("\n  ", "failed to parse certificate PEM")]
+    [InlineData(" ", "failed to parse certificate PEM")]
+    public void Inline_certificate_needs_its_PEM_markers_at_the_start_of_lines(string lineEnd, string? error)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=a.example", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UnixEpoch,
+            DateTimeOffset.UnixEpoch.AddYears(70)
+        );
+        var entry = new InlineCertificate
+        {
+            Name = "c",
+            Certificate = certificate.ExportCertificatePem().ReplaceLineEndings(lineEnd),
+            PrivateKey = key.ExportPkcs8PrivateKeyPem(),
+        };
+
+        Assert.Equal(error, entry.Fault());
+    }
 
     [Fact]
     public void Config_entry_is_decoded_again_only_after_a_change()
