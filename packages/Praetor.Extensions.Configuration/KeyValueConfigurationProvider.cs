@@ -70,7 +70,7 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
 
     private async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadFirstAsync(PraetorClient client)
     {
-        var timeout = source.LoadTimeout / 2;
+        var timeout = source.LoadTimeout == Timeout.InfiniteTimeSpan ? source.LoadTimeout : source.LoadTimeout / 2;
         try
         {
             return await layout.ReadAsync(client, new() { Timeout = timeout }, default).ConfigureAwait(false);

@@ -1,3 +1,6 @@
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Testing;
+
 namespace Praetor.Packages.Tests;
 
 public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentProcess>
@@ -185,6 +188,26 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
             client.Locks.TryAcquireAsync("tried", new() { SessionTtl = TimeSpan.FromSeconds(1) })
         );
+    }
+
+    /// <summary>Bug: with another datacenter, the lock waited forever and logged nothing.</summary>
+    [Fact]
+    public async Task Rejected_session_is_logged_as_a_warning()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        gateway.Fault = _ =>
+            context =>
+            {
+                context.Response.Headers["X-Praetor-Error"] = "invalid";
+                return Gateway.Answer(500, "Missing node registration")(context);
+            };
+        using var log = new FakeLoggerProvider();
+        using var loggers = new LoggerFactory([log]);
+        using var client = new PraetorClient(new() { Addresses = { gateway.Address }, LoggerFactory = loggers });
+
+        await Assert.ThrowsAnyAsync<PraetorException>(() => client.Locks.TryAcquireAsync("far"));
+
+        Assert.Contains(log.Collector.GetSnapshot(), it => it.Level == LogLevel.Warning);
     }
 
     [Fact]

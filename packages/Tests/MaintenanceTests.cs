@@ -92,6 +92,21 @@ public sealed class MaintenanceTests : IAsyncLifetime
             (await _agents[await FindAsync()].Client.Agent.GetServiceAsync(Id)).Value?.Meta["praetor-moves"] ?? "0";
     }
 
+    /// <summary>Bug: the instance moved to the other agent, where it was passing again.</summary>
+    [Fact]
+    public async Task Instance_in_maintenance_stays_at_an_agent_that_is_unreachable()
+    {
+        await using var app = await StartAsync(_gateways);
+        var first = await FindAsync();
+        await _agents[first].Client.Agent.SetServiceMaintenanceAsync(Id, true);
+        await WaitForHeartbeatsAsync();
+
+        _gateways[first].Fault = _ => Gateway.Answer(502, "");
+        await _gateways[first].FaultsAsync(4);
+
+        Assert.Empty((await ListAsync())[1 - first]);
+    }
+
     [Theory]
     [InlineData("single address")]
     [InlineData("service maintenance")]

@@ -195,6 +195,69 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
     }
 
     // The client reaches the agent although its name has no address, as it does over a connection that is still open.
+    /// <summary>Bug: no health check ran, and the instance did not deregister.</summary>
+    [Fact]
+    public async Task Empty_settings_have_their_defaults()
+    {
+        await using var app = await StartAsync(
+            "placeholders",
+            it =>
+            {
+                it.Configuration["Praetor:Service:Id"] = it.Configuration["Praetor:Service:HealthCheckTag"] = "";
+                it.Services.AddHealthChecks().AddCheck("db", () => HealthCheckResult.Degraded());
+            }
+        );
+
+        await Eventually.TrueAsync(async () =>
+            (await Agent.Client.Health.ListInstancesAsync("placeholders")).Value is [var only]
+            && only.Service.Id.StartsWith("placeholders-", StringComparison.Ordinal)
+            && only.Checks.Any(it => it.Status == CheckStatus.Warning)
+        );
+    }
+
+    /// <summary>Bug: the sidecar connected to 127.0.0.1, so every call failed.</summary>
+    [Fact]
+    public async Task Sidecar_connects_to_the_address_on_which_the_application_listens()
+    {
+        await using var app = await StartAsync(
+            "bound",
+            it =>
+                (it.Configuration["urls"], it.Configuration["Praetor:Service:Sidecar"]) = ("http://127.0.0.2:0", "true")
+        );
+
+        var query = new HealthInstancesOptions { Filter = "Service.Proxy.LocalServiceAddress == `127.0.0.2`" };
+        await Eventually.TrueAsync(async () =>
+            (await Agent.Client.Health.ListInstancesAsync("bound-sidecar-proxy", query)).Value.Count == 1
+        );
+    }
+
+    /// <summary>Bug: the instance stayed critical until it restarted.</summary>
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task Health_checks_run_again_a_minute_after_three_runs_have_hung()
+    {
+        var (runs, never) = (0, new TaskCompletionSource<HealthCheckResult>());
+        await using var app = await StartAsync(
+            "recovering",
+            it =>
+            {
+                it.Configuration["Praetor:Service:HeartbeatInterval"] = "00:00:01";
+                it.Services.AddHealthChecks()
+                    .AddAsyncCheck(
+                        "db",
+                        () =>
+                            Interlocked.Increment(ref runs) <= 3
+                                ? never.Task
+                                : Task.FromResult(HealthCheckResult.Healthy())
+                    );
+            }
+        );
+
+        await Eventually.TrueAsync(() => runs == 3);
+        await Task.Delay(TimeSpan.FromMinutes(1));
+        await Eventually.TrueAsync(() => runs > 4);
+    }
+
     [Fact]
     public async Task Application_does_not_guess_its_address_when_the_name_of_the_agent_cannot_be_resolved()
     {

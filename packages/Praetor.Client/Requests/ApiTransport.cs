@@ -153,6 +153,8 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         if (
             (
                 failure.IsOutage
+                // A lock repeats this request until it succeeds, so its caller never sees the failure.
+                || request is { Route: "session/create", Options.IsRenewal: true }
                 || failure is PraetorDeniedException { IsMissingObject: false } or PraetorConnectionLimitException
             )
             && now >= Volatile.Read(ref _quietUntil)

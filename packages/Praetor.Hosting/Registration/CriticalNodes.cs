@@ -14,6 +14,11 @@ internal sealed class CriticalNodes(PraetorClient client, TimeSpan timeout, Time
     // The agents whose nodes have been critical, each with the last time at which the instance saw that.
     private readonly Dictionary<Uri, (string Node, long SeenAt)> _critical = [];
 
+    /// <summary>
+    /// Whether an operator had turned on maintenance mode for the instance itself at the last look. A move would end it.
+    /// </summary>
+    public bool IsInstanceInMaintenance { get; private set; }
+
     /// <summary>Returns the agents to which the instance should move. The result is empty if it should stay.</summary>
     public async Task<Uri[]> FindBetterAgentsAsync(
         string instanceId,
@@ -29,11 +34,9 @@ internal sealed class CriticalNodes(PraetorClient client, TimeSpan timeout, Time
                 .Agent.GetServiceHealthAsync(instanceId, new() { AgentAddress = current, Timeout = timeout }, stopping)
                 .ConfigureAwait(false);
 
-            // A move would end the maintenance mode that an operator has turned on for the instance itself.
-            if (
-                health.Value?.Checks is not [{ Node: var node }, ..] checks
-                || checks.Any(it => it.CheckId == $"_service_maintenance:{instanceId}")
-            )
+            IsInstanceInMaintenance =
+                health.Value?.Checks.Any(it => it.CheckId == $"_service_maintenance:{instanceId}") is true;
+            if (health.Value?.Checks is not [{ Node: var node }, ..] checks || IsInstanceInMaintenance)
             {
                 return [];
             }

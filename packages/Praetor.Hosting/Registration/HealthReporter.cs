@@ -14,7 +14,11 @@ internal sealed partial class HealthReporter(
     // A check that ignores its cancellation token may hold a thread in each run.
     private const int HangingRunsMax = 3;
 
+    // At the limit, one more run starts after this pause, so that the instance recovers although the others never end.
+    private static readonly TimeSpan HangingPause = TimeSpan.FromMinutes(1);
+
     private readonly List<Task<HealthReport>> _runs = [];
+    private long _startedAt;
 
     public async Task<(CheckStatus Status, string Output)> CheckAsync(CancellationToken stopping)
     {
@@ -23,6 +27,7 @@ internal sealed partial class HealthReporter(
         try
         {
             var report = await RunChecksAsync(deadline.Token).WaitAsync(deadline.Token).ConfigureAwait(false);
+            _runs.Clear();
             var status = report.Status switch
             {
                 HealthStatus.Healthy => CheckStatus.Passing,
@@ -43,13 +48,14 @@ internal sealed partial class HealthReporter(
     private Task<HealthReport> RunChecksAsync(CancellationToken cancellationToken)
     {
         _runs.RemoveAll(it => it.IsCompleted);
-        if (_runs.Count == HangingRunsMax)
+        if (_runs.Count >= HangingRunsMax && time.GetElapsedTime(_startedAt) < HangingPause)
         {
             throw new TimeoutException("Earlier runs of the health checks have not ended.");
         }
 
+        _startedAt = time.GetTimestamp();
         var run = health.CheckHealthAsync(
-            it => options.HealthCheckTag is not { } tag || it.Tags.Contains(tag),
+            it => options.HealthCheckTag is not [_, ..] tag || it.Tags.Contains(tag),
             cancellationToken
         );
         _runs.Add(run);

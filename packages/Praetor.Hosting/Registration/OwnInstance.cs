@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
@@ -25,6 +26,9 @@ internal sealed class OwnInstance
     private readonly AddressFamily _family;
     private readonly Dictionary<string, string> _meta;
     private readonly string? _address;
+
+    // The only IP address on which the application listens, for its sidecar. Null if 127.0.0.1 reaches it.
+    private readonly string? _boundAddress;
     private readonly Dictionary<Uri, string> _addressByAgent = [];
 
     /// <summary>
@@ -46,6 +50,12 @@ internal sealed class OwnInstance
                 null or "*" or "+" or "0.0.0.0" or "[::]" => null,
                 var host => host.Trim('[', ']'),
             };
+        _boundAddress =
+            IPAddress.TryParse(bound?.Host.Trim('[', ']'), out var ip)
+            && !ip.Equals(IPAddress.Any)
+            && !ip.Equals(IPAddress.IPv6Any)
+                ? $"{ip}"
+                : null;
         _meta = new(options.Meta);
         _meta.TryAdd(SchemeKey, bound?.Scheme ?? "http");
         _meta.TryAdd(SecureKey, _meta[SchemeKey] is "https" ? "true" : "false");
@@ -59,7 +69,9 @@ internal sealed class OwnInstance
             Ports = [_port, other.Port];
         }
 
-        Id = options.Id ?? $"{options.Name}-{_address ?? Environment.MachineName}-{(_port > 0 ? $"{_port}" : _run)}";
+        Id = options.Id is [_, ..] id
+            ? id
+            : $"{options.Name}-{_address ?? Environment.MachineName}-{(_port > 0 ? $"{_port}" : _run)}";
         // A sidecar inherits its service's address, and other nodes must reach the sidecar.
         if (HasSidecar && options.Address is null && _address is "localhost" or "127.0.0.1" or "::1")
         {
@@ -134,6 +146,9 @@ internal sealed class OwnInstance
             DestinationName = it.Key,
             LocalBindPort = it.Value,
         });
-        return new() { Proxy = new() { Upstreams = [.. upstreams] } };
+        return new()
+        {
+            Proxy = new() { LocalServiceAddress = _boundAddress, Upstreams = [.. upstreams] },
+        };
     }
 }

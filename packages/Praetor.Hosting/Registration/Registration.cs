@@ -107,7 +107,10 @@ internal sealed partial class Registration(
     private async Task<bool> TryFindLeaderAsync(CancellationToken stopping) =>
         _agents.Length == 1
         || await HasLeaderAsync(_agent, stopping).ConfigureAwait(false)
-        || await TryMoveAsync(_agents, "is unreachable or has no leader", stopping).ConfigureAwait(false);
+        || (
+            !_criticalNodes.IsInstanceInMaintenance
+            && await TryMoveAsync(_agents, "is unreachable or has no leader", stopping).ConfigureAwait(false)
+        );
 
     private async Task<bool> TryLeaveCriticalNodeAsync(CancellationToken stopping)
     {
