@@ -2,9 +2,11 @@
 Then six faults that no health check sees begin at the same time, each with its own service.
 
 Expected: each fault fires its alert within ten minutes. The deployment, the restarts, long polls, streams and a scanner
-fire none. Run pytest with -rP to see the time to each alert.
+fire none. If PRAETOR_FROM names an older executable, the cluster starts with it, and the restart is an upgrade.
+Run pytest with -rP to see the time to each alert.
 """
 
+import os
 import time
 
 import pytest
@@ -13,6 +15,7 @@ from field.status.calls import call, keep_calling, set_intention, start_gateway,
 from field.status.findings import start_healthy_cluster
 from field.status.prometheus import Prometheus
 from harness.faults import drop_packets
+from harness.files import get_binary
 from harness.mesh import register_sidecar, start_proxy, write_config_entry
 from harness.waiting import run_in_background, wait_until
 from harness.web import serve_http
@@ -51,7 +54,7 @@ class Mesh:
         self.proxies["web"] = start_proxy(agent, "-proxy-id", register_sidecar(agent, "web", UPSTREAM_PORTS))
         for name, port in INGRESS_PORTS.items():
             self.route(name, "shop.test")
-            start_gateway(agent, "ingress-gateway", name, port + 100)
+            self.proxies[name] = start_gateway(agent, "ingress-gateway", name, port + 100)
 
     def start_applications(self):
         def send_stream(request):
@@ -103,9 +106,11 @@ class Mesh:
         for check in self.agent.manage("GET", "/v1/agent/checks"):
             self.agent.manage("PUT", f"/v1/agent/check/pass/{check}")
 
-    def restart_proxy(self, name):
-        self.proxies[name].stop()
-        self.proxies[name].start()
+    def restart_proxies(self):
+        for proxy in self.proxies.values():
+            proxy.stop()
+            proxy.command[0] = self.agent.binary
+            proxy.start()
 
     def start_faults(self):
         run_in_background(self.crash_repeatedly)
@@ -124,27 +129,30 @@ class Mesh:
 
 @pytest.mark.full(reason="the rules wait for up to seven minutes")
 @pytest.mark.timeout(1200, func_only=True)
-def test_prometheus_alerts_on_failing_calls():
-    servers, (worker,) = start_healthy_cluster(clients=1)
+def test_prometheus_alerts_on_failing_calls(monkeypatch):
+    with monkeypatch.context() as older:
+        older.setenv("PRAETOR_BINARY", os.environ.get("PRAETOR_FROM") or get_binary())
+        servers, (worker,) = start_healthy_cluster(clients=1)
     prometheus = Prometheus(servers)
     mesh = Mesh(worker)
     mesh.start_traffic()
-    steady = 'praetor_mesh_calls_total{source="web",service_name="steady",outcome="passed"}'
-    prometheus.wait_for_series(f"{steady} > 40", "Prometheus has the calls", seconds=180)
+    prometheus.wait_for_series("count_over_time(up[5m]) > 3", "Prometheus has scraped the servers", seconds=180)
 
     mesh.deploy()
     mesh.pass_checks()
     for machine in (*servers, worker):
         machine.stop()
+        machine.binary = machine.command[0] = get_binary()
         machine.start()
         wait_until(
             lambda: servers[0].try_get("/v1/operator/autopilot/health", headers=worker.management_headers),
             f"the servers are healthy after the restart of {machine.node}",
         )
-    for name in ("egress", "web"):
-        mesh.restart_proxy(name)
+    mesh.restart_proxies()
     for name in ("steady", "blocked"):
         wait_until(lambda: call(UPSTREAM_PORTS[name]) == 200, f"web reaches {name} again")
+    steady = 'praetor_mesh_calls_total{source="web",service_name="steady",outcome="passed"}'
+    prometheus.wait_for_series(f"{steady} > 40", "Prometheus has the calls", seconds=180)
 
     def read_fired():
         series = prometheus.query('count_over_time(ALERTS{alertstate="firing"}[1h])')
