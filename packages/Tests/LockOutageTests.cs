@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 
@@ -195,12 +196,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Rejected_session_is_logged_as_a_warning()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        gateway.Fault = _ =>
-            context =>
-            {
-                context.Response.Headers["X-Praetor-Error"] = "invalid";
-                return Gateway.Answer(500, "Missing node registration")(context);
-            };
+        gateway.Fault = it => it.Path == "/v1/session/create" ? RejectAsync : null;
         using var log = new FakeLoggerProvider();
         using var loggers = new LoggerFactory([log]);
         using var client = new PraetorClient(new() { Addresses = { gateway.Address }, LoggerFactory = loggers });
@@ -208,6 +204,12 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await Assert.ThrowsAnyAsync<PraetorException>(() => client.Locks.TryAcquireAsync("far"));
 
         Assert.Contains(log.Collector.GetSnapshot(), it => it.Level == LogLevel.Warning);
+
+        static Task RejectAsync(HttpContext context)
+        {
+            context.Response.Headers["X-Praetor-Error"] = "invalid";
+            return Gateway.Answer(500, "Missing node registration")(context);
+        }
     }
 
     [Fact]

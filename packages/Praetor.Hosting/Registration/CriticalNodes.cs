@@ -29,6 +29,9 @@ internal sealed class CriticalNodes(PraetorClient client, TimeSpan timeout, Time
     {
         try
         {
+            // This list comes first. An operator who takes out the instance and then its node must not cause a move.
+            var listed = await ListCriticalNodesAsync(current, stopping).ConfigureAwait(false);
+
             // The agent lists its node's own checks here, even for a token that may not read the node.
             var health = await client
                 .Agent.GetServiceHealthAsync(instanceId, new() { AgentAddress = current, Timeout = timeout }, stopping)
@@ -41,7 +44,6 @@ internal sealed class CriticalNodes(PraetorClient client, TimeSpan timeout, Time
                 return [];
             }
 
-            var listed = await ListCriticalNodesAsync(current, stopping).ConfigureAwait(false);
             if (!listed.Contains(node) && !checks.Any(it => it.ServiceId is "" && it.Status == CheckStatus.Critical))
             {
                 return [];
