@@ -22,16 +22,7 @@ internal sealed record HeaderEdit(HeaderAction Action, string Name, StringValues
     // disagree about where a message ends.
     private static readonly FrozenSet<string> ProtectedNames = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
-        "connection",
-        "content-length",
-        "expect",
-        "host",
-        "keep-alive",
-        "proxy-connection",
-        "te",
-        "trailer",
-        "transfer-encoding",
-        "upgrade"
+        [.. HopFields.Standard, "Content-Length", "Expect", "Host", "Trailer"]
     );
 
     /// <summary>Whether the change can be written into a message without adding a line to it.</summary>

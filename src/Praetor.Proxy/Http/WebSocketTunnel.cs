@@ -57,6 +57,7 @@ internal sealed class WebSocketTunnel(HttpCall call, IExchange exchange, IdleTim
             while (await exchange.ReadAsync() is { IsEmpty: false } piece)
             {
                 idle.Restart();
+                call.BytesSent += piece.Length;
                 await client.WriteAsync(piece, idle.Token);
             }
         }
@@ -116,6 +117,7 @@ internal sealed class WebSocketTunnel(HttpCall call, IExchange exchange, IdleTim
         ValueTask WriteAsync(ReadOnlyMemory<byte> piece)
         {
             idle.Restart();
+            call.BytesReceived += piece.Length;
             return exchange.WriteAsync(piece);
         }
     }
