@@ -46,7 +46,10 @@ internal sealed class DnsMetrics : IDisposable
     public void Answered(Lookup lookup, RecordType type, TimeSpan took)
     {
         (lookup is Lookup.Reverse ? _addresses : _names).Record(took.TotalSeconds, _node);
-        _queries.Add(1, _node, KeyValuePair.Create<string, object?>("type", type.Text()));
+        // The types without a name share one label, so that a client cannot use up the series of the metric.
+        var name = type.Text();
+        var label = name.StartsWith("TYPE", StringComparison.Ordinal) ? "other" : name;
+        _queries.Add(1, _node, KeyValuePair.Create<string, object?>("type", label));
     }
 
     /// <summary>Counts a lookup that used stale data.</summary>

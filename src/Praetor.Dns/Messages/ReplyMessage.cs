@@ -26,6 +26,14 @@ internal static class ReplyMessage
             && DnsName.AreSame(message.Slice(QueryMessage.HeaderLength, length), asked[..length]);
     }
 
+    /// <summary>Whether a message has the query's ID and reports a failure without repeating the question.</summary>
+    public static bool IsErrorWithoutQuestion(ReadOnlySpan<byte> message, ReadOnlySpan<byte> question) =>
+        message.Length >= QueryMessage.HeaderLength
+        && message[..2].SequenceEqual(question[..2])
+        && (BinaryPrimitives.ReadUInt16BigEndian(message[2..]) & ResponseFlag) != 0
+        && BinaryPrimitives.ReadUInt16BigEndian(message[4..]) == 0
+        && CodeOf(message) is not (ResponseCode.NoError or ResponseCode.NameError);
+
     /// <summary>Where the records begin.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
     public static int EndOfQuestion(ReadOnlySpan<byte> message) =>

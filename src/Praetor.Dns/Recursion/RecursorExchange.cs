@@ -61,6 +61,11 @@ internal static class RecursorExchange
             {
                 return buffer.Span[..length].ToArray();
             }
+
+            if (ReplyMessage.IsErrorWithoutQuestion(buffer.Span[..length], question.Span))
+            {
+                throw new IOException($"the recursor responded with the error {ReplyMessage.CodeOf(buffer.Span)}");
+            }
         }
     }
 

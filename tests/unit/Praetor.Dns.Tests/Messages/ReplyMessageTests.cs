@@ -40,6 +40,17 @@ public sealed class ReplyMessageTests
         Assert.False(ReplyMessage.Answers(reply.AsSpan(0, 20), Question));
     }
 
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(3, false)]
+    [InlineData(0, false)]
+    public void Only_a_failure_may_omit_the_question(byte code, bool isError)
+    {
+        byte[] reply = [Question[0], Question[1], 0x80, code, 0, 0, 0, 0, 0, 0, 0, 0];
+
+        Assert.Equal(isError, ReplyMessage.IsErrorWithoutQuestion(reply, Question));
+    }
+
     /// <summary>Bug: thousands of names behind a chain of thousands of pointers took 0.3 s for one answer.</summary>
     [Fact]
     public void Name_with_more_pointers_than_labels_is_not_read()
