@@ -375,7 +375,6 @@ public sealed class AgentCache(
                 UseCache = false,
                 MaxAge = default,
                 MustRevalidate = false,
-                StaleIfError = default,
             }
         );
         var bytes = new ArrayBufferWriter<byte>();

@@ -62,16 +62,13 @@ internal static class AgentRequests
         }
 
         var value = query.Get("enable");
-        switch (value)
+        if (GoNumber.ParseBool(value, out var isEnabled) == GoNumberFault.None)
         {
-            case "1" or "t" or "T" or "TRUE" or "true" or "True":
-                return true;
-            case "0" or "f" or "F" or "FALSE" or "false" or "False":
-                return false;
-            default:
-                rejection = $"Invalid value for enable: {GoQuote.Quote(value)}";
-                return null;
+            return isEnabled;
         }
+
+        rejection = $"Invalid value for enable: {GoQuote.Quote(value)}";
+        return null;
     }
 
     /// <summary>Parses the request's filter. If it is invalid, responds with an error and returns null.</summary>

@@ -1,11 +1,11 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Wire;
+using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.Catalog;
-using Praetor.Model.Json;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
@@ -77,27 +77,15 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
         Func<TRequest, string, TRequest> complete,
         Func<TReply, ValueTask>? response = null
     )
-        where TRequest : IJsonRecord<TRequest>
+        where TRequest : class, IJsonRecord<TRequest>
     {
-        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
-        if (body.Bytes is null)
+        if (await AgentRequests.DecodeBodyAsync<TRequest>(exchange, settings) is not { } body)
         {
-            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
-        TRequest request;
-        try
-        {
-            // Consul takes the datacenter from the body alone; a parameter does not count here.
-            request = complete(GoJson.Decode<TRequest>(body.Bytes), agent.Datacenter);
-        }
-        catch (JsonFormatException bad)
-        {
-            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
-            return;
-        }
-
+        // Consul takes the datacenter from the body alone; a parameter does not count here.
+        var request = complete(body, agent.Datacenter);
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
         await (
             result.TryGet(out var reply, out var error)

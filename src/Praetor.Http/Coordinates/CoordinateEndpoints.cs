@@ -1,12 +1,11 @@
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
-using Praetor.Foundation.Wire;
+using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.Coordinates;
-using Praetor.Model.Json;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Coordinates;
@@ -84,21 +83,8 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask UpdateAsync(ApiExchange exchange)
     {
-        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
-        if (body.Bytes is null)
+        if (await AgentRequests.DecodeBodyAsync<CoordinateUpdateRequest>(exchange, settings) is not { } request)
         {
-            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
-            return;
-        }
-
-        CoordinateUpdateRequest request;
-        try
-        {
-            request = GoJson.Decode<CoordinateUpdateRequest>(body.Bytes);
-        }
-        catch (JsonFormatException bad)
-        {
-            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
             return;
         }
 

@@ -28,8 +28,6 @@ internal readonly record struct ReadOptions
 
     public bool MustRevalidate { get; private init; }
 
-    public GoDuration StaleIfError { get; private init; }
-
     public string Filter { get; private init; }
 
     /// <summary>Parses the options. If they are invalid, returns false with Consul's error text.</summary>
@@ -112,7 +110,6 @@ internal readonly record struct ReadOptions
                 MaxStaleDuration = StaleMax,
                 MaxAge = AgeMax,
                 MustRevalidate = MustRevalidate,
-                StaleIfError = StaleIfError,
                 Filter = Filter,
             }
         );
@@ -198,17 +195,15 @@ internal readonly record struct ReadOptions
                 return false;
             }
 
-            options =
-                name == "max-age"
-                    ? options with
-                    {
-                        AgeMax = GoDuration.FromSeconds(seconds),
-                        MustRevalidate = options.MustRevalidate || seconds == 0,
-                    }
-                    : options with
-                    {
-                        StaleIfError = GoDuration.FromSeconds(seconds),
-                    };
+            // As in Consul, stale-if-error is validated but has no effect.
+            if (name == "max-age")
+            {
+                options = options with
+                {
+                    AgeMax = GoDuration.FromSeconds(seconds),
+                    MustRevalidate = options.MustRevalidate || seconds == 0,
+                };
+            }
         }
 
         return true;

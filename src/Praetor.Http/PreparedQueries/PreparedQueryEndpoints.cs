@@ -1,13 +1,12 @@
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
-using Praetor.Foundation.Wire;
+using Praetor.Http.Agent;
 using Praetor.Http.Catalog;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
-using Praetor.Model.Json;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 
@@ -89,7 +88,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
 
     private async ValueTask CreateAsync(ApiExchange exchange)
     {
-        if (await ReadQueryAsync(exchange) is not { } query)
+        if (await AgentRequests.DecodeBodyAsync<PreparedQuery>(exchange, settings) is not { } query)
         {
             return;
         }
@@ -104,7 +103,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
 
     private async ValueTask UpdateAsync(ApiExchange exchange, string id)
     {
-        if (await ReadQueryAsync(exchange) is { } query)
+        if (await AgentRequests.DecodeBodyAsync<PreparedQuery>(exchange, settings) is { } query)
         {
             await RespondWithChangeAsync(exchange, PreparedQueryOp.Update, query with { ID = id });
         }
@@ -135,27 +134,6 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             },
             exchange.Aborted
         );
-
-    /// <summary>Decodes the query definition. If that fails, responds with an error and returns null.</summary>
-    private async ValueTask<PreparedQuery?> ReadQueryAsync(ApiExchange exchange)
-    {
-        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
-        if (body.Bytes is null)
-        {
-            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
-            return null;
-        }
-
-        try
-        {
-            return GoJson.Decode<PreparedQuery>(body.Bytes);
-        }
-        catch (JsonFormatException bad)
-        {
-            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
-            return null;
-        }
-    }
 
     private ValueTask ExecuteAsync(ApiExchange exchange, string idOrName)
     {

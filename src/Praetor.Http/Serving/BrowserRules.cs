@@ -27,7 +27,8 @@ internal static class BrowserRules
         return host.Length == 0
             || IPText.TryParseHost(host, out _)
             || Ascii.EqualsIgnoreCase(host, "localhost")
-            || IsListed(host, settings);
+            || IsListed(host, settings)
+            || IsListed(host.TrimEnd('.'), settings);
     }
 
     /// <summary>

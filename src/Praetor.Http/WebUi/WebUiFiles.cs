@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Primitives;
 using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.WebUi;
@@ -114,7 +115,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
         // The names of our own assets contain a hash of the content.
         exchange.Headers.CacheControl =
             sources.IsEmbedded && isAsset ? "public, max-age=31536000, immutable" : "no-cache";
-        exchange.Headers.Vary = "Accept-Encoding";
+        exchange.Headers.Vary = StringValues.Concat(exchange.Headers.Vary, "Accept-Encoding");
         exchange.Headers.XContentTypeOptions = "nosniff";
         await (
             sources.IsEmbedded && AcceptEncoding.TakesGzip(exchange.RequestHeaders.AcceptEncoding)

@@ -36,6 +36,7 @@ public sealed class BrowserRulesTests
     [InlineData("POST", "Host: rebound.example|Origin: http://rebound.example|Sec-Fetch-Site: same-origin", 403)]
     [InlineData("GET", "Host: 127.0.0.1.rebound.example", 403)]
     [InlineData("GET", "Host: Agent.Example:8500", 200)]
+    [InlineData("GET", "Host: agent.example.:8500", 200)]
     [InlineData("GET", "Host: localhost:8500", 200)]
     [InlineData("GET", "Host: [::1]:8500", 200)]
     [InlineData("POST", "Host: 10.0.0.1|Origin: http://agent.example:8080", 200)]
