@@ -30,10 +30,12 @@ public sealed record ExposedCheck(string ProxyId, string Host, ExposePath Path)
             Host.Length > 0 && Host.All(static it => char.IsAsciiLetterOrDigit(it) || it is '.' or '-' or '_' or ':');
         var host = isHost ? Host : uri.IdnHost;
         var target = HostPort.Join(host, Path.ListenerPort);
+        // The credentials in the URL must not reach a host that the proxy's owner has chosen.
+        var credentials = host == uri.IdnHost && uri.UserInfo.Length > 0 ? $"{uri.UserInfo}@" : "";
         return type.Http.Length > 0
             ? type with
             {
-                Http = $"http://{target}{uri.PathAndQuery}",
+                Http = $"http://{credentials}{target}{uri.PathAndQuery}",
                 DisableRedirects = type.DisableRedirects || host != uri.IdnHost,
             }
             : type with

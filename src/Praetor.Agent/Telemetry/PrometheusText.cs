@@ -107,7 +107,8 @@ internal sealed class PrometheusText
             {
                 for (var at = 0; at < flat.Length; at++)
                 {
-                    flat[at] = char.IsAsciiLetterOrDigit(source[at]) || source[at] == ':' ? source[at] : '_';
+                    var isValid = at == 0 ? char.IsAsciiLetter(source[at]) : char.IsAsciiLetterOrDigit(source[at]);
+                    flat[at] = isValid || source[at] == ':' ? source[at] : '_';
                 }
             }
         );

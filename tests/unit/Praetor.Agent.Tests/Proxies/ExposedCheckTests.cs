@@ -30,4 +30,16 @@ public sealed class ExposedCheckTests
         Assert.Equal($"http://{host}:21500/health", type.Http);
         Assert.Equal(followsRedirects, !type.DisableRedirects);
     }
+
+    [Theory]
+    [InlineData("127.0.0.1", "http://u:p@127.0.0.1:21500/health")]
+    [InlineData("10.0.0.9", "http://10.0.0.9:21500/health")]
+    public void Exposed_check_sends_its_credentials_only_to_its_own_host(string address, string url)
+    {
+        var exposed = new ExposedCheck("proxy", address, new() { ListenerPort = 21500 });
+
+        var type = exposed.Redirect(new CheckType { Http = "http://u:p@127.0.0.1:9000/health" });
+
+        Assert.Equal(url, type.Http);
+    }
 }
