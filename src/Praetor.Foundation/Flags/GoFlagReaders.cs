@@ -46,10 +46,6 @@ internal static class GoFlagReaders
         (string text, ulong _, out ulong value) =>
             Describe(words, "ParseUint", text, GoNumber.ParseUnsigned(text, out value));
 
-    public static GoFlagReader<double> Float(FlagWords words) =>
-        (string text, double _, out double value) =>
-            Describe(words, "ParseFloat", text, GoNumber.ParseFloat(text, out value));
-
     public static GoFlagReader<IReadOnlyList<string>> List { get; } =
         (string text, IReadOnlyList<string> before, out IReadOnlyList<string> value) =>
         {

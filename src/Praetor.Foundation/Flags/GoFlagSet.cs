@@ -48,9 +48,6 @@ public sealed class GoFlagSet
     public GoFlag<ulong> AddUnsigned(string name, ulong fallback, string help, FlagWords words = FlagWords.Flag) =>
         Add(new GoFlag<ulong>(name, help, "uint", fallback, GoFlagReaders.Unsigned(words)));
 
-    public GoFlag<double> AddFloat(string name, double fallback, string help, FlagWords words = FlagWords.Flag) =>
-        Add(new GoFlag<double>(name, help, "float", fallback, GoFlagReaders.Float(words)));
-
     public GoFlag<GoDuration> AddDuration(
         string name,
         GoDuration fallback,

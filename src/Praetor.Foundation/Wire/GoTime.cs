@@ -118,7 +118,11 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
             text = text.Remove(WholeSeconds, decimals.Length == 0 ? 0 : decimals.Length + 1);
         }
 
-        if (!DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment))
+        // Without a zone after the seconds, .NET would assume the zone of this host.
+        if (
+            text.Length == WholeSeconds
+            || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment)
+        )
         {
             return false;
         }

@@ -27,7 +27,6 @@ public sealed class GoFlagSetTests
         _set.AddInteger("dns-port", 0, "Port.", FlagWords.Strconv);
         _set.AddUnsigned("flags", 0, "Flags.");
         _set.AddDuration("wait", GoDuration.Zero, "Wait.");
-        _set.AddFloat("rate", 0, "Rate.");
         _join = _set.AddList("join", "Peers.");
         _meta = _set.AddMap("meta", "Pairs.");
     }
@@ -123,7 +122,6 @@ public sealed class GoFlagSetTests
     [InlineData("-dns-port=x", "invalid value \"x\" for flag -dns-port: strconv.Atoi: parsing \"x\": invalid syntax")]
     [InlineData("-port=0.25", "invalid value \"0.25\" for flag -port: parse error")]
     [InlineData("-flags=-1", "invalid value \"-1\" for flag -flags: parse error")]
-    [InlineData("-rate=fast", "invalid value \"fast\" for flag -rate: parse error")]
     [InlineData("-wait=10", "invalid value \"10\" for flag -wait: parse error")]
     [InlineData("-plain=maybe", "invalid boolean value \"maybe\" for -plain: parse error")]
     [InlineData(
