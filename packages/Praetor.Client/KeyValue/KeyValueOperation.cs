@@ -64,7 +64,7 @@ public enum KeyValueVerb
     /// <summary>Deletes the key, if it exists.</summary>
     Delete,
 
-    /// <summary>Deletes all keys with the prefix.</summary>
+    /// <summary>Deletes all keys with the prefix. An empty prefix deletes the whole KV store.</summary>
     DeleteTree,
 
     /// <summary>Deletes the key, which must have the index.</summary>

@@ -56,6 +56,6 @@ internal sealed class SessionRelease(PraetorClient client, TimeProvider time, st
     private static async Task<bool> NeedsRetryAsync(Task call)
     {
         await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return call.Exception?.InnerException is PraetorException { IsOutage: true };
+        return call.Exception?.InnerException is PraetorException failure && (failure.IsOutage || failure.IsTransient);
     }
 }

@@ -85,11 +85,11 @@ public class QueryOptions : RequestOptions
 
     /// <summary>
     /// The longest wait (<c>?wait</c>), up to 10 minutes. One minute by default; an agent that hangs is noticed only
-    /// after it.
+    /// after it. Zero or a negative value selects the default.
     /// </summary>
     public TimeSpan WaitTime
     {
-        get => _waitTime ?? TimeSpan.FromMinutes(1);
+        get => _waitTime is { Ticks: > 0 } wait ? wait : TimeSpan.FromMinutes(1);
         set => _waitTime = value;
     }
 
