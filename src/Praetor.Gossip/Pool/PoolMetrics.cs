@@ -214,10 +214,12 @@ internal sealed class PoolMetrics : IDisposable
 
     private Counter<long>? EventsNamed(string name)
     {
-        if (!_userEventsByName.TryGetValue(name, out var count) && _userEventsByName.Count < EventNamesMax)
+        // Names that Prometheus spells alike share a counter, because a repeated metric makes the whole text invalid.
+        var key = string.Concat(name.Select(static it => char.IsAsciiLetterOrDigit(it) || it == ':' ? it : '_'));
+        if (!_userEventsByName.TryGetValue(key, out var count) && _userEventsByName.Count < EventNamesMax)
         {
             count = Count($"serf.events.{name}", "{event}", $"Events named {name}");
-            _userEventsByName.Add(name, count);
+            _userEventsByName.Add(key, count);
         }
 
         return count;
