@@ -37,7 +37,6 @@ internal static class PoolSettings
                 },
                 ReconnectTimeout = OrDefault(config.Join.ReconnectTimeout),
                 ReconnectTimeoutOf = ReconnectTimeoutOf,
-                ResolvesNameConflicts = false,
                 // Client agents compute their own coordinates from those of the servers.
                 HasCoordinates = config.Node.Server || !config.Node.DisableCoordinates,
                 Admits = admission.Admits,
@@ -73,7 +72,6 @@ internal static class PoolSettings
                     RetransmitMultiplier = gossip.WanRetransmitMultiplier,
                 },
                 ReconnectTimeout = OrDefault(config.Join.ReconnectTimeoutWan),
-                ResolvesNameConflicts = false,
                 Admits = WanAdmission.Admits,
                 ValidateMerge = WanAdmission.Validate,
             },

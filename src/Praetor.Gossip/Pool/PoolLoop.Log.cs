@@ -23,9 +23,6 @@ internal sealed partial class PoolLoop
             case SerfEvent.Member { Change: MemberChange.Reaped } member:
                 LogMemberReaped(_logger, _options.Pool, member.Who.Name);
                 break;
-            case SerfEvent.NameLost lost:
-                LogNameLost(_logger, _options.Pool, _options.Member.Name, lost.Votes, lost.Responses);
-                break;
         }
     }
 
@@ -86,14 +83,6 @@ internal sealed partial class PoolLoop
 
     [LoggerMessage(EventId = 3004, Level = LogLevel.Information, Message = "serf: {Pool}: EventMemberReap: {Member}")]
     private static partial void LogMemberReaped(ILogger logger, string pool, string member);
-
-    [LoggerMessage(
-        EventId = 3005,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: another member has the name {Member} according to {Votes} of {Responses} members. This "
-            + "agent stops; change its node_name"
-    )]
-    private static partial void LogNameLost(ILogger logger, string pool, string member, int votes, int responses);
 
     [LoggerMessage(
         EventId = 3006,

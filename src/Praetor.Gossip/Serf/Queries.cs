@@ -42,8 +42,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
     /// Sends a query. Returns an error text if the query is too large or too many queries are running, otherwise null.
     /// </summary>
     /// <param name="request">The query to send.</param>
-    /// <param name="conflict">Counts the responses of a query about a name conflict; otherwise null.</param>
-    public string? StartQuery(SerfInput.StartQuery request, NameVote? conflict = null)
+    public string? StartQuery(SerfInput.StartQuery request)
     {
         if (_pending.Count >= UnderWayMax)
         {
@@ -68,7 +67,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         }
 
         Clock.Next();
-        _pending.Add((query.Time, query.Id), new Pending(request.Request, core.Now + timeout) { Conflict = conflict });
+        _pending.Add((query.Time, query.Id), new Pending(request.Request, core.Now + timeout));
         Take(query);
         queue.Add(null, encoded);
         return null;
@@ -100,18 +99,11 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
             return;
         }
 
-        if (pending.Conflict is { } vote)
-        {
-            vote.Count(response.Payload, core.Options);
-        }
-        else
-        {
-            core.Effects.Events.Add(
-                isAck
-                    ? new SerfEvent.Acknowledged(pending.Request, response.From)
-                    : new SerfEvent.ResponseReceived(pending.Request, response.From, response.Payload)
-            );
-        }
+        core.Effects.Events.Add(
+            isAck
+                ? new SerfEvent.Acknowledged(pending.Request, response.From)
+                : new SerfEvent.ResponseReceived(pending.Request, response.From, response.Payload)
+        );
     }
 
     /// <summary>Responds to a query. Returns Serf's error text, or null.</summary>
@@ -144,14 +136,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         foreach (var (key, pending) in _pending.Where(it => core.Now >= it.Value.EndsAt).ToArray())
         {
             _pending.Remove(key);
-            if (pending.Conflict is { } vote)
-            {
-                vote.End(core.Effects);
-            }
-            else
-            {
-                core.Effects.Events.Add(new SerfEvent.QueryEnded(pending.Request));
-            }
+            core.Effects.Events.Add(new SerfEvent.QueryEnded(pending.Request));
         }
     }
 
@@ -225,8 +210,6 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         public long Request { get; } = request;
 
         public TimeSpan EndsAt { get; } = endsAt;
-
-        public NameVote? Conflict { get; init; }
 
         public HashSet<string> Acks { get; } = new(StringComparer.Ordinal);
 

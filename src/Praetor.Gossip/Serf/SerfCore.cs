@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 using Praetor.Foundation;
 using Praetor.Gossip.Coordinates;
 using Praetor.Gossip.Swim;
@@ -274,12 +273,6 @@ internal sealed class SerfCore
         {
             _nextReconnect = Now + Options.ReconnectInterval;
             Reconnect();
-        }
-
-        if (_delegate.TakeConflict() && Options.ResolvesNameConflicts)
-        {
-            var start = new SerfInput.StartQuery(0, InternalQueries.Conflict, Encoding.UTF8.GetBytes(Options.Name));
-            Queries.StartQuery(start, new NameVote());
         }
     }
 

@@ -19,16 +19,6 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
     /// <summary>The version byte that precedes the coordinate in an ack's payload.</summary>
     private const byte PingVersion = 1;
 
-    private bool _hasConflict;
-
-    /// <summary>Whether another member has used this member's name since the last call.</summary>
-    public bool TakeConflict()
-    {
-        var had = _hasConflict;
-        _hasConflict = false;
-        return had;
-    }
-
     public bool Admits(SwimMember member)
     {
         // memberlist removes dead nodes after half a minute, Serf keeps members for days: so memberlist's limit is not
@@ -186,8 +176,6 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
     public void Left(SwimMember member) => core.Members.Gone(member);
 
     public void Updated(SwimMember member) => core.Members.Updated(member);
-
-    public void Conflicted(SwimMember existing, SwimMember other) => _hasConflict |= existing.Name == core.Options.Name;
 
     public bool IsSuccessor(SwimMember claimant, SwimMember of)
     {

@@ -55,9 +55,6 @@ public abstract record SerfEvent
     /// core then responds to the query.
     /// </summary>
     public sealed record KeysChanged(QueryTicket Ticket) : SerfEvent;
-
-    /// <summary>Most members know another member by this member's name: this agent must stop.</summary>
-    public sealed record NameLost(int Votes, int Responses) : SerfEvent;
 }
 
 /// <summary>What happened to a member.</summary>

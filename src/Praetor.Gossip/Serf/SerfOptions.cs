@@ -65,11 +65,6 @@ public sealed record SerfOptions
 
     public int QueryResponseBytesMax { get; init; } = 1024;
 
-    /// <summary>
-    /// Whether a member stops when a majority knows another member by its name. Consul disables this.
-    /// </summary>
-    public bool ResolvesNameConflicts { get; init; } = true;
-
     /// <summary>Whether network coordinates are computed.</summary>
     public bool HasCoordinates { get; init; } = true;
 

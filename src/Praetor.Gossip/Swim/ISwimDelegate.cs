@@ -46,9 +46,6 @@ internal interface ISwimDelegate
     /// <summary>A node has changed its meta or address.</summary>
     void Updated(SwimMember member);
 
-    /// <summary>A node uses the name of another node that is alive.</summary>
-    void Conflicted(SwimMember existing, SwimMember other);
-
     /// <summary>
     /// Whether the claimant has the same ID as the known node, and announces that it has moved from that node's
     /// address.

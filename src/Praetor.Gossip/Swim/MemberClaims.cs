@@ -274,7 +274,6 @@ internal sealed class MemberClaims(SwimCore core)
             core.Effects.Notices.Add(
                 new SwimNotice(SwimNoticeKind.NameConflict, node.Name, $"{node.Address} and {claimed.Address}")
             );
-            core.Application.Conflicted(known, claimed);
             if (!node.IsGone)
             {
                 SecondAddresses = SecondAddresses.SetItem(node.Name, claimed.Address);

@@ -194,7 +194,6 @@ public sealed class MemberScenario
                     Name = name,
                     Tags = new Dictionary<string, string> { [MemberChecker.IdTag] = id },
                     IdOf = static member => member.Tags.GetValueOrDefault(MemberChecker.IdTag),
-                    ResolvesNameConflicts = false,
                     HasCoordinates = false,
                 },
             remembered

@@ -55,6 +55,6 @@ public sealed class OwnReportTests
     private static PoolOptions AsServer(PoolOptions options) =>
         options with
         {
-            Member = options.Member with { Tags = RemoteServerLinkTests.Tags(), ResolvesNameConflicts = false },
+            Member = options.Member with { Tags = RemoteServerLinkTests.Tags() },
         };
 }

@@ -181,7 +181,6 @@ public sealed class NewAddressTests
                 Tags = new Dictionary<string, string> { ["id"] = $"{id}-{number}" },
                 IdOf = static member => member.Tags.GetValueOrDefault("id"),
                 Profile = SwimProfile.Lan,
-                ResolvesNameConflicts = false,
             },
         };
 }

@@ -71,14 +71,9 @@ public sealed class PoolTests
     [Fact]
     public void Leave_of_a_duplicate_member_does_not_mark_the_original_as_left()
     {
-        var members = Joined(4, configure: static options => options with { ResolvesNameConflicts = false });
+        var members = Joined(4);
         var first = members[1];
-        var second = new GossipMember(
-            _network,
-            9,
-            SwimProfile.Lan,
-            options => options with { Name = first.Name, ResolvesNameConflicts = false }
-        );
+        var second = new GossipMember(_network, 9, SwimProfile.Lan, options => options with { Name = first.Name });
         second.Join(members[0]);
         _network.Run(TimeSpan.FromMinutes(2));
         members[0].Events.Clear();
@@ -426,25 +421,6 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromMinutes(6));
 
         Assert.Equal(MemberStatus.None, members[0].StatusOf(members[2]));
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void New_member_loses_a_name_conflict_if_conflicts_are_resolved(bool resolves)
-    {
-        var members = Joined(5);
-        var thief = new GossipMember(
-            _network,
-            50,
-            SwimProfile.Lan,
-            options => options with { Name = members[1].Name, ResolvesNameConflicts = resolves }
-        );
-        thief.Join(members[0]);
-        _network.Run(TimeSpan.FromSeconds(30));
-
-        Assert.Equal(resolves, thief.Events.OfType<SerfEvent.NameLost>().Any());
-        Assert.Empty(members[1].Events.OfType<SerfEvent.NameLost>());
     }
 
     [Fact]

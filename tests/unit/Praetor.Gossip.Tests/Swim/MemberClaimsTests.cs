@@ -181,7 +181,7 @@ public sealed class MemberClaimsTests
         bench.Hear(Alive(2, incarnation: 9) with { Address = At(77) });
 
         Assert.Equal(At(2), bench.Core.Table.Find("n2")!.Address);
-        Assert.Equal([$"conflict n2 {At(77)}"], bench.Events);
+        Assert.Empty(bench.Events);
         Assert.Equal(SwimNoticeKind.NameConflict, Assert.Single(bench.Notices).Kind);
     }
 

@@ -168,7 +168,4 @@ internal sealed class SwimBench : ISwimDelegate
     void ISwimDelegate.Updated(SwimMember member) => Events.Add($"updated {member.Name}");
 
     bool ISwimDelegate.IsSuccessor(SwimMember claimant, SwimMember of) => false;
-
-    void ISwimDelegate.Conflicted(SwimMember existing, SwimMember other) =>
-        Events.Add($"conflict {existing.Name} {other.Address}");
 }

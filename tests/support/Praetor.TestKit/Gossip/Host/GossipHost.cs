@@ -50,7 +50,6 @@ internal sealed class GossipHost : IGossipOutside
                         Name = $"pool-{number}",
                         Address = new GossipAddress(own, (ushort)first.Port),
                         Tags = ConsulTags(_network.Random),
-                        ResolvesNameConflicts = false,
                     }
             )
             {
